@@ -15,7 +15,18 @@ import java.util.stream.Stream;
 /** The pages' own files: in folders by purpose, and all of them below {@code /page}. */
 public final class OwnFiles {
   public static final List<String> FOLDERS =
-      List.of("map", "shop", "line", "office", "draw", "text", "shows", "samples", "door");
+      List.of(
+          "base",
+          "text",
+          "map",
+          "purchase",
+          "shop",
+          "line",
+          "office",
+          "draw",
+          "shows",
+          "samples",
+          "door");
 
   /** What reads QR codes comes from a module of its own. */
   private static final String PICTURE_READER = "picture-reader.js";
