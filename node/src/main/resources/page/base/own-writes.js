@@ -1,3 +1,4 @@
+// @ts-check
 /** The header in which a node tells how far its answer saw, and is told what a read must see. */
 const HEADER = 'seatkeeper-token';
 
@@ -10,12 +11,21 @@ export class OwnWrites {
     this.token = '';
   }
 
-  /** What a request is sent with besides its own headers. */
+  /**
+   * What a request is sent with besides its own headers.
+   * @param {string} method
+   * @returns {Record<string, string>}
+   */
   headers(method) {
     return method === 'GET' && this.token ? { [HEADER]: this.token } : {};
   }
 
-  /** Learns from an answer. A token that a node does not know is of another history: it was restored. */
+  /**
+   * Learns from an answer. A token that a node does not know is of another history: it was restored.
+   * @param {string} method
+   * @param {Response} response
+   * @param {{code?: string} | null} [problem]
+   */
   learn(method, response, problem) {
     if (problem?.code?.startsWith('CAUSAL_TOKEN_')) {
       this.token = '';

@@ -1,4 +1,8 @@
-/** What was kept where the browser refused it: shared by all that is on the page. */
+// @ts-check
+/**
+ * What was kept where the browser refused it: shared by all that is on the page.
+ * @type {Record<'sessionStorage' | 'localStorage', Map<string, string>>}
+ */
 const ON_PAGE = { sessionStorage: new Map(), localStorage: new Map() };
 
 /**
@@ -6,7 +10,7 @@ const ON_PAGE = { sessionStorage: new Map(), localStorage: new Map() };
  * one without room: then they last as long as the page is open.
  */
 export class PageMemory {
-  /** @param storage `sessionStorage`, for a tab, or `localStorage`, for a browser */
+  /** @param {'sessionStorage' | 'localStorage'} storage `sessionStorage`, for a tab, or `localStorage`, for a browser */
   constructor(storage) {
     this.storage = storage;
     this.onPage = ON_PAGE[storage];
@@ -22,12 +26,19 @@ export class PageMemory {
     }) ?? false;
   }
 
-  /** A text by its name; null for none. */
+  /**
+   * A text by its name; null for none.
+   * @param {string} name
+   */
   read(name) {
     return this.onPage.get(name) ?? this.attempt((storage) => storage.getItem(name));
   }
 
-  /** Keeps a text; answers whether it outlasts a reload. */
+  /**
+   * Keeps a text; answers whether it outlasts a reload.
+   * @param {string} name
+   * @param {string} text
+   */
   write(name, text) {
     const lasts = this.attempt((storage) => {
       storage.setItem(name, text);
@@ -42,12 +53,18 @@ export class PageMemory {
     return lasts;
   }
 
+  /** @param {string} name */
   remove(name) {
     this.onPage.delete(name);
     this.attempt((storage) => storage.removeItem(name));
   }
 
-  /** Some browsers throw where others have no storage at all. */
+  /**
+   * Some browsers throw where others have no storage at all.
+   * @template T
+   * @param {(storage: Storage) => T} action
+   * @returns {T | null}
+   */
   attempt(action) {
     try {
       return action(globalThis[this.storage]);
@@ -57,10 +74,13 @@ export class PageMemory {
   }
 }
 
-/** What a text holds as JSON; nothing where somebody has spoilt it. */
+/**
+ * What a text holds as JSON; nothing where somebody has spoilt it.
+ * @param {string | null} text
+ */
 export function parsed(text) {
   try {
-    return JSON.parse(text) ?? {};
+    return JSON.parse(/** @type {string} */ (text)) ?? {};
   } catch {
     return {};
   }

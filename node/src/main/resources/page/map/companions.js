@@ -1,26 +1,43 @@
+// @ts-check
 import { SEAT } from './map-chart.js';
 import { namesOf } from './map-words.js';
 import { textsOf } from './texts.js';
 
 /** Seats for those who come along with somebody in a wheelchair: each belongs to one wheelchair place, and goes with it. */
 
+/** @import { Chart } from './map-chart.js' */
+
+/**
+ * What a visitor has: objects, with how many places of each.
+ * @typedef {{selected: Map<number, number>, held: Map<number, number>, booked: Map<number, number>, mostPlaces: number,
+ *   toggle(object: number): unknown, say(what: string, tone: string): unknown}} Choice
+ */
+
 const text = textsOf('map');
 
 /** How far from its place a seat still stands beside it, in usual distances from seat to seat. */
 const BESIDE = 4;
 
-/** The places of a chart's companions' seats, by seat; found when they are first asked for. */
+/** The places of a chart's companions' seats, by seat; found when they are first asked for. @type {WeakMap<Chart, Map<number, number>>} */
 const placesOf = new WeakMap();
 
-/** The wheelchair place that a companion's seat belongs to; undefined for other objects, and where its section has none. */
+/**
+ * The wheelchair place that a companion's seat belongs to; undefined for other objects, and where its section has none.
+ * @param {Chart} chart
+ * @param {number} object
+ */
 export function placeOf(chart, object) {
   if (!placesOf.has(chart)) {
     placesOf.set(chart, pairsOf(chart));
   }
-  return placesOf.get(chart).get(object);
+  return placesOf.get(chart)?.get(object);
 }
 
-/** Of some objects, the companions' seats whose wheelchair place is none of them. */
+/**
+ * Of some objects, the companions' seats whose wheelchair place is none of them.
+ * @param {Chart} chart
+ * @param {Iterable<number>} objects
+ */
 export function strays(chart, objects) {
   const all = new Set(objects);
   return [...all].filter((object) => {
@@ -29,11 +46,15 @@ export function strays(chart, objects) {
   });
 }
 
-/** Chooses an object, as a visitor does by pointing at it: a wheelchair place with the free seat beside it. */
+/**
+ * Chooses an object, as a visitor does by pointing at it: a wheelchair place with the free seat beside it.
+ * @param {{shop: Choice, chart: Chart, isFree(object: number): boolean, describe(object: number): {status: string}}} map
+ * @param {number} object
+ */
 export function chooseTogether(map, object) {
   const { shop, chart } = map;
   const place = placeOf(chart, object);
-  const mine = (other) => [shop.selected, shop.held, shop.booked].some((objects) => objects.has(other));
+  const mine = (/** @type {number} */ other) => [shop.selected, shop.held, shop.booked].some((objects) => objects.has(other));
   if (place !== undefined && !mine(object) && !mine(place)) {
     const [seat, other] = [object, place].map((named) => namesOf(chart, [named]));
     shop.say(map.isFree(place) ? text('companionOfFree', { seat, place: other })
@@ -49,7 +70,11 @@ export function chooseTogether(map, object) {
   }
 }
 
-/** Chooses an object no more, nor the companions' seats that belong to it. Answers whether it was chosen. */
+/**
+ * Chooses an object no more, nor the companions' seats that belong to it. Answers whether it was chosen.
+ * @param {{chart: Chart, selected: Map<number, number>}} shop
+ * @param {number} object
+ */
 export function dropTogether({ chart, selected }, object) {
   const chosen = selected.delete(object);
   if (chosen) {
@@ -58,12 +83,19 @@ export function dropTogether({ chart, selected }, object) {
   return chosen;
 }
 
-/** How many places somebody may still choose. */
+/**
+ * How many places somebody may still choose.
+ * @param {Choice} shop
+ */
 function placesLeft({ selected, held, mostPlaces }) {
   return [...selected.values(), ...held.values()].reduce((left, places) => left - places, mostPlaces);
 }
 
-/** The companions' seats beside a wheelchair place, the nearest first. */
+/**
+ * The companions' seats beside a wheelchair place, the nearest first.
+ * @param {Chart} chart
+ * @param {number} place
+ */
 function besideOf(chart, place) {
   return seatsOf(chart, chart.companion)
     .filter((seat) => placeOf(chart, seat) === place && distance(chart, seat, place) <= BESIDE)
@@ -73,6 +105,8 @@ function besideOf(chart, place) {
 /**
  * The wheelchair place of each companion's seat. Where they stand in turn each place gets one before any gets a second;
  * what is left over belongs to the nearest place.
+ * @param {Chart} chart
+ * @returns {Map<number, number>}
  */
 function pairsOf(chart) {
   const places = seatsOf(chart, chart.accessible);
@@ -105,6 +139,10 @@ function pairsOf(chart) {
   return new Map([...nearest, ...pairs]);
 }
 
+/**
+ * @param {Chart} chart
+ * @param {Uint8Array} marks
+ */
 function seatsOf(chart, marks) {
   const seats = [];
   for (let object = marks.indexOf(1); object >= 0; object = marks.indexOf(1, object + 1)) {
@@ -115,7 +153,12 @@ function seatsOf(chart, marks) {
   return seats;
 }
 
-/** In usual distances from seat to seat. */
+/**
+ * In usual distances from seat to seat.
+ * @param {Chart} chart
+ * @param {number} one
+ * @param {number} other
+ */
 function distance(chart, one, other) {
   return Math.hypot(chart.x[one] - chart.x[other], chart.y[one] - chart.y[other]) / chart.pitch;
 }

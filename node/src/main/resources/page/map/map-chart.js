@@ -1,3 +1,4 @@
+// @ts-check
 /** A venue's drawing as the map needs it: columns of numbers, outlines, blocks, names. */
 
 export const SEAT = 0;
@@ -12,8 +13,29 @@ const RESTRICTED_VIEW_BIT = 0x10;
 const MOST_DOTS_AN_AREA = 4000;
 const FALLBACK_COLORS = ['#f5b84c', '#3fb6c9', '#7c86f0', '#f0718a', '#58c48d', '#c58bf0'];
 
+/**
+ * @typedef {{key: string, label: string, color: string, accessible: boolean}} Category
+ * @typedef {{label: string, displayedLabel?: string, zone: string, entrance: string}} Section
+ * @typedef {{text: string, x: number, y: number, width: number, height: number, color: string}} Decoration
+ * @typedef {{left: number, top: number, right: number, bottom: number}} Box
+ * @typedef {{kind: number, section: string, row: string, number: string, name: string}} Parts
+ * @typedef {{label: string, section: number, hull: number[][], x: number, y: number, span: number, width: number}} Block
+ * @typedef {{object: number, capacity: number, outline: Float32Array, first: number, middle: number[], x: Float32Array, y: Float32Array,
+ *   radius: number}} Crowd
+ */
+/**
+ * A chart as the node writes it: lengths are in tenths.
+ * @typedef {{name: string, version?: number, sections: Section[], categories: Category[], decorations: (Decoration & {outline?: number[]})[],
+ *   labels: string[], displayedLabels?: Record<number, string>, x: number[], y: number[], category: number[], section: number[],
+ *   distance: number[], flags: string, runs: number[], rowEnds?: number[], outlines: Record<string, number[]>,
+ *   capacities: Record<string, number>}} ChartDocument
+ */
+
 export class Chart {
-  /** Reads the document of GET /v1/events/{event}/chart. */
+  /**
+   * Reads the document of GET /v1/events/{event}/chart.
+   * @param {ChartDocument} json
+   */
   constructor(json) {
     this.name = json.name;
     this.version = json.version;
@@ -49,6 +71,7 @@ export class Chart {
     this.companion = flags.map((flag) => ((flag & (COMPANION_BIT | ACCESSIBLE_BIT)) === COMPANION_BIT ? 1 : 0));
     this.restrictedView = flags.map((flag) => (flag & RESTRICTED_VIEW_BIT ? 1 : 0));
     this.runs = Uint32Array.from(json.runs);
+    /** @type {Map<number, Float32Array>} */
     this.outlines = new Map(
       Object.entries(json.outlines).map(([object, points]) => [
         Number(object),
@@ -58,6 +81,7 @@ export class Chart {
     this.capacities = new Map(
       Object.entries(json.capacities).map(([object, capacity]) => [Number(object), capacity]),
     );
+    /** @type {Map<string, number> | null} */
     this.indexes = null;
     this.rowEnds = rowEndsOf(this, json.rowEnds);
     this.pitch = typicalPitch(this);
@@ -68,6 +92,7 @@ export class Chart {
     this.rows = rowsOf(this);
   }
 
+  /** @param {string} label */
   indexOf(label) {
     if (!this.indexes) {
       this.indexes = new Map(this.labels.map((known, index) => [known, index]));
@@ -75,11 +100,16 @@ export class Chart {
     return this.indexes.get(label) ?? -1;
   }
 
+  /** @param {number} object */
   capacity(object) {
     return this.capacities.get(object) ?? 1;
   }
 
-  /** What people call an object: `{kind, section, row, number, name}`; map-words.js makes a sentence of it. */
+  /**
+   * What people call an object: `{kind, section, row, number, name}`; map-words.js makes a sentence of it.
+   * @param {number} object
+   * @returns {Parts}
+   */
   describe(object) {
     return partsOf(
       this.kind[object],
@@ -90,7 +120,14 @@ export class Chart {
   }
 }
 
-/** What people call the object of a label, in which the row ends at a dash; `name` is all but the section. */
+/**
+ * What people call the object of a label, in which the row ends at a dash; `name` is all but the section.
+ * @param {number} kind
+ * @param {string} section
+ * @param {string} label
+ * @param {number} rowEnd
+ * @returns {Parts}
+ */
 export function partsOf(kind, section, label, rowEnd = label.lastIndexOf('-')) {
   const rest = section && label.startsWith(`${section}-`) ? label.slice(section.length + 1) : label;
   const dash = Math.max(-1, rowEnd - (label.length - rest.length));
@@ -100,7 +137,10 @@ export function partsOf(kind, section, label, rowEnd = label.lastIndexOf('-')) {
     : { kind, section, row: kind === SEAT ? row : '', number, name: rest };
 }
 
-/** Bytes of a base64 text. */
+/**
+ * Bytes of a base64 text.
+ * @param {string} base64
+ */
 export function bytesOf(base64) {
   const text = atob(base64);
   const bytes = new Uint8Array(text.length);
@@ -110,7 +150,11 @@ export function bytesOf(base64) {
   return bytes;
 }
 
-/** The usual distance from a seat to the nearest other one, across rows too. */
+/**
+ * The usual distance from a seat to the nearest other one, across rows too.
+ * @param {Chart} chart
+ * @returns {number}
+ */
 function typicalPitch(chart) {
   const seats = [];
   for (let object = 0; object < chart.count; object++) {
@@ -141,9 +185,13 @@ function typicalPitch(chart) {
   return samples[Math.floor(samples.length / 2)] ?? 20;
 }
 
+/**
+ * @param {Chart} chart
+ * @returns {Box}
+ */
 function boundsOf(chart) {
   const bounds = { left: Infinity, top: Infinity, right: -Infinity, bottom: -Infinity };
-  const include = (x, y) => {
+  const include = (/** @type {number} */ x, /** @type {number} */ y) => {
     bounds.left = Math.min(bounds.left, x);
     bounds.right = Math.max(bounds.right, x);
     bounds.top = Math.min(bounds.top, y);
@@ -170,8 +218,13 @@ function boundsOf(chart) {
   };
 }
 
-/** The sections that have rows: each a hull around its seats, and a place for its name. */
+/**
+ * The sections that have rows: each a hull around its seats, and a place for its name.
+ * @param {Chart} chart
+ * @returns {Block[]}
+ */
 function blocksOf(chart) {
+  /** @type {Map<number, number[][]>} */
   const pointsOf = new Map();
   for (let run = 0; run < chart.runs.length; run += 2) {
     for (let seat = chart.runs[run]; seat < chart.runs[run + 1]; seat++) {
@@ -179,7 +232,7 @@ function blocksOf(chart) {
       if (!pointsOf.has(section)) {
         pointsOf.set(section, []);
       }
-      pointsOf.get(section).push([chart.x[seat], chart.y[seat]]);
+      pointsOf.get(section)?.push([chart.x[seat], chart.y[seat]]);
     }
   }
   const blocks = [];
@@ -205,9 +258,10 @@ function blocksOf(chart) {
   return blocks;
 }
 
+/** @param {number[][]} points */
 function convexHull(points) {
   const sorted = [...points].sort((one, other) => one[0] - other[0] || one[1] - other[1]);
-  const half = (ordered) => {
+  const half = (/** @type {number[][]} */ ordered) => {
     const chain = [];
     for (const point of ordered) {
       while (chain.length > 1 && cross(chain[chain.length - 2], chain[chain.length - 1], point) <= 0) {
@@ -221,11 +275,20 @@ function convexHull(points) {
   return sorted.length < 3 ? sorted : [...half(sorted), ...half(sorted.reverse())];
 }
 
+/**
+ * @param {number[]} a
+ * @param {number[]} b
+ * @param {number[]} c
+ */
 function cross([ax, ay], [bx, by], [cx, cy]) {
   return (bx - ax) * (cy - ay) - (by - ay) * (cx - ax);
 }
 
-/** The areas as crowds: one dot for each place, or for several where there are very many; `first` counts those before. */
+/**
+ * The areas as crowds: one dot for each place, or for several where there are very many; `first` counts those before.
+ * @param {Chart} chart
+ * @returns {Map<number, Crowd>}
+ */
 function crowdsOf(chart) {
   const crowds = new Map();
   let first = 0;
@@ -243,6 +306,11 @@ function crowdsOf(chart) {
   return crowds;
 }
 
+/**
+ * @param {Chart} chart
+ * @param {number} object
+ * @param {number} capacity
+ */
 function squareAround(chart, object, capacity) {
   const half = (Math.sqrt(capacity) * chart.pitch) / 2 + chart.pitch;
   const x = chart.x[object];
@@ -252,7 +320,12 @@ function squareAround(chart, object, capacity) {
   );
 }
 
-/** Spreads dots over a polygon, about as many as wanted, in an order that looks like none. */
+/**
+ * Spreads dots over a polygon, about as many as wanted, in an order that looks like none.
+ * @param {Float32Array} outline
+ * @param {number} wanted
+ * @param {number} pitch
+ */
 function crowdDots(outline, wanted, pitch) {
   let left = Infinity;
   let right = -Infinity;
@@ -268,6 +341,7 @@ function crowdDots(outline, wanted, pitch) {
     doubleArea += outline[at] * outline[next + 1] - outline[next] * outline[at + 1];
   }
   let spacing = Math.sqrt(Math.abs(doubleArea) / 2 / wanted) * 1.03;
+  /** @type {number[][]} */
   let points = [];
   for (let attempt = 0; attempt < 12; attempt++) {
     points = [];
@@ -289,7 +363,7 @@ function crowdDots(outline, wanted, pitch) {
     spacing *= 0.975;
   }
   points = points
-    .map((point, index) => [scatter(index * 13 + 5), point])
+    .map((point, index) => /** @type {[number, number[]]} */ ([scatter(index * 13 + 5), point]))
     .sort((one, other) => one[0] - other[0])
     .slice(0, wanted)
     .map(([, point]) => point);
@@ -301,7 +375,12 @@ function crowdDots(outline, wanted, pitch) {
   };
 }
 
-/** Of some points in a polygon the one with the most room around it, rather in the middle. */
+/**
+ * Of some points in a polygon the one with the most room around it, rather in the middle.
+ * @param {Float32Array} outline
+ * @param {number[][]} points
+ * @param {number} middleX
+ */
 function roomiest(outline, points, middleX) {
   let best = [middleX, outline[1]];
   let most = -Infinity;
@@ -317,6 +396,11 @@ function roomiest(outline, points, middleX) {
   return best;
 }
 
+/**
+ * @param {Float32Array} points
+ * @param {number} x
+ * @param {number} y
+ */
 function distanceToEdge(points, x, y) {
   let least = Infinity;
   for (let at = 0, before = points.length - 2; at < points.length; before = at, at += 2) {
@@ -332,13 +416,22 @@ function distanceToEdge(points, x, y) {
   return least;
 }
 
-/** A number from 0 to 1 that looks random and is the same each time. */
+/**
+ * A number from 0 to 1 that looks random and is the same each time.
+ * @param {number} seed
+ */
 function scatter(seed) {
   let mixed = Math.imul(seed ^ 0x9e3779b9, 0x85ebca6b);
   mixed = Math.imul(mixed ^ (mixed >>> 13), 0xc2b2ae35);
   return ((mixed ^ (mixed >>> 16)) >>> 0) / 4294967296;
 }
 
+/**
+ * @param {Float32Array} outline
+ * @param {number} x
+ * @param {number} y
+ * @param {number} margin
+ */
 function inside(outline, x, y, margin) {
   return (
     pointInPolygon(outline, x, y) &&
@@ -349,7 +442,12 @@ function inside(outline, x, y, margin) {
   );
 }
 
-/** Whether a polygon, a flat list of x and y, contains a point. */
+/**
+ * Whether a polygon, a flat list of x and y, contains a point.
+ * @param {ArrayLike<number>} points
+ * @param {number} x
+ * @param {number} y
+ */
 export function pointInPolygon(points, x, y) {
   let within = false;
   for (let at = 0, before = points.length - 2; at < points.length; before = at, at += 2) {
@@ -367,14 +465,23 @@ export function pointInPolygon(points, x, y) {
   return within;
 }
 
-/** Where in each label the dash between row and seat is, -1 for none. A node of before does not say it. */
+/**
+ * Where in each label the dash between row and seat is, -1 for none. A node of before does not say it.
+ * @param {Chart} chart
+ * @param {number[]} said
+ * @returns {Int32Array}
+ */
 function rowEndsOf({ displayedLabels, runs }, said = []) {
   const ends = Int32Array.from(displayedLabels, (label) => label.lastIndexOf('-'));
   said.forEach((end, run) => ends.fill(end, runs[2 * run], runs[2 * run + 1]));
   return ends;
 }
 
-/** Names of rows and where they are written: before the first and after the last seat. */
+/**
+ * Names of rows and where they are written: before the first and after the last seat.
+ * @param {Chart} chart
+ * @returns {{row: string, x: number, y: number}[]}
+ */
 function rowsOf(chart) {
   const rows = [];
   for (let run = 0; run < chart.runs.length; run += 2) {

@@ -1,5 +1,13 @@
+// @ts-check
 import { placeOf, strays } from './companions.js';
 import { AREA, SEAT } from './map-chart.js';
+
+/** @import { Chart } from './map-chart.js' */
+
+/**
+ * @typedef {ReadonlySet<number> | ReadonlyMap<number, unknown>} Chosen
+ * @typedef {(object: number) => boolean} IsFree
+ */
 
 const OTHER_ROW = 1e6;
 /** So many a request for the best places may name. */
@@ -12,20 +20,21 @@ const MOST_CATEGORIES = 64;
  *
  * Seats of the block that are still theirs may be part of it. Returns `{take, drop}`, lists of
  * objects to choose and to choose no more; null when nothing fits for one of the blocks.
- *
- * @param gone objects that went, all of them in `chosen`
- * @param chosen what the visitor has chosen, a set or map of objects
- * @param isFree whether an object can be had
+ * @param {Chart} chart
+ * @param {Iterable<number>} gone objects that went, all of them in `chosen`
+ * @param {Chosen} chosen what the visitor has chosen, a set or map of objects
+ * @param {IsFree} isFree whether an object can be had
+ * @returns {{take: number[], drop: number[]} | null}
  */
 export function neighbours(chart, gone, chosen, isFree) {
   const lost = new Set(gone);
   const take = new Set();
   const drop = new Set();
-  const usable = (object, block) =>
+  const usable = (/** @type {number} */ object, /** @type {number[]} */ block) =>
     !lost.has(object) && !take.has(object)
     && (block.includes(object) || (isFree(object) && !chosen.has(object)));
   for (const block of blocksOf(chart, lost, chosen)) {
-    const stays = (object) => chosen.has(object) && !lost.has(object);
+    const stays = (/** @type {number} */ object) => chosen.has(object) && !lost.has(object);
     // A companion's seat may be chosen without its place, which is held already or lost: that is no reason to offer nothing.
     const others = [...chosen.keys()]
       .filter((object) => stays(object) && stays(placeOf(chart, object) ?? object) && !block.includes(object));
@@ -43,9 +52,10 @@ export function neighbours(chart, gone, chosen, isFree) {
 /**
  * The keys of all categories but some, in the order in which the best places are to be looked for:
  * first the one whose best free neighbours are the nearest of all.
- *
- * @param without indexes of the categories that are left out
- * @param count how many neighbours
+ * @param {Chart} chart
+ * @param {number[]} without indexes of the categories that are left out
+ * @param {number} count how many neighbours
+ * @param {IsFree} isFree
  */
 export function bestFirst(chart, without, count, isFree) {
   const least = chart.categories.map(() => Number.MAX_VALUE);
@@ -75,7 +85,12 @@ export function bestFirst(chart, without, count, isFree) {
     .map((category) => chart.categories[category].key);
 }
 
-/** The chosen seats side by side, of which at least one went; what stands alone by itself. */
+/**
+ * The chosen seats side by side, of which at least one went; what stands alone by itself.
+ * @param {Chart} chart
+ * @param {Set<number>} lost
+ * @param {Chosen} chosen
+ */
 function blocksOf(chart, lost, chosen) {
   const blocks = [];
   const seen = new Set();
@@ -102,13 +117,20 @@ function blocksOf(chart, lost, chosen) {
   return blocks;
 }
 
-/** @param others what stays chosen besides: a companion's seat may belong to it */
+/**
+ * @param {Chart} chart
+ * @param {number[]} block
+ * @param {IsFree} usable
+ * @param {number[]} others what stays chosen besides: a companion's seat may belong to it
+ * @returns {number[] | null}
+ */
 function nearest(chart, block, usable, others) {
   const [x, y] = middle(chart, block);
   const sorts = sortsOf(chart, block);
+  /** @type {number[] | null} */
   let best = null;
   let least = Infinity;
-  const weigh = (objects, row) => {
+  const weigh = (/** @type {number[]} */ objects, /** @type {number} */ row) => {
     const [otherX, otherY] = middle(chart, objects);
     const cost = Math.hypot(otherX - x, otherY - y) + row;
     if (cost < least && sortsOf(chart, objects) === sorts && strays(chart, [...objects, ...others]).length === 0) {
@@ -140,12 +162,20 @@ function nearest(chart, block, usable, others) {
   return best;
 }
 
-/** The categories of some objects, and whether each is for a wheelchair or a companion, whatever their order. */
+/**
+ * The categories of some objects, and whether each is for a wheelchair or a companion, whatever their order.
+ * @param {Chart} chart
+ * @param {number[]} objects
+ */
 function sortsOf(chart, objects) {
   return objects.map((object) => 4 * chart.category[object] + 2 * chart.companion[object] + chart.accessible[object]).sort().join();
 }
 
-/** Objects outside rows that are of an object's kind and section. */
+/**
+ * Objects outside rows that are of an object's kind and section.
+ * @param {Chart} chart
+ * @param {number} object
+ */
 function alikeOf(chart, object) {
   const alike = [];
   for (let other = 0; other < chart.count; other++) {
@@ -156,7 +186,12 @@ function alikeOf(chart, object) {
   return alike;
 }
 
-/** The first seat and one more than the last of the run that a seat stands in, or null. */
+/**
+ * The first seat and one more than the last of the run that a seat stands in, or null.
+ * @param {Chart} chart
+ * @param {number} object
+ * @returns {[number, number] | null}
+ */
 export function runOf(chart, object) {
   if (chart.kind[object] !== SEAT) {
     return null;
@@ -176,6 +211,10 @@ export function runOf(chart, object) {
   return null;
 }
 
+/**
+ * @param {Chart} chart
+ * @param {number[]} objects
+ */
 function middle(chart, objects) {
   let x = 0;
   let y = 0;

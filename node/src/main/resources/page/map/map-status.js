@@ -4,11 +4,19 @@ import { OFF } from './map-ink.js';
 import { KEPT } from './map-layers.js';
 import { textsOf } from './texts.js';
 
+/** @import { Chart } from './map-chart.js' */
+/** @import { Layers } from './map-layers.js' */
+
 const text = textsOf('map');
 
 /**
  * How an object is: in the visitor's language, and in the English words that events of the map have for other sites.
  * @typedef {{status: string, plain: string}} Status
+ */
+
+/**
+ * What is the visitor's, with how many places of each chosen object, and what is offered for seats that have gone.
+ * @typedef {{selected: Map<number, number>, held: Set<number>, booked: Set<number>, offered?: Set<number>}} Marks
  */
 
 /** In the order of the looks of map-ink.js. @type {(() => Status)[]} */
@@ -22,7 +30,7 @@ const LOOKS = [
 
 /**
  * How an object is for everybody.
- * @param {any} layers
+ * @param {Layers} layers
  * @param {number} object
  */
 function lookOf(layers, object) {
@@ -31,7 +39,7 @@ function lookOf(layers, object) {
 
 /**
  * How many places of an area are left, as the map writes it on it.
- * @param {any} layers
+ * @param {Layers} layers
  * @param {number} object
  */
 export function roomIn(layers, object) {
@@ -41,7 +49,7 @@ export function roomIn(layers, object) {
 
 /**
  * Whether an object would be free if it were not kept for others.
- * @param {any} layers
+ * @param {Layers} layers
  * @param {number} object
  */
 export function isKeptForOthers(layers, object) {
@@ -50,9 +58,9 @@ export function isKeptForOthers(layers, object) {
 
 /**
  * How an object is for one visitor, with the sign for it.
- * @param {any} chart
- * @param {any} layers
- * @param {{selected: Map<number, number>, held: Set<number>, booked: Set<number>}} marks what is the visitor's
+ * @param {Chart} chart
+ * @param {Layers} layers
+ * @param {Marks} marks
  * @param {number} object
  * @returns {Status & {sign: string | number}}
  */

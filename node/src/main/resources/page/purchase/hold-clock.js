@@ -1,3 +1,4 @@
+// @ts-check
 const LAST_CALL_MILLIS = 60_000;
 const GRACE_MILLIS = 50;
 
@@ -6,10 +7,11 @@ const GRACE_MILLIS = 50;
  * from when the server told what remains, never by a wall clock.
  */
 export class HoldClock {
-  /** `calls` has `lastCall()` and `ended()`. */
+  /** @param {{lastCall(): unknown, ended(): unknown}} calls */
   constructor(calls) {
     this.calls = calls;
     this.deadline = 0;
+    /** @type {number[]} */
     this.timers = [];
   }
 
@@ -26,6 +28,7 @@ export class HoldClock {
     return this.running && this.remainingMillis <= LAST_CALL_MILLIS;
   }
 
+  /** @param {number} remainingMillis */
   start(remainingMillis) {
     this.stop();
     this.deadline = performance.now() + remainingMillis;

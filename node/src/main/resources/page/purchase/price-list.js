@@ -1,10 +1,20 @@
+// @ts-check
 import { amountOf } from './formats.js';
 import { textsOf } from './texts.js';
 
 const text = textsOf('map');
 
+/**
+ * @typedef {{key: string, name: string, needsCode?: boolean}} TicketType
+ * @typedef {{category: string, ticketType: string, amount: number}} Price
+ * @typedef {{currency: string, currencyDigits: number, feePerTicket: number, feePerOrder: number, ticketTypes: TicketType[], prices: Price[],
+ *   fullPrices?: Price[] | null}} PriceDocument
+ * @typedef {{tickets: number, fees: number, total: number, saved: number}} Sum
+ */
+
 /** What an event's tickets cost: the answer of GET /v1/events/{event}/prices, made easy to ask. */
 export class PriceList {
+  /** @param {PriceDocument} document */
   constructor(document) {
     this.currency = document.currency;
     this.digits = document.currencyDigits;
@@ -14,7 +24,7 @@ export class PriceList {
     this.amounts = new Map(
       document.prices.map(({ category, ticketType, amount }) => [`${category}\n${ticketType}`, amount]),
     );
-    /** What the same costs without the visitor's code; null where there is none. */
+    /** What the same costs without the visitor's code; null where there is none. @type {PriceList | null} */
     this.full = document.fullPrices ? new PriceList({ ...document, prices: document.fullPrices, fullPrices: null }) : null;
   }
 
@@ -23,29 +33,45 @@ export class PriceList {
     return this.currency === '';
   }
 
-  /** What a ticket costs, in minor units; undefined where the type is not offered. */
+  /**
+   * What a ticket costs, in minor units; undefined where the type is not offered.
+   * @param {string} category
+   * @param {string} ticketType
+   */
   amount(category, ticketType) {
     return this.free ? 0 : this.amounts.get(`${category}\n${ticketType}`);
   }
 
-  /** The ticket types that a category offers. */
+  /**
+   * The ticket types that a category offers.
+   * @param {string} category
+   */
   typesOf(category) {
     return this.ticketTypes.filter(({ key }) => this.amount(category, key) !== undefined);
   }
 
-  /** The categories of which nothing can be bought, by their indexes: others have prices, they have none. */
+  /**
+   * The categories of which nothing can be bought, by their indexes: others have prices, they have none.
+   * @param {{key: string}[]} categories
+   */
   unpriced(categories) {
     return this.free ? [] : [...categories.keys()].filter((at) => this.typesOf(categories[at].key).length === 0);
   }
 
-  /** The ticket type that a category's tickets have when nothing is said; empty when all is free. */
+  /**
+   * The ticket type that a category's tickets have when nothing is said; empty when all is free.
+   * @param {string} category
+   */
   firstTypeOf(category) {
     return this.typesOf(category)[0]?.key ?? '';
   }
 
-  /** What a category's tickets cost: "€65", "€40–€65", or nothing where all is free. */
+  /**
+   * What a category's tickets cost: "€65", "€40–€65", or nothing where all is free.
+   * @param {string} category
+   */
   range(category) {
-    const amounts = this.typesOf(category).map(({ key }) => this.amount(category, key));
+    const amounts = /** @type {number[]} */ (this.typesOf(category).map(({ key }) => this.amount(category, key)));
     if (this.free || amounts.length === 0) {
       return '';
     }
@@ -53,12 +79,18 @@ export class PriceList {
     return least === most ? this.short(least) : text('priceRange', { least: this.short(least), most: this.short(most) });
   }
 
-  /** What a category's tickets cost when nothing is said of their type; undefined when it has none. */
+  /**
+   * What a category's tickets cost when nothing is said of their type; undefined when it has none.
+   * @param {string} category
+   */
   amountOf(category) {
     return this.amount(category, this.firstTypeOf(category));
   }
 
-  /** The amounts of some categories, the least first; none where all is free. */
+  /**
+   * The amounts of some categories, the least first; none where all is free.
+   * @param {{key: string}[]} categories
+   */
   amountsOf(categories) {
     const amounts = this.free ? [] : categories.map(({ key }) => this.amountOf(key)).filter((amount) => amount !== undefined);
     return [...new Set(amounts)].sort((one, other) => one - other);
@@ -67,8 +99,8 @@ export class PriceList {
   /**
    * What tickets cost together, as the node counts an order of them: `{tickets, fees, total}`, and how much is `saved` by
    * a code.
-   *
-   * @param tickets `{category, ticketType, quantity}` by their keys; what is not offered costs nothing
+   * @param {{category: string, ticketType: string, quantity: number}[]} tickets by their keys; what is not offered costs nothing
+   * @returns {Sum}
    */
   sum(tickets) {
     const priced = tickets
@@ -81,18 +113,29 @@ export class PriceList {
     return { tickets: prices, fees, total, saved: this.full ? this.full.sum(tickets).total - total : 0 };
   }
 
-  /** An amount as people write it. */
+  /**
+   * An amount as people write it.
+   * @param {number} amount
+   */
   money(amount) {
     return money(amount, this.currency, this.digits);
   }
 
-  /** An amount as short as it can be: "€240", "€59.50". */
+  /**
+   * An amount as short as it can be: "€240", "€59.50".
+   * @param {number} amount
+   */
   short(amount) {
     return amount % 10 ** this.digits === 0 ? amountOf(amount, this.currency, this.digits, 0) : this.money(amount);
   }
 }
 
-/** An amount in minor units as people write it. */
+/**
+ * An amount in minor units as people write it.
+ * @param {number} amount
+ * @param {string} currency
+ * @param {number} digits
+ */
 export function money(amount, currency, digits) {
   return currency === '' ? text('costsNothing') : amountOf(amount, currency, digits);
 }

@@ -1,3 +1,4 @@
+// @ts-check
 import { timeAt } from './formats.js';
 import { textsOf } from './texts.js';
 
@@ -6,11 +7,19 @@ const text = textsOf('map');
 
 /** Where an event's sale stands, for one visitor: the answer of GET /v1/events/{event}/sale. */
 
+/**
+ * @typedef {{channel: string, from: string, until: string, running: boolean, startsInMillis: number, endsInMillis: number}} Presale
+ * @typedef {{state: 'draft' | 'scheduled' | 'on-sale' | 'paused' | 'closed', opened: boolean, onSaleAt: string | null,
+ *   opensInMillis: number | null, timeZone: string, presales: Presale[]}} Sale
+ */
+
 /** For so long after the announced time the node may take to say that the doors are open. */
 const GRACE_MILLIS = 2000;
 
+/** @type {Sale} */
 const OPEN = { state: 'on-sale', opened: true, onSaleAt: null, opensInMillis: null, timeZone: '', presales: [] };
 
+/** @type {Record<string, () => string>} */
 const SHUT = {
   draft: () => text('notOnSaleYet'),
   scheduled: () => text('doorsNotOpen'),
@@ -26,7 +35,10 @@ export class SaleClock {
     this.coded = false;
   }
 
-  /** Takes what the server says; answers whether the state is another than before. */
+  /**
+   * Takes what the server says; answers whether the state is another than before.
+   * @param {Sale} sale
+   */
   take(sale) {
     const before = this.known.state;
     this.known = sale;
@@ -94,7 +106,10 @@ export class SaleClock {
     return performance.now() - this.heardAt;
   }
 
-  /** A time of the server as people at the venue say it. */
+  /**
+   * A time of the server as people at the venue say it.
+   * @param {string | number} at
+   */
   say(at) {
     return inZone(at, this.known.timeZone, {
       weekday: 'long', day: 'numeric', month: 'long', hour: '2-digit', minute: '2-digit',
@@ -102,16 +117,24 @@ export class SaleClock {
   }
 }
 
-/** A time in a zone, which it names; in UTC where none is known. */
+/**
+ * A time in a zone, which it names; in UTC where none is known.
+ * @param {string | number} at
+ * @param {string | null | undefined} zone
+ * @param {Intl.DateTimeFormatOptions} format
+ */
 export function inZone(at, zone, format) {
   const timeZone = zone || 'UTC';
   return `${timeAt(at, timeZone, format)} (${timeZone.replaceAll('_', ' ')})`;
 }
 
-/** A duration as a countdown has it: "2 days 03:04:05", "03:04:05", "4:05". */
+/**
+ * A duration as a countdown has it: "2 days 03:04:05", "03:04:05", "4:05".
+ * @param {number} millis
+ */
 export function countdown(millis) {
   const seconds = Math.ceil(millis / 1000);
-  const two = (value) => String(value).padStart(2, '0');
+  const two = (/** @type {number | string} */ value) => String(value).padStart(2, '0');
   const days = Math.floor(seconds / 86_400);
   const hours = Math.floor(seconds / 3600) % 24;
   const clock = `${Math.floor(seconds / 60) % 60}`;

@@ -1,3 +1,4 @@
+// @ts-check
 import { OwnWrites } from './own-writes.js';
 import { pause, retryAfterMillis, waitMillis } from './patience.js';
 
@@ -8,8 +9,19 @@ const TRY_MILLIS = 10_000;
 const FIRST_PATIENCE = 2;
 const MOST_PATIENCE = 4;
 
+/**
+ * @typedef {{code?: string, title?: string, detail?: string, objects?: string[], field?: string}} Problem
+ * @typedef {{reason: 'busy' | 'away', millis: number}} Wait
+ * @typedef {{refusal: Refusal, again: boolean, busy?: boolean, askedMillis?: number, answer?: undefined}} Failure
+ * @typedef {{buyer?: string, buyerSignature?: string}} Buyer
+ */
+
 /** A refusal in the words of the API. */
 export class Refusal extends Error {
+  /**
+   * @param {number} status
+   * @param {Problem | null} [problem]
+   */
   constructor(status, problem) {
     super(problem?.detail ?? problem?.title ?? `The server answered ${status}.`);
     this.status = status;
@@ -18,7 +30,7 @@ export class Refusal extends Error {
     /** Whether what was asked for may have been done all the same: there was no answer, or none of the node's own. */
     this.unknown = status === 0 || status === 502 || status === 504;
     /** Whether too many wrong codes came from here: asking again at once would be answered in the same way. */
-    this.ofCodes = status === 429 && ['code', 'presaleCode'].includes(problem?.field);
+    this.ofCodes = status === 429 && ['code', 'presaleCode'].includes(problem?.field ?? '');
   }
 
   /** Whether the same question may be answered otherwise in a moment. A pause is an answer. */
@@ -31,18 +43,28 @@ export class Refusal extends Error {
 /** Where a shop asks its node, patiently: what was not executed is asked again, with the same key. */
 export class Desk {
   /**
-   * @param node the node's origin
-   * @param tellWait hears `{reason, millis}` before each wait, and null when that is over
+   * @param {string} node the node's origin
+   * @param {(wait: Wait | null) => unknown} tellWait hears `{reason, millis}` before each wait, and null when that is over
    */
   constructor(node, tellWait) {
     this.node = node;
     this.tellWait = tellWait;
+    /** @type {Wait | null} */
     this.waiting = null;
     this.own = new OwnWrites();
   }
 
-  /** One request; asked again with the same key when nobody knows whether it was done. */
+  /**
+   * One request; asked again with the same key when nobody knows whether it was done.
+   * @param {string} method
+   * @param {string} path
+   * @param {string} key
+   * @param {unknown} [body]
+   * @param {string} idempotencyKey
+   * @returns {Promise<any>} the answer's document; null where it has none
+   */
   async ask(method, path, key, body, idempotencyKey = randomKey()) {
+    /** @type {Record<string, string>} */
     const headers = { authorization: `Bearer ${key}` };
     if (body !== undefined) {
       headers['content-type'] = 'application/json';
@@ -70,9 +92,16 @@ export class Desk {
     }
   }
 
-  /** Reads what needs no key, until there is an answer; null when it is refused, or not answered so often. */
+  /**
+   * Reads what needs no key, until there is an answer; null when it is refused, or not answered so often.
+   * @param {string} path
+   * @param {number} tries
+   * @param {RequestInit & {signal: AbortSignal}} options
+   * @returns {Promise<any>}
+   */
   async read(path, tries, options) {
     const { signal } = options;
+    /** @type {Response | null} */
     let response = null;
     for (let attempt = 0; attempt < tries && !signal.aborted; attempt++) {
       if (attempt > 0) {
@@ -90,7 +119,10 @@ export class Desk {
     return null;
   }
 
-  /** Says that the node cannot answer yet, or that it has. */
+  /**
+   * Says that the node cannot answer yet, or that it has.
+   * @param {Wait | null} detail
+   */
   wait(detail) {
     if (detail || this.waiting) {
       this.waiting = detail;
@@ -98,6 +130,13 @@ export class Desk {
     }
   }
 
+  /**
+   * @param {string} method
+   * @param {string} url
+   * @param {Record<string, string>} headers
+   * @param {unknown} body
+   * @returns {Promise<{answer: object | null} | Failure>}
+   */
   async once(method, url, headers, body) {
     let response;
     let answer = null;
@@ -134,7 +173,13 @@ export class Desk {
   }
 }
 
-/** Asks until there is an answer; null for a refusal that will not change. */
+/**
+ * Asks until there is an answer; null for a refusal that will not change.
+ * @template T
+ * @param {() => Promise<T>} question
+ * @param {AbortSignal} signal
+ * @returns {Promise<T | null>}
+ */
 export async function insist(question, signal) {
   for (let patience = FIRST_PATIENCE; ; patience = Math.min(patience + 1, MOST_PATIENCE)) {
     try {
@@ -157,7 +202,12 @@ export function randomKey() {
   return btoa(String.fromCharCode(...bytes)).replaceAll('+', '-').replaceAll('/', '_');
 }
 
-/** A buyer as the API names one; nobody without a name. */
+/**
+ * A buyer as the API names one; nobody without a name.
+ * @param {string | null | undefined} buyer
+ * @param {string | null | undefined} buyerSignature
+ * @returns {Buyer}
+ */
 export function buyerOf(buyer, buyerSignature) {
   return buyer ? { buyer, ...(buyerSignature ? { buyerSignature } : {}) } : {};
 }
