@@ -1,3 +1,4 @@
+// @ts-check
 /** Clocks that differ by less were only set right. */
 const ASLEEP_MILLIS = 3000;
 
@@ -7,6 +8,8 @@ const ASLEEP_MILLIS = 3000;
  */
 export class Absence {
   constructor() {
+    this.wall = 0;
+    this.monotonic = 0;
     this.look();
   }
 

@@ -1,3 +1,8 @@
+// @ts-check
+/** @import { Box } from './map-chart.js' */
+
+/** @typedef {{scale: number, x: number, y: number}} View */
+
 /** What part of the drawing is seen: `screen = world * scale + offset`, in CSS pixels. */
 export class Camera {
   constructor() {
@@ -9,15 +14,24 @@ export class Camera {
     this.least = 0.01;
     this.most = 100;
     this.bounds = { left: 0, top: 0, right: 1, bottom: 1 };
+    /** @type {{from: View, to: View, start: number, millis: number} | null} */
     this.flight = null;
   }
 
+  /**
+   * @param {number} width
+   * @param {number} height
+   */
   resize(width, height) {
     this.width = Math.max(1, width);
     this.height = Math.max(1, height);
   }
 
-  /** Sets what can be seen at all, and how near one can come. */
+  /**
+   * Sets what can be seen at all, and how near one can come.
+   * @param {Box} bounds
+   * @param {number} largestScale
+   */
   frame(bounds, largestScale) {
     this.bounds = bounds;
     const whole = this.whole();
@@ -44,6 +58,8 @@ export class Camera {
   /**
    * The view that shows some part of the drawing and what is around it, at the scale `near` or as
    * near as now, never from farther away than the whole house.
+   * @param {Box} box
+   * @param {number} near
    */
   around({ left, top, right, bottom }, near) {
     const room = 0.55;
@@ -60,13 +76,17 @@ export class Camera {
     };
   }
 
-  /** Whether some part of the drawing is in view. */
+  /**
+   * Whether some part of the drawing is in view.
+   * @param {Box} box
+   */
   shows({ left, top, right, bottom }) {
     const [leftmost, highest] = this.toScreen(left, top);
     const [rightmost, lowest] = this.toScreen(right, bottom);
     return leftmost >= 0 && highest >= 0 && rightmost <= this.width && lowest <= this.height;
   }
 
+  /** @param {View} view */
   set(view) {
     this.flight = null;
     this.scale = view.scale;
@@ -75,7 +95,12 @@ export class Camera {
     this.hold();
   }
 
-  /** Goes to a view over some milliseconds; {@link advance} moves it on. */
+  /**
+   * Goes to a view over some milliseconds; {@link advance} moves it on.
+   * @param {View} view
+   * @param {number} now
+   * @param {number} millis
+   */
   fly(view, now, millis) {
     if (millis <= 0) {
       this.set(view);
@@ -89,7 +114,10 @@ export class Camera {
     };
   }
 
-  /** Moves a flight on; whether the view has changed. */
+  /**
+   * Moves a flight on; whether the view has changed.
+   * @param {number} now
+   */
   advance(now) {
     if (!this.flight) {
       return false;
@@ -98,7 +126,7 @@ export class Camera {
     const part = Math.min(1, Math.max(0, (now - start) / millis));
     const eased = 1 - (1 - part) ** 3;
     this.scale = from.scale * (to.scale / from.scale) ** eased;
-    const centerOf = (view) => [
+    const centerOf = (/** @type {View} */ view) => [
       (this.width / 2 - view.x) / view.scale,
       (this.height / 2 - view.y) / view.scale,
     ];
@@ -115,6 +143,10 @@ export class Camera {
     return true;
   }
 
+  /**
+   * @param {number} dx
+   * @param {number} dy
+   */
   pan(dx, dy) {
     this.flight = null;
     this.x += dx;
@@ -122,6 +154,11 @@ export class Camera {
     this.hold();
   }
 
+  /**
+   * @param {number} screenX
+   * @param {number} screenY
+   * @param {number} factor
+   */
   zoomAt(screenX, screenY, factor) {
     this.flight = null;
     const scale = Math.min(this.most, Math.max(this.least, this.scale * factor));
@@ -131,7 +168,12 @@ export class Camera {
     this.hold();
   }
 
-  /** The view as seen from nearer by, a point of the screen staying where it is: the middle, if none is told. */
+  /**
+   * The view as seen from nearer by, a point of the screen staying where it is: the middle, if none is told.
+   * @param {number} factor
+   * @param {number} screenX
+   * @param {number} screenY
+   */
   nearer(factor, screenX = this.width / 2, screenY = this.height / 2) {
     const scale = Math.min(this.most, Math.max(this.least, this.scale * factor));
     const [x, y] = this.toWorld(screenX, screenY);
@@ -141,17 +183,27 @@ export class Camera {
   /** Keeps some of the drawing in sight. */
   hold() {
     const keep = 80;
-    const low = (edge) => keep - edge * this.scale;
+    const low = (/** @type {number} */ edge) => keep - edge * this.scale;
     this.x = Math.min(this.width - keep - this.bounds.left * this.scale,
       Math.max(low(this.bounds.right), this.x));
     this.y = Math.min(this.height - keep - this.bounds.top * this.scale,
       Math.max(low(this.bounds.bottom), this.y));
   }
 
+  /**
+   * @param {number} screenX
+   * @param {number} screenY
+   * @returns {[number, number]}
+   */
   toWorld(screenX, screenY) {
     return [(screenX - this.x) / this.scale, (screenY - this.y) / this.scale];
   }
 
+  /**
+   * @param {number} worldX
+   * @param {number} worldY
+   * @returns {[number, number]}
+   */
   toScreen(worldX, worldY) {
     return [worldX * this.scale + this.x, worldY * this.scale + this.y];
   }

@@ -1,8 +1,13 @@
+// @ts-check
 const POINTS_A_CELL = 2;
 
 /** Finds points of the drawing by where they are: they are sorted into square cells once. */
 export class Cells {
-  /** @param points indexes of `x` and `y` */
+  /**
+   * @param {Float32Array} x
+   * @param {Float32Array} y
+   * @param {number[] | Uint32Array} points indexes of `x` and `y`
+   */
   constructor(x, y, points) {
     this.left = Infinity;
     this.top = Infinity;
@@ -23,7 +28,7 @@ export class Cells {
     this.rows = Math.floor(height / this.size) + 1;
     /** Where each cell begins among the sorted points. */
     this.starts = new Uint32Array(this.columns * this.rows + 1);
-    const cellOf = (point) =>
+    const cellOf = (/** @type {number} */ point) =>
       this.row(y[point]) * this.columns + this.column(x[point]);
     for (const point of points) {
       this.starts[cellOf(point) + 1]++;
@@ -38,15 +43,20 @@ export class Cells {
     }
   }
 
+  /** @param {number} x */
   column(x) {
     return Math.min(this.columns - 1, Math.max(0, Math.floor((x - this.left) / this.size)));
   }
 
+  /** @param {number} y */
   row(y) {
     return Math.min(this.rows - 1, Math.max(0, Math.floor((y - this.top) / this.size)));
   }
 
-  /** The points in a box, and some around it. */
+  /**
+   * The points in a box, and some around it.
+   * @param {import('./map-chart.js').Box} box
+   */
   near({ left, top, right, bottom }) {
     const found = [];
     const first = this.column(left);

@@ -1,4 +1,18 @@
+// @ts-check
 import { bytesOf } from './map-chart.js';
+
+/**
+ * The states of all objects as the node writes them.
+ * @typedef {{version: number, chartVersion: number, statuses: string[], objects: string, areas: Record<string, {held: number, booked: number}>,
+ *   ageMillis?: number, fenced?: boolean}} ObjectMap
+ */
+/**
+ * What a feed tells. `areas` has three numbers for each: the object, how many places are held, and how many are booked.
+ * @typedef {{version: number, states: Uint8Array, areas: Int32Array, ageMillis?: number, fenced: boolean}} States
+ * @typedef {States & {type: 'snapshot', chartVersion: number, statuses: string[]}} Snapshot
+ * @typedef {States & {type: 'changes', objects: Int32Array, statuses?: string[]}} Changes
+ * @typedef {Snapshot | Changes | {type: 'sale' | 'prices', detail: any} | {type: 'alive', ageMillis: number} | {type: 'lost'}} Message
+ */
 
 /** A stream that works says something at once ... */
 const QUIET_MILLIS = 4_000;
@@ -23,11 +37,16 @@ const SELDOM_LOOK_MILLIS = 30_000;
  * `tell` receives `{type: 'snapshot' | 'changes' | 'sale' | 'prices' | 'alive' | 'lost', ...}`.
  */
 export class Feed {
-  /** @param resting whether nobody sees the map yet, as in a tab that was opened behind others */
+  /**
+   * @param {string} url
+   * @param {(message: Message) => void} tell
+   * @param {boolean} resting whether nobody sees the map yet, as in a tab that was opened behind others
+   */
   constructor(url, tell, resting = false) {
     this.url = url;
     this.tell = tell;
     this.version = -1;
+    /** @type {EventSource | null} */
     this.source = null;
     this.retryMillis = FIRST_RETRY_MILLIS;
     this.silenceMillis = SILENCE_MILLIS;
@@ -58,7 +77,7 @@ export class Feed {
     this.source = new EventSource(this.url);
     this.source.addEventListener('snapshot', (message) => this.snapshot(message));
     this.source.addEventListener('changes', (message) => this.changes(message));
-    for (const type of ['sale', 'prices']) {
+    for (const type of /** @type {const} */ (['sale', 'prices'])) {
       this.source.addEventListener(type, ({ data }) => this.announced(type, JSON.parse(data)));
     }
     this.source.addEventListener('heartbeat', ({ data }) => this.heard(JSON.parse(data).ageMillis));
@@ -109,7 +128,7 @@ export class Feed {
     if (!this.looking) {
       this.tell({ type: 'lost' });
     }
-    if (this.source.readyState === EventSource.CLOSED) {
+    if (this.source?.readyState === EventSource.CLOSED) {
       clearTimeout(this.silenceTimer);
       if (!this.turnedAway) {
         this.turnedAway = true;
@@ -119,6 +138,7 @@ export class Feed {
     }
   }
 
+  /** @param {number} millis */
   lookLater(millis) {
     clearTimeout(this.lookTimer);
     this.lookTimer = setTimeout(() => this.look(), millis * (1 + 0.2 * Math.random()));
@@ -135,7 +155,7 @@ export class Feed {
     }
     for (const [type, detail] of Object.entries({ sale, prices })) {
       if (detail) {
-        this.tell({ type, detail });
+        this.tell({ type: /** @type {'sale' | 'prices'} */ (type), detail });
       }
     }
     if (map && map.version >= this.version) {
@@ -153,6 +173,7 @@ export class Feed {
     }
   }
 
+  /** @param {string} path */
   async peek(path) {
     const signal = AbortSignal.timeout(SELDOM_LOOK_MILLIS);
     const response = await fetch(this.url.replace(/\/changes$/, path), { signal }).catch(() => null);
@@ -206,12 +227,19 @@ export class Feed {
     clearTimeout(this.lookTimer);
   }
 
+  /**
+   * @param {'sale' | 'prices'} type
+   * @param {unknown} detail
+   */
   announced(type, detail) {
     this.connected();
     this.tell({ type, detail });
   }
 
-  /** What was held back on its way is older than what was read meanwhile. */
+  /**
+   * What was held back on its way is older than what was read meanwhile.
+   * @param {MessageEvent<string>} message
+   */
   snapshot(message) {
     const { looking } = this;
     this.connected();
@@ -221,6 +249,7 @@ export class Feed {
     }
   }
 
+  /** @param {ObjectMap} map */
   show(map) {
     this.version = map.version;
     const areas = [];
@@ -239,6 +268,7 @@ export class Feed {
     });
   }
 
+  /** @param {MessageEvent<string>} message */
   changes(message) {
     const { from, version, changes, statuses, fenced, ageMillis } = JSON.parse(message.data);
     if (from > this.version) {
@@ -252,8 +282,9 @@ export class Feed {
     this.version = version;
     const objects = new Int32Array(changes.length);
     const states = new Uint8Array(changes.length);
+    /** @type {number[]} */
     const areas = [];
-    changes.forEach(([object, state, held, booked], at) => {
+    changes.forEach((/** @type {number[]} */ [object, state, held, booked], /** @type {number} */ at) => {
       objects[at] = object;
       states[at] = state;
       if (held !== undefined) {

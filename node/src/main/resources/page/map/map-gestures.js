@@ -1,5 +1,9 @@
+// @ts-check
+/** @import { WholeMap } from './map-view.js' */
+
 const CLICK_SLOP = 5;
 const MOST_KEYS_WAITING = 16;
+/** @type {Record<string, [number, number]>} */
 const STEPS = {
   ArrowLeft: [-1, 0],
   ArrowRight: [1, 0],
@@ -9,11 +13,14 @@ const STEPS = {
 
 /** Turns what a visitor does with mouse, fingers and keys into moves of the map and picks. */
 export class Gestures {
+  /** @param {WholeMap} map */
   constructor(map) {
     this.map = map;
+    /** @type {Map<number, {x: number, y: number, startX: number, startY: number, far: boolean}>} */
     this.pointers = new Map();
     this.looking = false;
     this.keysWaiting = 0;
+    /** @type {Promise<unknown>} */
     this.keysDone = Promise.resolve();
     map.addEventListener('pointerdown', (event) => this.pressed(event));
     map.addEventListener('pointermove', (event) => this.moved(event));
@@ -24,12 +31,17 @@ export class Gestures {
     map.addEventListener('keydown', (event) => this.typed(event));
   }
 
-  /** The point of an event, in pixels of the map. */
+  /**
+   * The point of an event, in pixels of the map.
+   * @param {MouseEvent} event
+   * @returns {[number, number]}
+   */
   pointOf(event) {
     const box = this.map.getBoundingClientRect();
     return [event.clientX - box.left, event.clientY - box.top];
   }
 
+  /** @param {PointerEvent} event */
   pressed(event) {
     if (event.button === 0 && this.map.ready) {
       const [x, y] = this.pointOf(event);
@@ -38,6 +50,7 @@ export class Gestures {
     }
   }
 
+  /** @param {PointerEvent} event */
   moved(event) {
     const pointer = this.pointers.get(event.pointerId);
     if (!pointer) {
@@ -64,6 +77,7 @@ export class Gestures {
     this.map.wake();
   }
 
+  /** @param {number[][]} before */
   pinch([[x1, y1], [x2, y2]]) {
     const [one, other] = [...this.pointers.values()];
     const factor = Math.hypot(one.x - other.x, one.y - other.y) / Math.hypot(x1 - x2, y1 - y2);
@@ -72,6 +86,7 @@ export class Gestures {
     camera.zoomAt((one.x + other.x) / 2, (one.y + other.y) / 2, factor);
   }
 
+  /** @param {PointerEvent} event */
   async released(event) {
     const pointer = this.pointers.get(event.pointerId);
     this.pointers.delete(event.pointerId);
@@ -86,6 +101,7 @@ export class Gestures {
     }
   }
 
+  /** @param {WheelEvent} event */
   wheeled(event) {
     event.preventDefault();
     if (!this.map.ready) {
@@ -98,7 +114,10 @@ export class Gestures {
     this.map.wake();
   }
 
-  /** Asks what is under the pointer; one question at a time, the last position counts. */
+  /**
+   * Asks what is under the pointer; one question at a time, the last position counts.
+   * @param {PointerEvent} event
+   */
   async look(event) {
     this.lookAt = this.pointOf(event);
     if (!this.map.ready || this.looking) {
@@ -116,6 +135,7 @@ export class Gestures {
     this.looking = false;
   }
 
+  /** @param {KeyboardEvent} event */
   typed(event) {
     if (!this.map.ready || event.ctrlKey || event.metaKey || event.altKey) {
       return;
@@ -132,7 +152,11 @@ export class Gestures {
     }
   }
 
-  /** What a key does; undefined for a key that is not ours. */
+  /**
+   * What a key does; undefined for a key that is not ours.
+   * @param {string} key
+   * @returns {(() => unknown) | undefined}
+   */
   actionOf(key) {
     const { map } = this;
     if (STEPS[key]) {

@@ -1,8 +1,18 @@
+// @ts-check
 import { AREA, SEAT } from './map-chart.js';
 import { trace } from './map-ground.js';
 import { alpha, mix } from './map-ink.js';
 import { placed, sameView } from './map-sheet.js';
 import { roomIn } from './map-status.js';
+
+/** @import { View } from './map-camera.js' */
+/** @import { Chart } from './map-chart.js' */
+/** @import { Ink } from './map-ink.js' */
+/** @import { Layers } from './map-layers.js' */
+/** @import { Marks } from './map-status.js' */
+/** @import { Theme } from './map-theme.js' */
+
+/** @typedef {keyof typeof MILLIS} GlowKind */
 
 const MOST_GLOWS = 700;
 const LEAST_GLOWS = 80;
@@ -14,24 +24,39 @@ const NAMES_MILLIS = 160;
 
 /** What lies over the seats: names, the glow of a seat that has just gone, and what is yours. */
 export class Glow {
+  /**
+   * @param {HTMLCanvasElement} canvas
+   * @param {HTMLCanvasElement} namesCanvas
+   * @param {Chart} chart
+   */
   constructor(canvas, namesCanvas, chart) {
     this.canvas = canvas;
     this.namesCanvas = namesCanvas;
-    this.pen = canvas.getContext('2d');
-    this.namesPen = namesCanvas.getContext('2d');
+    this.pen = /** @type {CanvasRenderingContext2D} */ (canvas.getContext('2d'));
+    this.namesPen = /** @type {CanvasRenderingContext2D} */ (namesCanvas.getContext('2d'));
     this.chart = chart;
     this.most = MOST_GLOWS;
     this.named = '';
+    /** @type {View | null} */
     this.namedView = null;
     this.namedAt = 0;
+    /** @type {{x: number, y: number, category: number, kind: GlowKind, start: number}[]} */
     this.glows = [];
     this.still = false;
+    /** @type {Map<number, HTMLCanvasElement>} */
     this.lights = new Map();
-    this.ink = null;
-    this.theme = null;
+    /** Ink and theme are set before anything is drawn. @type {Ink} */
+    this.ink = /** @type {never} */ (null);
+    /** @type {Theme} */
+    this.theme = /** @type {never} */ (null);
     this.ratio = 1;
   }
 
+  /**
+   * @param {number} width
+   * @param {number} height
+   * @param {number} ratio
+   */
   resize(width, height, ratio) {
     this.ratio = ratio;
     for (const canvas of [this.canvas, this.namesCanvas]) {
@@ -43,6 +68,7 @@ export class Glow {
     this.namedView = null;
   }
 
+  /** @param {Ink} ink */
   setInk(ink) {
     this.ink = ink;
     this.theme = ink.theme;
@@ -50,7 +76,14 @@ export class Glow {
     this.namedView = null;
   }
 
-  /** Lights up a point of the drawing: `kind` is sold, held, freed or returned. */
+  /**
+   * Lights up a point of the drawing: `kind` is sold, held, freed or returned.
+   * @param {number} x
+   * @param {number} y
+   * @param {number} category
+   * @param {GlowKind} kind
+   * @param {number} now
+   */
   add(x, y, category, kind, now) {
     if (this.still && kind !== 'returned') {
       return;
@@ -63,8 +96,10 @@ export class Glow {
 
   /**
    * Draws everything; whether it moves.
-   *
-   * @param marks `selected`, with how many places of each, `held` and `booked`: objects; `cursor`: an object or -1
+   * @param {View} view
+   * @param {Marks & {cursor: number}} marks `selected`, with how many places of each, `held` and `booked`: objects; `cursor`: an object or -1
+   * @param {Layers} layers
+   * @param {number} now
    */
   draw(view, marks, layers, now) {
     const { pen } = this;
@@ -78,13 +113,20 @@ export class Glow {
     return behind || this.glows.length > 0 || (pulsing && !this.still);
   }
 
-  /** Clears a canvas to its last pixel, and has the pen count in CSS pixels. */
+  /**
+   * Clears a canvas to its last pixel, and has the pen count in CSS pixels.
+   * @param {CanvasRenderingContext2D} pen
+   */
   clear(pen) {
     pen.setTransform(1, 0, 0, 1, 0, 0);
     pen.clearRect(0, 0, pen.canvas.width, pen.canvas.height);
     pen.setTransform(this.ratio, 0, 0, this.ratio, 0, 0);
   }
 
+  /**
+   * @param {View} view
+   * @param {number} now
+   */
   drawGlows(view, now) {
     const { pen, theme } = this;
     const radius = this.chart.radius * view.scale;
@@ -118,7 +160,13 @@ export class Glow {
     pen.restore();
   }
 
-  /** A seat that came back to a house that was sold out: rings that go out from it, or one still. */
+  /**
+   * A seat that came back to a house that was sold out: rings that go out from it, or one still.
+   * @param {number} x
+   * @param {number} y
+   * @param {number} radius
+   * @param {number} beatMillis
+   */
   drawReturned(x, y, radius, beatMillis) {
     const { pen, theme } = this;
     const part = beatMillis / BEAT_MILLIS;
@@ -130,7 +178,10 @@ export class Glow {
     pen.stroke();
   }
 
-  /** A soft light in a category's colour, white in the middle. */
+  /**
+   * A soft light in a category's colour, white in the middle.
+   * @param {number} category
+   */
   light(category) {
     const known = this.lights.get(category);
     if (known) {
@@ -139,7 +190,7 @@ export class Glow {
     const canvas = document.createElement('canvas');
     canvas.width = 64;
     canvas.height = 64;
-    const pen = canvas.getContext('2d');
+    const pen = /** @type {CanvasRenderingContext2D} */ (canvas.getContext('2d'));
     const color = this.ink.colors[category];
     const gradient = pen.createRadialGradient(32, 32, 0, 32, 32, 32);
     gradient.addColorStop(0, alpha(mix(color, '#ffffff', 0.85), 1));
@@ -155,6 +206,9 @@ export class Glow {
   /**
    * Names of blocks and areas, drawn only when the view or a number has changed, and now and then
    * while one moves about: meanwhile the picture moves along. Whether it has to be drawn yet.
+   * @param {View} view
+   * @param {Layers} layers
+   * @param {number} now
    */
   drawNames(view, layers, now) {
     const { chart } = this;
@@ -202,6 +256,13 @@ export class Glow {
     return false;
   }
 
+  /**
+   * @param {string} text
+   * @param {number} x
+   * @param {number} y
+   * @param {number} size
+   * @param {number} opacity
+   */
   drawName(text, x, y, size, opacity) {
     const { namesPen: pen, theme } = this;
     pen.font = `650 ${size}px ${theme.font}`;
@@ -212,6 +273,11 @@ export class Glow {
     pen.fillText(text, x, y);
   }
 
+  /**
+   * @param {View} view
+   * @param {Marks & {cursor: number}} marks
+   * @param {number} now
+   */
   drawMarks(view, marks, now) {
     const { theme } = this;
     const pulse = this.still ? 0 : (Math.sin(now / 380) + 1) / 2;
@@ -233,6 +299,13 @@ export class Glow {
     return marks.selected.size + marks.held.size + (marks.offered?.size ?? 0) > 0;
   }
 
+  /**
+   * @param {View} view
+   * @param {number} object
+   * @param {string} color
+   * @param {'ring' | 'tick' | 'star' | 'plus'} sign
+   * @param {number} pulse
+   */
   drawMark(view, object, color, sign, pulse) {
     const { pen, chart, theme } = this;
     const x = chart.x[object] * view.scale + view.x;
@@ -278,6 +351,12 @@ export class Glow {
     }
   }
 
+  /**
+   * @param {number} object
+   * @param {number} x
+   * @param {number} y
+   * @param {number} radius
+   */
   drawNumber(object, x, y, radius) {
     const { pen, theme } = this;
     const { number } = this.chart.describe(object);
@@ -288,9 +367,15 @@ export class Glow {
     pen.fillText(number, x, y + radius * 0.06);
   }
 
+  /**
+   * @param {View} view
+   * @param {number} object
+   * @param {string} color
+   * @param {number} width
+   */
   drawOutline(view, object, color, width) {
     const { pen } = this;
-    const outline = this.chart.outlines.get(object);
+    const outline = /** @type {Float32Array} */ (this.chart.outlines.get(object));
     pen.save();
     pen.translate(view.x, view.y);
     pen.scale(view.scale, view.scale);
@@ -302,6 +387,10 @@ export class Glow {
     pen.restore();
   }
 
+  /**
+   * @param {View} view
+   * @param {number} object
+   */
   drawCursor(view, object) {
     const { pen, chart, theme } = this;
     if (chart.outlines.has(object)) {
@@ -319,6 +408,13 @@ export class Glow {
   }
 }
 
+/**
+ * @param {CanvasRenderingContext2D} pen
+ * @param {number} x
+ * @param {number} y
+ * @param {number} radius
+ * @param {string} color
+ */
 function drawStar(pen, x, y, radius, color) {
   pen.beginPath();
   for (let point = 0; point < 10; point++) {
@@ -331,6 +427,7 @@ function drawStar(pen, x, y, radius, color) {
   pen.fill();
 }
 
+/** @param {Float32Array} outline */
 function spanOf(outline) {
   let left = Infinity;
   let right = -Infinity;

@@ -1,8 +1,15 @@
+// @ts-check
 import { Cells } from './map-cells.js';
 import { pointInPolygon } from './map-chart.js';
 
+/**
+ * Where a chart's objects are; `points` are those that are found by their middle, within `reach`.
+ * @typedef {{x: Float32Array, y: Float32Array, reach: number, outlines: {object: number, points: Float32Array}[], points: Uint32Array}} Geometry
+ */
+
 /** Finds the object at a point: seats by a grid of cells, larger things by their outlines. */
 export class Grid {
+  /** @param {Geometry} geometry */
   constructor({ x, y, reach, outlines, points }) {
     this.x = x;
     this.y = y;
@@ -11,7 +18,12 @@ export class Grid {
     this.cells = new Cells(x, y, points);
   }
 
-  /** The object at a point, or -1; `slack` widens small things, at most to three times their size. */
+  /**
+   * The object at a point, or -1; `slack` widens small things, at most to three times their size.
+   * @param {number} x
+   * @param {number} y
+   * @param {number} slack
+   */
   at(x, y, slack) {
     const reach = Math.min(this.reach + slack, this.reach * 3);
     const around = { left: x - reach, top: y - reach, right: x + reach, bottom: y + reach };
@@ -35,7 +47,12 @@ export class Grid {
     return -1;
   }
 
-  /** The nearest object in a direction, a unit vector, or the one given when there is none. */
+  /**
+   * The nearest object in a direction, a unit vector, or the one given when there is none.
+   * @param {number} from
+   * @param {number} dx
+   * @param {number} dy
+   */
   next(from, dx, dy) {
     let best = from;
     let least = Infinity;

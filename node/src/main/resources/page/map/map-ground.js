@@ -1,16 +1,31 @@
+// @ts-check
 import { alpha, mix } from './map-ink.js';
+
+/** @import { View } from './map-camera.js' */
+/** @import { Chart, Decoration } from './map-chart.js' */
+/** @import { Theme } from './map-theme.js' */
+
+/** @typedef {{width: number, height: number}} Size */
 
 /** What lies under the seats and never changes: the light of the stage, blocks, areas, names. */
 
 const STAGE = /stage|bühne|scène|escenario|podium|screen/i;
 
 export class Ground {
+  /** @param {Chart} chart */
   constructor(chart) {
     this.chart = chart;
     this.stage = chart.decorations.find(({ text }) => STAGE.test(text)) ?? null;
   }
 
-  /** Paints everything seen through a view; `ratio` is device pixels to a CSS pixel. */
+  /**
+   * Paints everything seen through a view; `ratio` is device pixels to a CSS pixel.
+   * @param {CanvasRenderingContext2D} pen
+   * @param {View} view
+   * @param {Size} size
+   * @param {number} ratio
+   * @param {Theme} theme
+   */
   paint(pen, view, size, ratio, theme) {
     // The last pixels may be only partly within the size: what was there must not shine through.
     pen.setTransform(1, 0, 0, 1, 0, 0);
@@ -28,6 +43,12 @@ export class Ground {
     this.paintRowNames(pen, view, size, theme);
   }
 
+  /**
+   * @param {CanvasRenderingContext2D} pen
+   * @param {View} view
+   * @param {Size} size
+   * @param {Theme} theme
+   */
   paintLight(pen, view, size, theme) {
     if (!this.stage) {
       return;
@@ -45,6 +66,11 @@ export class Ground {
     pen.fillRect(0, 0, size.width, size.height);
   }
 
+  /**
+   * @param {CanvasRenderingContext2D} pen
+   * @param {View} view
+   * @param {Theme} theme
+   */
   paintBlocks(pen, view, theme) {
     const { chart } = this;
     pen.lineJoin = 'round';
@@ -64,6 +90,11 @@ export class Ground {
     }
   }
 
+  /**
+   * @param {CanvasRenderingContext2D} pen
+   * @param {View} view
+   * @param {Theme} theme
+   */
   paintCrowds(pen, view, theme) {
     for (const { object, outline } of this.chart.crowds.values()) {
       const color = this.chart.categories[this.chart.category[object]].color;
@@ -78,6 +109,11 @@ export class Ground {
     }
   }
 
+  /**
+   * @param {CanvasRenderingContext2D} pen
+   * @param {View} view
+   * @param {Theme} theme
+   */
   paintDecorations(pen, view, theme) {
     for (const decoration of this.chart.decorations) {
       const { x, y, width, height, text, outline } = decoration;
@@ -109,6 +145,12 @@ export class Ground {
     }
   }
 
+  /**
+   * @param {CanvasRenderingContext2D} pen
+   * @param {View} view
+   * @param {Theme} theme
+   * @param {Decoration} decoration
+   */
   paintText(pen, view, theme, { x, y, width, height, text }) {
     const room = width > 0 ? width * 0.8 : this.chart.pitch * 14;
     const most = height > 0 ? height * 0.3 : this.chart.pitch * 2;
@@ -125,6 +167,12 @@ export class Ground {
     pen.letterSpacing = '0px';
   }
 
+  /**
+   * @param {CanvasRenderingContext2D} pen
+   * @param {View} view
+   * @param {Size} size
+   * @param {Theme} theme
+   */
   paintRowNames(pen, view, size, theme) {
     const radius = this.chart.radius * view.scale;
     if (radius < 5) {
@@ -144,7 +192,11 @@ export class Ground {
   }
 }
 
-/** Adds a polygon, a flat list of x and y, to the path. */
+/**
+ * Adds a polygon, a flat list of x and y, to the path.
+ * @param {CanvasRenderingContext2D} pen
+ * @param {ArrayLike<number>} points
+ */
 export function trace(pen, points) {
   pen.moveTo(points[0], points[1]);
   for (let at = 2; at < points.length; at += 2) {

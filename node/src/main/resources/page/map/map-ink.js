@@ -1,4 +1,7 @@
+// @ts-check
 /** How seats look: colours of a theme, and a sheet of stamps for one size of seat. */
+
+/** @import { Theme } from './map-theme.js' */
 
 export const FREE = 0;
 export const HELD = 1;
@@ -16,7 +19,10 @@ const STATUS_BITS = 0x3f;
 const NOT_FOR_SALE_BIT = 0x40;
 const BLOCKED_BIT = 0x80;
 
-/** The look of a state byte as the feed has it. */
+/**
+ * The look of a state byte as the feed has it.
+ * @param {number} state
+ */
 export function lookOf(state) {
   if (state & (NOT_FOR_SALE_BIT | BLOCKED_BIT) && (state & STATUS_BITS) === 0) {
     return OFF;
@@ -24,19 +30,30 @@ export function lookOf(state) {
   return Math.min(state & STATUS_BITS, 3) === 3 ? OTHER : state & STATUS_BITS;
 }
 
-/** A CSS colour as three numbers. */
+/** What reads colours; made when it is first needed. @type {CanvasRenderingContext2D | undefined} */
+let colorReader;
+
+/**
+ * A CSS colour as three numbers.
+ * @param {string} color
+ */
 export function rgb(color) {
-  const probe = (rgb.probe ??= document.createElement('canvas').getContext('2d'));
+  const probe = (colorReader ??= /** @type {CanvasRenderingContext2D} */ (document.createElement('canvas').getContext('2d')));
   probe.fillStyle = '#888888';
   probe.fillStyle = color;
   const known = probe.fillStyle;
   if (known.startsWith('#')) {
     return [1, 3, 5].map((at) => parseInt(known.slice(at, at + 2), 16));
   }
-  return known.match(/[\d.]+/g).slice(0, 3).map(Number);
+  return /** @type {string[]} */ (known.match(/[\d.]+/g)).slice(0, 3).map(Number);
 }
 
-/** A colour between two, `part` of the way to the second; below 0 farther away from it. */
+/**
+ * A colour between two, `part` of the way to the second; below 0 farther away from it.
+ * @param {string} one
+ * @param {string} other
+ * @param {number} part
+ */
 export function mix(one, other, part) {
   const from = rgb(one);
   const to = rgb(other);
@@ -44,7 +61,10 @@ export function mix(one, other, part) {
   return `rgb(${channels.join(' ')})`;
 }
 
-/** How light a colour looks: from 0 for black to 1 for white. */
+/**
+ * How light a colour looks: from 0 for black to 1 for white.
+ * @param {string} color
+ */
 function lightness(color) {
   const [red, green, blue] = rgb(color).map((value) => {
     const part = value / 255;
@@ -53,24 +73,37 @@ function lightness(color) {
   return 0.2126 * red + 0.7152 * green + 0.0722 * blue;
 }
 
-/** Near black or white: what can be read better on a colour. */
+/**
+ * Near black or white: what can be read better on a colour.
+ * @param {string} color
+ */
 function readableOn(color) {
   return lightness(color) > 0.18 ? '#0b0e16' : '#ffffff';
 }
 
-/** A colour for a light ground: black in yellow makes brown, so white is taken out first. */
+/**
+ * A colour for a light ground: black in yellow makes brown, so white is taken out first.
+ * @param {string} color
+ */
 function deepen(color) {
   const deep = mix(color, '#ffffff', -0.4);
   const excess = lightness(deep) / MOST_LIGHTNESS;
   return excess > 1 ? mix(deep, '#000000', 1 - excess ** -0.45) : deep;
 }
 
+/**
+ * @param {string} color
+ * @param {number} opacity
+ */
 export function alpha(color, opacity) {
   return `rgb(${rgb(color).join(' ')} / ${opacity})`;
 }
 
 export class Ink {
-  /** `theme` has `dark`, `ground`, `text`, `muted` and `light`, CSS colours. */
+  /**
+   * @param {Theme} theme
+   * @param {{color: string}[]} categories
+   */
   constructor(theme, categories) {
     this.theme = theme;
     this.colors = categories.map(({ color }) => (theme.dark ? color : deepen(color)));
@@ -78,10 +111,15 @@ export class Ink {
     this.taken = this.colors.map((color) => mix(color, theme.ground, theme.dark ? 0.76 : 0.8));
     this.dim = this.colors.map((color) => mix(color, theme.ground, theme.dark ? 0.68 : 0.62));
     this.held = this.colors.map((color) => (theme.dark ? mix(color, theme.text, 0.18) : color));
+    /** @type {Stamps | null} */
     this.stamps = null;
   }
 
-  /** The colour of a category in a look. */
+  /**
+   * The colour of a category in a look.
+   * @param {number} category
+   * @param {number} look
+   */
   color(category, look) {
     switch (look) {
       case FREE:
@@ -97,7 +135,10 @@ export class Ink {
     }
   }
 
-  /** The stamps for seats of a radius in device pixels. */
+  /**
+   * The stamps for seats of a radius in device pixels.
+   * @param {number} radius
+   */
   stampsOf(radius) {
     if (this.stamps?.radius !== radius) {
       this.stamps = new Stamps(this, radius);
@@ -105,7 +146,15 @@ export class Ink {
     return this.stamps;
   }
 
-  /** A seat too small for a shape. */
+  /**
+   * A seat too small for a shape.
+   * @param {CanvasRenderingContext2D} pen
+   * @param {number} category
+   * @param {number} look
+   * @param {number} radius
+   * @param {number} x
+   * @param {number} y
+   */
   dot(pen, category, look, radius, x, y) {
     const half = radius * DOT_SIZES[look];
     pen.fillStyle = this.color(category, look);
@@ -115,6 +164,10 @@ export class Ink {
 
 /** Pictures of seats of one size, in every look, cut once. */
 class Stamps {
+  /**
+   * @param {Ink} ink
+   * @param {number} radius
+   */
   constructor(ink, radius) {
     this.radius = radius;
     /** The edge of a stamp: the seat, and what is blurred around it. */
@@ -122,7 +175,7 @@ class Stamps {
     this.canvas = document.createElement('canvas');
     this.canvas.width = this.cell * ink.colors.length;
     this.canvas.height = this.cell * LOOKS * 2;
-    const pen = this.canvas.getContext('2d');
+    const pen = /** @type {CanvasRenderingContext2D} */ (this.canvas.getContext('2d'));
     for (let category = 0; category < ink.colors.length; category++) {
       for (let look = 0; look < LOOKS; look++) {
         for (let accessible = 0; accessible < 2; accessible++) {
@@ -138,6 +191,14 @@ class Stamps {
     }
   }
 
+  /**
+   * @param {CanvasRenderingContext2D} pen
+   * @param {number} category
+   * @param {number} look
+   * @param {number} accessible
+   * @param {number} x
+   * @param {number} y
+   */
   press(pen, category, look, accessible, x, y) {
     const { cell } = this;
     pen.drawImage(
@@ -154,7 +215,15 @@ class Stamps {
   }
 }
 
-/** Draws a seat around the origin: each look has a shape of its own, not only a colour. */
+/**
+ * Draws a seat around the origin: each look has a shape of its own, not only a colour.
+ * @param {CanvasRenderingContext2D} pen
+ * @param {Ink} ink
+ * @param {number} category
+ * @param {number} look
+ * @param {number} radius
+ * @param {boolean} accessible
+ */
 function drawSeat(pen, ink, category, look, radius, accessible) {
   const color = ink.color(category, look);
   pen.fillStyle = color;
@@ -201,7 +270,12 @@ function drawSeat(pen, ink, category, look, radius, accessible) {
   }
 }
 
-/** A disc, or for accessible places a rounded square. */
+/**
+ * A disc, or for accessible places a rounded square.
+ * @param {CanvasRenderingContext2D} pen
+ * @param {number} radius
+ * @param {boolean} accessible
+ */
 function shape(pen, radius, accessible) {
   pen.beginPath();
   if (accessible) {

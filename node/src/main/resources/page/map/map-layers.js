@@ -1,6 +1,17 @@
+// @ts-check
 import { DIM, FREE, OFF, lookOf } from './map-ink.js';
 import { Painter } from './map-painter.js';
 import { Sheet, sameView } from './map-sheet.js';
+
+/** @import { View } from './map-camera.js' */
+/** @import { Chart, Crowd } from './map-chart.js' */
+/** @import { Ground } from './map-ground.js' */
+/** @import { Ink } from './map-ink.js' */
+
+/**
+ * @typedef {{held: number, booked: number, left: number, off: boolean, marks: number[]}} CrowdCount
+ * @typedef {{sheet: Sheet, next: number, painted: number, millis: number, changed: Set<number>}} Job
+ */
 
 /** Why visitors cannot have something: it is for others, or has no price. */
 export const KEPT = 1;
@@ -18,6 +29,11 @@ const MOST_MENDED = 300;
  * everything takes longer than a frame. What changes is painted anew in place.
  */
 export class Layers {
+  /**
+   * @param {HTMLCanvasElement[]} canvases
+   * @param {Chart} chart
+   * @param {Ground} ground
+   */
   constructor(canvases, chart, ground) {
     this.chart = chart;
     this.ground = ground;
@@ -25,23 +41,32 @@ export class Layers {
     this.sheets = canvases.map((canvas) => new Sheet(canvas));
     this.front = this.sheets[0];
     this.back = this.sheets[1];
+    /** @type {Uint8Array} */
     this.states = new Uint8Array(chart.count);
     /** Why visitors cannot have what is free: `KEPT` for others, or `UNPRICED`; 0 where they can. */
     this.withheld = new Uint8Array(chart.count);
     /** Whether the states are known. */
     this.known = false;
+    /** @type {Map<number, CrowdCount>} */
     this.crowdCounts = new Map();
+    /** @type {number[]} */
     this.highlight = [];
     this.ratio = 1;
     this.size = { width: 1, height: 1 };
+    /** @type {Job | null} */
     this.job = null;
     this.stale = true;
     /** How long a seat takes, as the pictures have shown so far. */
     this.seatMillis = 0.002;
-    /** The spots that changed since they were painted. */
+    /** The spots that changed since they were painted. @type {Set<number>} */
     this.changed = new Set();
   }
 
+  /**
+   * @param {number} width
+   * @param {number} height
+   * @param {number} ratio
+   */
   resize(width, height, ratio) {
     this.size = { width, height };
     this.ratio = ratio;
@@ -49,12 +74,16 @@ export class Layers {
     this.invalidate();
   }
 
+  /** @param {Ink} ink */
   setInk(ink) {
     this.painter.ink = ink;
     this.invalidate();
   }
 
-  /** Shows some categories brighter than the others; none for all alike. */
+  /**
+   * Shows some categories brighter than the others; none for all alike.
+   * @param {number[]} categories
+   */
   setHighlight(categories) {
     if (this.highlight.join() !== categories.join()) {
       this.highlight = categories;
@@ -62,6 +91,7 @@ export class Layers {
     }
   }
 
+  /** @param {number} category */
   isDim(category) {
     return this.highlight.length > 0 && !this.highlight.includes(category);
   }
@@ -73,13 +103,17 @@ export class Layers {
     this.changed.clear();
   }
 
-  /** A spot has to be painted again, unless everything will be. */
+  /**
+   * A spot has to be painted again, unless everything will be.
+   * @param {number} spot
+   */
   touch(spot) {
     if (!this.stale || this.job) {
       this.changed.add(spot);
     }
   }
 
+  /** @param {Uint8Array} states */
   setStates(states) {
     this.states = states;
     this.known = true;
@@ -88,9 +122,8 @@ export class Layers {
 
   /**
    * Takes what visitors cannot have.
-   *
-   * @param kept what is kept for others: of each run of objects the first, and how many
-   * @param unpriced indexes of categories without a price
+   * @param {number[]} kept what is kept for others: of each run of objects the first, and how many
+   * @param {number[]} unpriced indexes of categories without a price
    */
   withhold(kept, unpriced) {
     const without = new Set(unpriced);
@@ -102,20 +135,33 @@ export class Layers {
     this.crowdCounts.forEach(({ held, booked }, object) => this.setCrowd(object, held, booked));
   }
 
-  /** The look of an object for this visitor, now or in another state. */
+  /**
+   * The look of an object for this visitor, now or in another state.
+   * @param {number} object
+   * @param {number} state
+   */
   lookOf(object, state = this.states[object]) {
     const look = lookOf(state);
     return look === FREE && this.withheld[object] ? OFF : look;
   }
 
+  /**
+   * @param {number} object
+   * @param {number} state
+   */
   setState(object, state) {
     this.states[object] = state;
     this.touch(this.painter.dots + object);
   }
 
-  /** Takes how many places of an area are held and booked; its state says whether it is for sale. */
+  /**
+   * Takes how many places of an area are held and booked; its state says whether it is for sale.
+   * @param {number} object
+   * @param {number} held
+   * @param {number} booked
+   */
   setCrowd(object, held, booked) {
-    const crowd = this.chart.crowds.get(object);
+    const crowd = /** @type {Crowd} */ (this.chart.crowds.get(object));
     const per = crowd.x.length / crowd.capacity;
     const before = this.crowdOf(object);
     const marks = [Math.ceil(booked * per), Math.ceil((booked + held) * per)];
@@ -134,13 +180,20 @@ export class Layers {
     }
   }
 
-  /** How an area is: places `held`, `booked` and `left`, whether it is `off` sale, its dots' `marks`. */
+  /**
+   * How an area is: places `held`, `booked` and `left`, whether it is `off` sale, its dots' `marks`.
+   * @param {number} object
+   * @returns {CrowdCount}
+   */
   crowdOf(object) {
     return this.crowdCounts.get(object)
       ?? { held: 0, booked: 0, left: this.chart.capacity(object), off: false, marks: [0, 0] };
   }
 
-  /** Brings the picture to a view; whether it has to be called again soon. */
+  /**
+   * Brings the picture to a view; whether it has to be called again soon.
+   * @param {View} view
+   */
   show(view) {
     if (sameView(this.front.view, view) && !this.stale) {
       this.leaveJob();
@@ -168,7 +221,10 @@ export class Layers {
     return this.mend() || !sameView(this.front.view, view);
   }
 
-  /** How many seats are within a view. */
+  /**
+   * How many seats are within a view.
+   * @param {View} view
+   */
   visible({ scale, x, y }) {
     const left = -x / scale;
     const top = -y / scale;
@@ -185,6 +241,10 @@ export class Layers {
     return count;
   }
 
+  /**
+   * @param {Sheet} sheet
+   * @param {View} view
+   */
   begin(sheet, view) {
     const { size, ratio, painter } = this;
     sheet.begin(view, (pen) => this.ground.paint(pen, view, size, ratio, painter.ink.theme));
@@ -194,9 +254,12 @@ export class Layers {
     this.changed = new Set();
   }
 
-  /** Paints on until a time; whether the picture is done. */
+  /**
+   * Paints on until a time; whether the picture is done.
+   * @param {number} deadline
+   */
   proceed(deadline) {
-    const { job, painter } = this;
+    const { job, painter } = /** @type {{job: Job, painter: Painter}} */ (this);
     const { sheet } = job;
     const begun = performance.now();
     do {
@@ -232,7 +295,10 @@ export class Layers {
     return this.changed.size > 0;
   }
 
-  /** How an object looks now. */
+  /**
+   * How an object looks now.
+   * @param {number} object
+   */
   look(object) {
     const look = this.lookOf(object);
     return look === FREE && this.isDim(this.chart.category[object]) ? DIM : look;

@@ -1,26 +1,42 @@
+// @ts-check
 import { AREA } from './map-chart.js';
 import { FREE, HELD, TAKEN } from './map-ink.js';
+
+/** @import { Chart, Crowd } from './map-chart.js' */
+/** @import { Counts } from './map-counts.js' */
+/** @import { Changes, Snapshot } from './map-feed.js' */
+/** @import { Glow, GlowKind } from './map-glow.js' */
+/** @import { Layers } from './map-layers.js' */
 
 const MOST_LIT_PLACES = 12;
 
 /** Brings what the feed says into the picture and the counts, and lights up what has changed. */
 export class News {
+  /**
+   * @param {Chart} chart
+   * @param {Layers} layers
+   * @param {Glow} glow
+   * @param {Counts} counts
+   */
   constructor(chart, layers, glow, counts) {
     this.chart = chart;
     this.layers = layers;
     this.glow = glow;
     this.counts = counts;
-    /** The names of the statuses; undefined until the first news. */
+    /** The names of the statuses; undefined until the first news. @type {string[] | undefined} */
     this.statuses = undefined;
     this.fenced = false;
     this.soldOut = false;
-    /** What visitors cannot have, as it was told last. */
+    /** What visitors cannot have, as it was told last. @type {{kept: number[], unpriced: number[]}} */
     this.withheld = { kept: [], unpriced: [] };
-    /** Objects that came back since this was last asked for, while the house was sold out. */
+    /** Objects that came back since this was last asked for, while the house was sold out. @type {number[]} */
     this.returned = [];
   }
 
-  /** Takes what is `kept` for others, or which categories are `unpriced`; what is left out stays as it is. */
+  /**
+   * Takes what is `kept` for others, or which categories are `unpriced`; what is left out stays as it is.
+   * @param {{kept?: number[], unpriced?: number[]}} told
+   */
   withhold(told) {
     const before = JSON.stringify(this.withheld);
     this.withheld = { ...this.withheld, ...told };
@@ -34,7 +50,10 @@ export class News {
     }
   }
 
-  /** Takes a `snapshot` or `changes` of the feed. */
+  /**
+   * Takes a `snapshot` or `changes` of the feed.
+   * @param {Snapshot | Changes} message
+   */
   take(message) {
     const wasSoldOut = this.soldOut;
     this.statuses = message.statuses ?? this.statuses;
@@ -47,6 +66,7 @@ export class News {
     this.soldOut = this.counts.free() === 0;
   }
 
+  /** @param {Snapshot} snapshot */
   takeSnapshot({ states, areas }) {
     const { layers } = this;
     if (layers.known) {
@@ -59,6 +79,10 @@ export class News {
     this.counts.reset(layers);
   }
 
+  /**
+   * @param {Changes} changes
+   * @param {boolean} wasSoldOut
+   */
   takeChanges({ objects, states, areas }, wasSoldOut) {
     const { layers } = this;
     const now = performance.now();
@@ -85,9 +109,16 @@ export class News {
     }
   }
 
+  /**
+   * @param {number} object
+   * @param {number} held
+   * @param {number} booked
+   * @param {number} now
+   * @param {boolean} wasSoldOut
+   */
   takeArea(object, held, booked, now, wasSoldOut) {
     const { layers } = this;
-    const crowd = this.chart.crowds.get(object);
+    const crowd = /** @type {Crowd} */ (this.chart.crowds.get(object));
     const before = layers.crowdOf(object);
     layers.setCrowd(object, held, booked);
     const after = layers.crowdOf(object);
@@ -104,19 +135,34 @@ export class News {
     }
   }
 
-  /** Lights a seat up that has just gone or come back. */
+  /**
+   * Lights a seat up that has just gone or come back.
+   * @param {number} object
+   * @param {number} before
+   * @param {number} after
+   * @param {number} now
+   */
   lightChange(object, before, after, now) {
-    const kind = { [FREE]: 'freed', [HELD]: 'held', [TAKEN]: 'sold' }[after];
+    const kind = /** @type {Record<number, GlowKind | undefined>} */ ({ [FREE]: 'freed', [HELD]: 'held', [TAKEN]: 'sold' })[after];
     if (before !== after && kind) {
       this.light(object, kind, now);
     }
   }
 
+  /**
+   * @param {number} object
+   * @param {GlowKind} kind
+   * @param {number} now
+   */
   light(object, kind, now) {
     const { x, y, category } = this.chart;
     this.glow.add(x[object], y[object], category[object], kind, now);
   }
 
+  /**
+   * @param {Uint8Array} before
+   * @param {Uint8Array} after
+   */
   lightDifferences(before, after) {
     const { layers } = this;
     const now = performance.now();

@@ -1,3 +1,4 @@
+// @ts-check
 const WINDOW_FRAMES = 40;
 const SLOW_MILLIS = 24;
 const PAUSE_MILLIS = 250;
@@ -18,7 +19,11 @@ export class Pace {
     this.slow = 0;
   }
 
-  /** Takes note of a frame; whether the factor has changed. */
+  /**
+   * Takes note of a frame; whether the factor has changed.
+   * @param {number} now
+   * @param {boolean} moving
+   */
   frame(now, moving) {
     const interval = now - this.last;
     this.last = now;

@@ -1,7 +1,13 @@
+// @ts-check
 import { Cells } from './map-cells.js';
 import { AREA, SEAT } from './map-chart.js';
 import { trace } from './map-ground.js';
 import { DIM, FREE, HELD, OFF, TAKEN, alpha } from './map-ink.js';
+
+/** @import { View } from './map-camera.js' */
+/** @import { Box, Chart, Crowd } from './map-chart.js' */
+/** @import { Ink } from './map-ink.js' */
+/** @import { Sheet } from './map-sheet.js' */
 
 /** Radius in CSS pixels from which seats have their numbers. */
 const NUMBER_RADIUS = 9;
@@ -9,7 +15,7 @@ const NUMBER_RADIUS = 9;
 const DOT_RADIUS = 1.6;
 const LEAST_RADIUS = 0.7;
 const LEAST_CROWD_RADIUS = 0.6;
-/** How large the dots of an area are that are not free. */
+/** How large the dots of an area are that are not free. @type {Record<number, number | undefined>} */
 const CROWD_SIZES = { [HELD]: 0.75, [TAKEN]: 0.6, [OFF]: 0.4 };
 /** How far the name of a table or booth may reach out of it, in radii of a seat. */
 const NAME_REACH = 3.5;
@@ -23,12 +29,17 @@ const DOT = 4;
  * that reach into its pixels, in the order of a new picture: the two are alike to the pixel.
  */
 export class Painter {
-  /** @param house knows the `look(object)` of everything, and `crowdOf(object)` */
+  /**
+   * @param {Chart} chart
+   * @param {{look(object: number): number, crowdOf(object: number): {marks: number[]}}} house
+   */
   constructor(chart, house) {
     this.chart = chart;
     this.house = house;
-    this.ink = null;
+    /** Set before anything is painted. @type {Ink} */
+    this.ink = /** @type {never} */ (null);
     const crowds = [...chart.crowds.values()];
+    /** @type {Crowd[]} */
     this.crowds = crowds.flatMap((crowd) => new Array(crowd.x.length).fill(crowd));
     this.crowdRadius = Math.max(0, ...crowds.map(({ radius }) => radius));
     /** How many dots the areas have; the spot of an object is its index behind them. */
@@ -44,8 +55,9 @@ export class Painter {
     this.x.set(chart.x, this.dots);
     this.y.set(chart.y, this.dots);
     this.kind.set(chart.kind, this.dots);
+    /** @type {number[]} */
     const small = [];
-    /** Tables and booths by their spots: the box of each in the drawing. */
+    /** Tables and booths by their spots: the box of each in the drawing. @type {Map<number, Box>} */
     this.things = new Map();
     this.kind.forEach((kind, spot) => {
       if (kind === SEAT || kind === DOT) {
@@ -57,14 +69,22 @@ export class Painter {
     this.cells = new Cells(this.x, this.y, small);
   }
 
-  /** Makes ready for a sheet that has a new view. */
+  /**
+   * Makes ready for a sheet that has a new view.
+   * @param {Sheet} sheet
+   */
   begin(sheet) {
     /** A seat's radius in pixels, and the pictures of such seats; none where they are dots. */
     sheet.radius = Math.max(LEAST_RADIUS, this.chart.radius * sheet.scale);
     sheet.stamps = sheet.radius < DOT_RADIUS ? null : this.ink.stampsOf(sheet.radius);
   }
 
-  /** Paints a spot as a sheet shows it; whether it is in sight. */
+  /**
+   * Paints a spot as a sheet shows it; whether it is in sight.
+   * @param {CanvasRenderingContext2D} pen
+   * @param {Sheet} sheet
+   * @param {number} spot
+   */
   paint(pen, sheet, spot) {
     const kind = this.kind[spot];
     if (kind === AREA) {
@@ -89,7 +109,12 @@ export class Painter {
     return true;
   }
 
-  /** Paints the pixels of some spots anew; `draft` is a sheet that nobody sees. */
+  /**
+   * Paints the pixels of some spots anew; `draft` is a sheet that nobody sees.
+   * @param {Sheet} sheet
+   * @param {Sheet} draft
+   * @param {number[]} spots
+   */
   mend(sheet, draft, spots) {
     const boxes = spots.map((spot) => this.boxOf(sheet, spot)).map(({ left, top, right, bottom }) => ({
       left: Math.max(0, Math.floor(left)),
@@ -103,11 +128,15 @@ export class Painter {
     }
   }
 
-  /** The spots that reach into boxes of a sheet's pixels, in the order in which they are painted. */
+  /**
+   * The spots that reach into boxes of a sheet's pixels, in the order in which they are painted.
+   * @param {Sheet} sheet
+   * @param {Box[]} boxes
+   */
   spotsIn(sheet, boxes) {
     const { scale, x, y } = sheet;
     const reach = Math.max(reachOfSeat(sheet), reachOfDot(this.crowdRadius, sheet));
-    const things = [...this.things.keys()].map((spot) => [spot, this.boxOf(sheet, spot)]);
+    const things = [...this.things.keys()].map((spot) => /** @type {const} */ ([spot, this.boxOf(sheet, spot)]));
     const found = new Set();
     for (const box of boxes) {
       const near = this.cells.near({
@@ -122,7 +151,11 @@ export class Painter {
     return Uint32Array.from(found).sort();
   }
 
-  /** The pixels of a sheet that a spot may touch, however it looks. */
+  /**
+   * The pixels of a sheet that a spot may touch, however it looks.
+   * @param {Sheet} sheet
+   * @param {number} spot
+   */
   boxOf(sheet, spot) {
     const thing = this.things.get(spot);
     const reach = thing ? reachOfEdge(this.chart, sheet) : this.reachOf(sheet, spot);
@@ -136,10 +169,21 @@ export class Painter {
     };
   }
 
+  /**
+   * @param {Sheet} sheet
+   * @param {number} spot
+   */
   reachOf(sheet, spot) {
     return spot < this.dots ? reachOfDot(this.crowds[spot].radius, sheet) : reachOfSeat(sheet);
   }
 
+  /**
+   * @param {CanvasRenderingContext2D} pen
+   * @param {Sheet} sheet
+   * @param {number} spot
+   * @param {number} x
+   * @param {number} y
+   */
   paintDot(pen, { scale }, spot, x, y) {
     const { object, first, radius } = this.crowds[spot];
     const [booked, held] = this.house.crowdOf(object).marks;
@@ -159,6 +203,13 @@ export class Painter {
     }
   }
 
+  /**
+   * @param {CanvasRenderingContext2D} pen
+   * @param {Sheet} sheet
+   * @param {number} object
+   * @param {number} x
+   * @param {number} y
+   */
   paintSeat(pen, { radius, stamps, ratio }, object, x, y) {
     const { chart } = this;
     const look = this.house.look(object);
@@ -179,7 +230,12 @@ export class Painter {
     }
   }
 
-  /** A table or booth: its outline, or a larger disc. */
+  /**
+   * A table or booth: its outline, or a larger disc.
+   * @param {CanvasRenderingContext2D} pen
+   * @param {Sheet} sheet
+   * @param {number} object
+   */
   paintThing(pen, { view, scale, x, y }, object) {
     const { chart } = this;
     const look = this.house.look(object);
@@ -194,7 +250,7 @@ export class Painter {
       pen.arc(chart.x[object], chart.y[object], reach, 0, 2 * Math.PI);
     }
     pen.lineJoin = 'round';
-    pen.lineWidth = Math.max(1.4 / view.scale, chart.radius * 0.3);
+    pen.lineWidth = Math.max(1.4 / /** @type {View} */ (view).scale, chart.radius * 0.3);
     pen.strokeStyle = color;
     if (look === FREE || look === DIM) {
       pen.fillStyle = color;
@@ -214,7 +270,7 @@ export class Painter {
     }
     const { number } = chart.describe(object);
     const size = chart.radius * 2.6;
-    if (size * view.scale > 8 && number.length < 5) {
+    if (size * /** @type {View} */ (view).scale > 8 && number.length < 5) {
       pen.font = `600 ${size}px ${this.ink.theme.font}`;
       pen.textAlign = 'center';
       pen.textBaseline = 'middle';
@@ -224,7 +280,11 @@ export class Painter {
     pen.setTransform(1, 0, 0, 1, 0, 0);
   }
 
-  /** The small dot of what is sold, in a thing whose outline says nothing of that. */
+  /**
+   * The small dot of what is sold, in a thing whose outline says nothing of that.
+   * @param {CanvasRenderingContext2D} pen
+   * @param {number} object
+   */
   paintSoldDot(pen, object) {
     const { x, y, radius } = this.chart;
     pen.beginPath();
@@ -234,20 +294,33 @@ export class Painter {
   }
 }
 
+/** @param {Sheet} sheet */
 function reachOfSeat({ radius, stamps }) {
   return stamps ? stamps.cell / 2 : radius;
 }
 
+/**
+ * @param {number} radius
+ * @param {Sheet} sheet
+ */
 function reachOfDot(radius, { scale }) {
   return Math.max(LEAST_CROWD_RADIUS, radius * scale) + 1;
 }
 
-/** Half of the line around a table or booth, and a pixel that it only grazes. */
+/**
+ * Half of the line around a table or booth, and a pixel that it only grazes.
+ * @param {Chart} chart
+ * @param {Sheet} sheet
+ */
 function reachOfEdge({ radius }, { scale, ratio }) {
   return Math.max(0.7 * ratio, radius * 0.15 * scale) + 1;
 }
 
-/** What a table or booth takes of the drawing, with its name. */
+/**
+ * What a table or booth takes of the drawing, with its name.
+ * @param {Chart} chart
+ * @param {number} object
+ */
 function boxOfThing(chart, object) {
   const reach = NAME_REACH * chart.radius;
   const box = {
@@ -266,6 +339,10 @@ function boxOfThing(chart, object) {
   return box;
 }
 
+/**
+ * @param {Box} one
+ * @param {Box} other
+ */
 function overlap(one, other) {
   return one.left < other.right && one.right > other.left && one.top < other.bottom && one.bottom > other.top;
 }

@@ -1,6 +1,8 @@
+// @ts-check
 /** Small pictures of statuses: each has a shape of its own, for cards, lists and legends. */
 
 const TICK = '<path d="M4.4 7.2l1.9 2 3.4-4" fill="none" stroke="var(--sign-ground)" stroke-width="1.7" stroke-linecap="round"/>';
+/** @type {Record<string | number, string>} */
 const SHAPES = {
   0: '<circle cx="7" cy="7" r="5.6" fill="currentColor"/>',
   1: '<circle cx="7" cy="7" r="4.7" fill="none" stroke="currentColor" stroke-width="1.8"/>',
@@ -14,7 +16,11 @@ const SHAPES = {
   wheelchair: '<rect x="1.8" y="1.8" width="10.4" height="10.4" rx="3" fill="currentColor"/>',
 };
 
-/** A sign as an SVG element; `name` is a look of map-ink.js or one of the visitor's marks. */
+/**
+ * A sign as an SVG element; `name` is a look of map-ink.js or one of the visitor's marks.
+ * @param {string | number} name
+ * @param {string} color
+ */
 export function sign(name, color) {
   const svg = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
   svg.setAttribute('viewBox', '0 0 14 14');

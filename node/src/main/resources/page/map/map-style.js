@@ -1,3 +1,4 @@
+// @ts-check
 /** The element's own style, and what it is made of; colours come from map-theme.js. */
 export const STYLE = new CSSStyleSheet();
 STYLE.replaceSync(`

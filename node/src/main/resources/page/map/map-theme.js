@@ -1,5 +1,9 @@
+// @ts-check
 /** The colours of a map: the page's custom properties, and where it has none, a palette. */
 
+/** @typedef {ReturnType<typeof readTheme>} Theme */
+
+/** @type {Record<string, string>} */
 const DARK = {
   'map-ground': '#0a0c13', text: '#f1f3f9', muted: '#8e96aa', 'stage-light': '#ffbf78',
   mine: '#ffffff', good: '#62d69d', block: '#10131c', 'block-edge': '#1b2030',
@@ -7,6 +11,7 @@ const DARK = {
   tip: '#1d2232f5', line: '#ffffff24', panel: '#11141e', raised: '#191d2a', accent: '#ffb85c',
   'accent-text': '#23170a', warn: '#ff8d72',
 };
+/** @type {Record<string, string>} */
 const LIGHT = {
   'map-ground': '#f3f4f8', text: '#161b29', muted: '#5b6478', 'stage-light': '#ffb45a',
   mine: '#1b2233', good: '#0f7a49', block: '#fbfcfe', 'block-edge': '#dfe3ec',
@@ -16,7 +21,11 @@ const LIGHT = {
 };
 const NAMES = Object.keys(DARK);
 
-/** Whether an element is to be dark: it says so, or its page, or the visitor's system. */
+/**
+ * Whether an element is to be dark: it says so, or its page, or the visitor's system.
+ * @param {HTMLElement} element
+ * @param {CSSStyleDeclaration} style
+ */
 function isDark(element, style) {
   const wanted = element.getAttribute('theme');
   if (wanted === 'dark' || wanted === 'light') {
@@ -29,12 +38,14 @@ function isDark(element, style) {
 /**
  * Reads the colours for an element, and sets them on it under names of their own for its style:
  * `--s-text` and so on.
+ * @param {HTMLElement} element
  */
 export function readTheme(element) {
   const style = getComputedStyle(element);
   const dark = isDark(element, style);
   const palette = dark ? DARK : LIGHT;
   const own = element.getAttribute('theme') === 'dark' || element.getAttribute('theme') === 'light';
+  /** @type {Record<string, string>} */
   const colors = {};
   for (const name of NAMES) {
     const fromPage = own ? '' : style.getPropertyValue(`--${name}`).trim();

@@ -1,3 +1,4 @@
+// @ts-check
 import { sign } from './map-signs.js';
 import { textsOf } from './texts.js';
 
@@ -5,18 +6,22 @@ const text = textsOf('map');
 
 /** The small card beside the pointer or the keyboard's cursor that tells what is there. */
 export class Tip {
+  /** @param {HTMLElement} card */
   constructor(card) {
     this.card = card;
   }
 
   hide() {
-    this.card.style.opacity = 0;
+    this.card.style.opacity = '0';
   }
 
   /**
    * Shows what an object is, above or below a point.
-   *
-   * @param told what describe of map-words.js says
+   * @param {import('./map-words.js').Told} told what describe of map-words.js says
+   * @param {number} x
+   * @param {number} y
+   * @param {number} reach
+   * @param {{width: number}} room
    */
   show(told, x, y, reach, room) {
     const title = document.createElement('b');
@@ -40,6 +45,6 @@ export class Tip {
     const left = Math.min(room.width - width - 8, Math.max(8, x - width / 2));
     const above = y - height - reach;
     this.card.style.transform = `translate(${left}px, ${above < 8 ? y + reach : above}px)`;
-    this.card.style.opacity = 1;
+    this.card.style.opacity = '1';
   }
 }
