@@ -1,3 +1,4 @@
+// @ts-check
 /**
  * Lit as the pages import it: what changes on a page goes on changing when a browser has translated it.
  *
@@ -6,6 +7,7 @@
  * node, and behind each value stands a comment, which translators leave alone.
  */
 import { html as plainHtml, svg as plainSvg } from 'lit/index.js';
+// @ts-expect-error The checker is told where Lit is, but not where its parts are.
 import { Directive, directive } from 'lit-html/directive.js';
 
 export * from 'lit/index.js';
@@ -13,15 +15,21 @@ export * from 'lit/index.js';
 const END = '<?>';
 
 const text = directive(class extends Directive {
+  /** @param {string | number} value */
   render(value) {
     if (value !== this.value) {
-      this.node = document.createTextNode(value);
+      this.node = document.createTextNode(/** @type {string} */ (value));
+      /** @type {string | number | undefined} */
       this.value = value;
     }
     return this.node;
   }
 });
 
+/**
+ * @param {unknown} value
+ * @returns {unknown}
+ */
 function lasting(value) {
   if (Array.isArray(value)) {
     return value.map(lasting);
@@ -29,7 +37,10 @@ function lasting(value) {
   return (typeof value === 'string' && value !== '') || typeof value === 'number' ? text(value) : value;
 }
 
-/** A template's strings with the comments, and which of its values are between tags, not in one. */
+/**
+ * A template's strings with the comments, and which of its values are between tags, not in one.
+ * @param {TemplateStringsArray} strings
+ */
 function prepare(strings) {
   let inTag = false;
   const between = strings.slice(0, -1).map((string) => {
@@ -41,6 +52,11 @@ function prepare(strings) {
   return { strings: Object.assign(ended, { raw: ended }), between };
 }
 
+/**
+ * @template R
+ * @param {(strings: TemplateStringsArray, ...values: unknown[]) => R} plain
+ * @returns {(strings: TemplateStringsArray, ...values: unknown[]) => R}
+ */
 function lastingTemplates(plain) {
   const known = new WeakMap();
   return (strings, ...values) => {

@@ -1,5 +1,16 @@
+// @ts-check
 import { language } from './language.js';
 import { AREA } from './map-chart.js';
+
+/** @import { Chart } from './map-chart.js' */
+
+/**
+ * @typedef {{level: number, key: string, parent: string, objects: number[]}} Common
+ * @typedef {Common & {object: number}} Leaf
+ * @typedef {Common & {object?: undefined, name: string, cache: {children?: ListNode[]}}} Group
+ * @typedef {Leaf | Group} ListNode
+ * @typedef {ListNode & {size: number, position: number}} SeenNode
+ */
 
 /**
  * A venue as a tree of three levels, for those who do not use the picture: sections, their rows,
@@ -9,27 +20,37 @@ import { AREA } from './map-chart.js';
  * made when they are first asked for.
  */
 export class ListModel {
+  /** @param {Chart} chart */
   constructor(chart) {
     this.chart = chart;
+    /** @type {Set<string>} */
     this.open = new Set();
     this.onlyFree = false;
-    /** The categories that are shown, by their indexes; null for all. */
+    /** The categories that are shown, by their indexes; null for all. @type {Set<number> | null} */
     this.wanted = null;
     this.sections = sectionsOf(chart);
   }
 
-  /** Shows some categories only, by their keys; null for all. */
+  /**
+   * Shows some categories only, by their keys; null for all.
+   * @param {string[] | null} keys
+   */
   limitTo(keys) {
     this.wanted = keys && new Set([...this.chart.categories.keys()].filter((at) => keys.includes(this.chart.categories[at].key)));
   }
 
-  /** The nodes that are seen, in order, each with `size` and `position` among its siblings, and its wanted objects only. */
+  /**
+   * The nodes that are seen, in order, each with `size` and `position` among its siblings, and its wanted objects only.
+   * @param {(object: number) => boolean} isFree
+   */
   visible(isFree) {
+    /** @type {SeenNode[]} */
     const found = [];
     const { category } = this.chart;
-    const wantedOf = ({ objects }) => (this.wanted ? objects.filter((object) => this.wanted.has(category[object])) : objects);
-    const walk = (nodes) => {
-      const shown = nodes.map((node) => [node, wantedOf(node)])
+    const wantedOf = (/** @type {ListNode} */ { objects }) =>
+      (this.wanted ? objects.filter((object) => this.wanted?.has(category[object])) : objects);
+    const walk = (/** @type {ListNode[]} */ nodes) => {
+      const shown = nodes.map((node) => /** @type {const} */ ([node, wantedOf(node)]))
         .filter(([, objects]) => (this.onlyFree ? objects.some(isFree) : objects.length > 0));
       shown.forEach(([node, objects], at) => {
         found.push({ ...node, objects, size: shown.length, position: at + 1 });
@@ -42,6 +63,10 @@ export class ListModel {
     return found;
   }
 
+  /**
+   * @param {ListNode} node
+   * @returns {ListNode[]}
+   */
   childrenOf(node) {
     if (node.object !== undefined) {
       return [];
@@ -53,6 +78,10 @@ export class ListModel {
     return node.objects.map((object) => leaf(object, node));
   }
 
+  /**
+   * @param {ListNode} node
+   * @param {boolean} open
+   */
   toggle(node, open) {
     if (open) {
       this.open.add(node.key);
@@ -62,36 +91,49 @@ export class ListModel {
   }
 }
 
+/**
+ * @param {number} object
+ * @param {{level: number, key: string}} parent
+ * @returns {Leaf}
+ */
 function leaf(object, parent) {
   return { level: parent.level + 1, key: `o${object}`, parent: parent.key, object, objects: [object] };
 }
 
+/** @param {Chart} chart */
 function sectionsOf(chart) {
+  /** @type {Map<number, number[]>} */
   const objectsOf = new Map();
   for (let object = 0; object < chart.count; object++) {
     const section = chart.section[object];
     if (!objectsOf.has(section)) {
       objectsOf.set(section, []);
     }
-    objectsOf.get(section).push(object);
+    objectsOf.get(section)?.push(object);
   }
+  /** @type {ListNode[]} */
   const nodes = [];
   for (const [section, objects] of objectsOf) {
     const name = chart.sections[section].name;
     const areas = objects.every((object) => chart.kind[object] === AREA);
     if (areas) {
-      objects.forEach((object) => nodes.push({ ...leaf(object, { level: 0 }), parent: '' }));
+      objects.forEach((object) => nodes.push({ ...leaf(object, { level: 0, key: '' }), parent: '' }));
     } else {
       nodes.push({ level: 1, key: `s${section}`, parent: '', name, objects, cache: {} });
     }
   }
-  const order = (node) => (node.object === undefined ? node.name : chart.displayedLabels[node.object]);
+  const order = (/** @type {ListNode} */ node) => (node.object === undefined ? node.name : chart.displayedLabels[node.object]);
   const collator = new Intl.Collator(language, { numeric: true });
   return nodes.sort((one, other) => collator.compare(order(one), order(other)));
 }
 
+/**
+ * @param {Chart} chart
+ * @param {Group} section
+ */
 function rowsOf(chart, section) {
   const rows = new Map();
+  /** @type {ListNode[]} */
   const nodes = [];
   for (const object of section.objects) {
     const { row } = chart.describe(object);

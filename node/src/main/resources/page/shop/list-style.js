@@ -1,3 +1,4 @@
+// @ts-check
 /** The list's own style; its colours are the map's. */
 export const STYLE = new CSSStyleSheet();
 STYLE.replaceSync(`

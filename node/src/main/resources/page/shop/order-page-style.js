@@ -1,3 +1,4 @@
+// @ts-check
 import { css } from 'lit';
 import { placesStyle } from './page-ticket.js';
 

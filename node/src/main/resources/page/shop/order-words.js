@@ -1,8 +1,9 @@
+// @ts-check
 import { textsOf } from './texts.js';
 
 const text = textsOf('order');
 
-/** What each state of an order means to its buyer: a title, and a sentence or two. */
+/** What each state of an order means to its buyer: a title, and a sentence or two. @type {Record<string, () => [string, string]>} */
 const STATES = {
   open: () => [text('notPaid'), text('notPaidMeans')],
   confirmed: () => [text('booked'), text('bookedMeans')],
@@ -15,7 +16,10 @@ const STATES = {
   refunded: () => [text('refunded'), text('nothingBooked')],
 };
 
-/** The words for a state. */
+/**
+ * The words for a state.
+ * @param {string} state
+ */
 export function stateWords(state) {
   return STATES[state]();
 }

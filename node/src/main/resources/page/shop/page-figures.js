@@ -1,10 +1,14 @@
+// @ts-check
 import { html, svg } from 'lit';
 import { number } from './formats.js';
 import { textsOf } from './texts.js';
 
 const text = textsOf('shop');
 
-/** How a sale goes, for those who watch a demonstration: the box office has these figures of every sale. */
+/**
+ * How a sale goes, for those who watch a demonstration: the box office has these figures of every sale.
+ * @param {{sums: import('./map-counts.js').Count, beats: number[]}} page
+ */
 export function renderFigures({ sums: { free, held, booked, off }, beats }) {
   const total = Math.max(1, free + held + booked + off);
   return html`<section class="figures">
@@ -16,6 +20,7 @@ export function renderFigures({ sums: { free, held, booked, off }, beats }) {
   </section>`;
 }
 
+/** @param {number[]} beats */
 function renderBeats(beats) {
   const top = Math.max(5, ...beats);
   const last = beats.length - 1;
