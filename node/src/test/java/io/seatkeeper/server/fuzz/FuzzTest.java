@@ -30,7 +30,10 @@ class FuzzTest {
   private static final Path FOLDER = Path.of("target", "fuzz").toAbsolutePath();
   private static final String CHOSEN = System.getProperty("seatkeeper.fuzz.target", "");
   private static final boolean SHORT = System.getProperty("seatkeeper.fuzz.seconds") == null;
-  private static final long SECONDS = Long.getLong("seatkeeper.fuzz.seconds", 120);
+
+  /** The short run ends by the number of its inputs: on a busy machine its start takes minutes. */
+  private static final long SECONDS = Long.getLong("seatkeeper.fuzz.seconds", 900);
+
   private static final long INPUTS = SHORT ? 10_000 : Long.MAX_VALUE;
   private static final long LEAST_INPUTS = 1_000;
   private static final long SEED = Long.getLong("seatkeeper.fuzz.seed", 1);
