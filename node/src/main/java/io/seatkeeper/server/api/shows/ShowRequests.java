@@ -52,21 +52,19 @@ public final class ShowRequests {
 
     /** The same with the venue's time zone. */
     Show in(String zone) {
+      return at(startsAt, endsAt, doorsAt, zone, saleEndsAt);
+    }
+
+    /** The same at other times. */
+    Show at(
+        @Nullable String starts,
+        @Nullable String ends,
+        @Nullable String doors,
+        @Nullable String zone,
+        @Nullable String saleEnds) {
       return new Show(
-          subtitle,
-          startsAt,
-          endsAt,
-          doorsAt,
-          zone,
-          place,
-          text,
-          organiser,
-          website,
-          ageLimit,
-          access,
-          picture,
-          listed,
-          saleEndsAt);
+          subtitle, starts, ends, doors, zone, place, text, organiser, website, ageLimit, access,
+          picture, listed, saleEnds);
     }
   }
 

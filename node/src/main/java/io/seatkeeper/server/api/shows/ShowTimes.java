@@ -57,21 +57,7 @@ public record ShowTimes(
    * venue.
    */
   public ShowRequests.Show moved(ShowRequests.Show show, Instant to) {
-    return new ShowRequests.Show(
-        show.subtitle(),
-        to.toString(),
-        at(ends, to),
-        at(doors, to),
-        show.timeZone(),
-        show.place(),
-        show.text(),
-        show.organiser(),
-        show.website(),
-        show.ageLimit(),
-        show.access(),
-        show.picture(),
-        show.listed(),
-        at(saleEnds, to));
+    return show.at(to.toString(), at(ends, to), at(doors, to), show.timeZone(), at(saleEnds, to));
   }
 
   /** When something is for another date that is told of this one; the same where this has none. */
