@@ -7,7 +7,6 @@
  * node, and behind each value stands a comment, which translators leave alone.
  */
 import { html as plainHtml, svg as plainSvg } from 'lit/index.js';
-// @ts-expect-error The checker is told where Lit is, but not where its parts are.
 import { Directive, directive } from 'lit-html/directive.js';
 
 export * from 'lit/index.js';

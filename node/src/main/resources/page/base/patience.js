@@ -32,10 +32,43 @@ export function waitMillis(attempt, askedMillis) {
  */
 export function pause(millis, signal) {
   return new Promise((resolve) => {
-    const timer = setTimeout(resolve, millis);
-    signal?.addEventListener('abort', () => {
+    const end = () => {
       clearTimeout(timer);
+      signal?.removeEventListener('abort', end);
       resolve();
-    });
+    };
+    const timer = setTimeout(end, millis);
+    signal?.addEventListener('abort', end);
   });
+}
+
+/**
+ * Loads a module, however often that takes: ever more slowly, also where another file comes in its place. Browsers remember
+ * that a module could not be loaded, so each try has its own address.
+ * @param {URL} address
+ * @param {() => boolean} isThere
+ * @param {() => unknown} failed is told of each try that has brought nothing
+ */
+export async function loadModule(address, isThere, failed) {
+  for (let tries = 0; !isThere(); tries++) {
+    if (tries > 0) {
+      console.warn(`${address} has not come. Asking again.`);
+      failed();
+      await pause(waitMillis(tries - 1, 0));
+    }
+    await import(`${address}${tries > 0 ? `?try=${tries}` : ''}`).catch(() => {});
+  }
+}
+
+/** What the page waits for in vain. */
+const lacking = new Set();
+
+/**
+ * Has a page of the node say that something of it has not come, for as long as that is so.
+ * @param {unknown} what
+ * @param {boolean} lacks
+ */
+export function sayLacking(what, lacks) {
+  lacking[lacks ? 'add' : 'delete'](what);
+  document.getElementById('seatkeeper-lacks')?.toggleAttribute('hidden', lacking.size === 0);
 }

@@ -1,6 +1,7 @@
 // @ts-check
 import { slipOf, toBytes, toText } from './line-slip.js';
 import { pause, retryAfterMillis, waitMillis } from './patience.js';
+import { solve } from './puzzle.js';
 
 const TRY_MILLIS = 15_000;
 
@@ -123,7 +124,6 @@ async function solved(task) {
       worker.terminate();
     }
   } catch {
-    const { solve } = await import('./puzzle.js');
     return solve(task);
   }
 }

@@ -1,4 +1,5 @@
 // @ts-check
+import { fetchEarly } from './early-answers.js';
 import { pause, retryAfterMillis, waitMillis } from './patience.js';
 
 /**
@@ -40,7 +41,7 @@ export class LineNews {
   async follow() {
     for (let failures = 0; !this.ended;) {
       this.wake = new AbortController();
-      const response = await fetch(this.path, { signal: AbortSignal.timeout(TRY_MILLIS) }).catch(() => null);
+      const response = await fetchEarly(this.path, { signal: AbortSignal.timeout(TRY_MILLIS) }).catch(() => null);
       /** @type {Line | null} */
       const line = response?.ok ? await response.json().catch(() => null) : null;
       if (this.ended) {

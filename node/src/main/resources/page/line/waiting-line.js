@@ -1,4 +1,5 @@
 // @ts-check
+import { fetchEarly } from './early-answers.js';
 import { KeptBasket } from './kept-basket.js';
 import { KeptPlace } from './kept-place.js';
 import { callVisitor, mayAsk, seen } from './line-call.js';
@@ -59,6 +60,8 @@ class LinePage {
     this.gone = new AbortController();
     /** @type {Promise<any> | null} */
     this.goingIn = null;
+    /** @type {HTMLLinkElement | undefined} */
+    this.preload = undefined;
   }
 
   begin() {
@@ -144,7 +147,7 @@ class LinePage {
   /** Learns the event's name, and whether a presale leads past the line. */
   async describe() {
     const path = `/v1/events/${encodeURIComponent(this.event)}`;
-    const read = (/** @type {string} */ what) => fetch(path + what)
+    const read = (/** @type {string} */ what) => fetchEarly(path + what)
       .then((response) => (response.ok ? response.json() : null)).catch(() => null);
     this.view.write('#event', this.name);
     const [event, sale] = await Promise.all([read(''), read('/sale')]);
@@ -166,6 +169,15 @@ class LinePage {
       this.kept.keepLine(line.draw.line);
     }
     this.visit.heard(line);
+    if (this.visit.isNear && !this.shop) {
+      this.preloadShop();
+    }
+  }
+
+  /** The shop is there when its turn comes. Most who wait never need it: it is asked for near the head of the line only. */
+  preloadShop() {
+    this.preload ??= document.head.appendChild(
+      Object.assign(document.createElement('link'), { rel: 'modulepreload', href: new URL('main.js', import.meta.url).href }));
   }
 
   show() {

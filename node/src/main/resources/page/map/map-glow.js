@@ -250,7 +250,7 @@ export class Glow {
       if (size < 8) {
         continue;
       }
-      this.drawName(chart.labels[object], x, y - size * 0.62, size, 1);
+      this.drawName(chart.displayedLabels[object], x, y - size * 0.62, size, 1);
       this.drawName(text, x, y + size * 0.62, size * 0.82, 0.8);
     }
     return false;

@@ -1,3 +1,5 @@
+// @ts-check
+import { fetchEarly } from './early-answers.js';
 import { AREA } from './map-chart.js';
 import { pause, retryAfterMillis, waitMillis } from './patience.js';
 import { texts, textsOf } from './texts.js';
@@ -5,20 +7,28 @@ import { texts, textsOf } from './texts.js';
 const text = textsOf('map');
 
 /**
- * What connects a map with its node: loads the drawing, runs the worker that follows the feed, and
- * carries questions to it.
- *
- * `listener` has `heard(message)` for what the worker says, `waiting({reason, millis})` while the
- * node cannot answer yet, and `broken(message)` when it never will.
+ * Hears what the worker says; that it is `waiting` while the node cannot answer yet, and `broken` when it never will.
+ * @typedef {{
+ *   heard(message: import('./map-feed.js').Message): void, waiting(wait: {reason: string, millis: number} | null): void,
+ *   broken(message: string): void,
+ * }} Listener
  */
+
+/** What connects a map with its node: loads the drawing, runs the worker that follows the feed, and carries questions to it. */
 export class Link {
-  /** @param version that the drawing must have at least; nothing for any */
-  constructor(base, listener, version) {
+  /**
+   * @param {string} base the event's address
+   * @param {Listener} listener
+   * @param {number} version that the drawing must have at least
+   */
+  constructor(base, listener, version = 0) {
     this.base = base;
     this.version = version;
     this.listener = listener;
+    /** @type {Map<number, (object: number) => void>} */
     this.questions = new Map();
     this.asked = 0;
+    /** @type {Worker | null} */
     this.worker = null;
     this.ended = new AbortController();
     document.addEventListener('visibilitychange', () => this.look(), { signal: this.ended.signal });
@@ -26,11 +36,11 @@ export class Link {
 
   /** The drawing's document; asks until there is one, or throws when there is no such event. */
   async drawing() {
-    for (let attempt = 0; !this.ended.signal.aborted; attempt++) {
+    const { signal } = this.ended;
+    for (let attempt = 0; !signal.aborted; attempt++) {
       const path = this.version ? `/chart?version=${this.version}` : '/chart';
-      const response = await fetch(this.base + path, { signal: this.ended.signal })
-        .catch(() => null);
-      const drawing = response?.ok ? await response.json() : null;
+      const response = await fetchEarly(this.base + path, { signal }).catch(() => null);
+      const drawing = response?.ok ? await response.json().catch(() => null) : null;
       if (drawing && !(drawing.version < this.version)) {
         return drawing;
       }
@@ -38,25 +48,56 @@ export class Link {
         await texts('map');
         throw new Error(response.status === 404 ? text('noSuchEvent') : text('notLoaded', { status: String(response.status) }));
       }
-      const millis = waitMillis(attempt, retryAfterMillis(response));
-      this.listener.waiting({ reason: response ? 'busy' : 'away', millis });
-      await pause(millis, this.ended.signal);
+      await this.wait(attempt, response);
     }
     return null;
   }
 
-  /** Starts the worker on a drawing. */
-  follow(chart) {
-    this.worker = startWorker(new URL('./map-worker.js', import.meta.url));
-    this.worker.addEventListener('message', ({ data }) => this.heard(data));
-    this.worker.addEventListener('error', () => this.listener.broken(text('cannotRun')));
-    const points = chart.kind.reduce((found, kind, object) => {
-      if (kind !== AREA) {
-        found.push(object);
+  /**
+   * @param {number} attempt
+   * @param {Response | null} response
+   */
+  wait(attempt, response) {
+    const millis = waitMillis(attempt, retryAfterMillis(response));
+    this.listener.waiting({ reason: response ? 'busy' : 'away', millis });
+    return pause(millis, this.ended.signal);
+  }
+
+  /**
+   * Runs the worker on a drawing. A browser does not say why one has not started: where its file can be had, it is the browser.
+   * @param {import('./map-chart.js').Chart} chart
+   */
+  async follow(chart) {
+    const { signal } = this.ended;
+    let address = new URL('./map-worker.js', import.meta.url);
+    let isThere = false;
+    for (let attempt = 0; !signal.aborted; attempt++) {
+      const started = await this.runUntilFailure(address, chart);
+      if (started || isThere) {
+        this.listener.broken(text('cannotRun'));
+        return;
       }
-      return found;
-    }, []);
-    this.worker.postMessage({
+      // Nodes of every release answer here.
+      address = new URL('/page/map-worker.js', import.meta.url);
+      const response = await fetch(address, { signal }).catch(() => null);
+      isThere = response?.ok === true;
+      if (!isThere && !signal.aborted) {
+        await this.wait(attempt, response);
+        this.listener.waiting(null);
+      }
+    }
+  }
+
+  /**
+   * @param {URL} address
+   * @param {import('./map-chart.js').Chart} chart
+   * @returns {Promise<boolean>} whether the worker had said something before it failed
+   */
+  runUntilFailure(address, chart) {
+    const worker = startWorker(address);
+    this.worker = worker;
+    const points = [...chart.kind.keys()].filter((object) => chart.kind[object] !== AREA);
+    worker.postMessage({
       type: 'geometry',
       x: chart.x,
       y: chart.y,
@@ -64,7 +105,15 @@ export class Link {
       points: Uint32Array.from(points),
       outlines: [...chart.outlines].map(([object, corners]) => ({ object, points: corners })),
     });
-    this.worker.postMessage({ type: 'follow', url: `${this.base}/changes`, resting: document.hidden });
+    worker.postMessage({ type: 'follow', url: `${this.base}/changes`, resting: document.hidden });
+    return new Promise((resolve) => {
+      let started = false;
+      worker.addEventListener('message', ({ data }) => {
+        started = true;
+        this.heard(data);
+      });
+      worker.addEventListener('error', () => resolve(started));
+    });
   }
 
   /** Follows the feed only while somebody sees the map. */
@@ -77,6 +126,7 @@ export class Link {
     this.worker?.postMessage({ type: 'reopen' });
   }
 
+  /** @param {import('./map-feed.js').Message | {type: 'found', request: number, object: number}} message */
   heard(message) {
     if (!this.worker) {
       return;
@@ -89,7 +139,11 @@ export class Link {
     }
   }
 
-  /** Asks the worker where something is; resolves with an object or -1. */
+  /**
+   * Asks the worker where something is; resolves with an object or -1.
+   * @param {object} question
+   * @returns {Promise<number>}
+   */
   ask(question) {
     return new Promise((resolve) => {
       const request = ++this.asked;
@@ -105,7 +159,7 @@ export class Link {
   }
 }
 
-/** A worker may not be of another origin; one of ours that imports it may. */
+/** A worker may not be of another origin; one of ours that imports it may. @param {URL} url */
 function startWorker(url) {
   if (url.origin === location.origin) {
     return new Worker(url, { type: 'module' });

@@ -11,6 +11,7 @@ import './office-login.js';
 import './office-new-event.js';
 import './office-payments.js';
 import './office-refunds.js';
+import { LaterModule } from './later-module.js';
 import { OfficeDesk } from './office-desk.js';
 import { OfficePart } from './office-part.js';
 import { office } from './office-style.js';
@@ -24,6 +25,8 @@ const SAID_MILLIS = 7000;
 const UNDO_MILLIS = 20_000;
 /** Room for what is said at the bottom. */
 const TOLD_PIXELS = 96;
+
+const DRAWING_TABLE = new LaterModule('drawing-table.js', () => customElements.get('drawing-table') !== undefined);
 
 /** The box office: who is logged in, where they are, and what there is to say. */
 export class BoxOffice extends OfficePart {
@@ -220,7 +223,7 @@ export class BoxOffice extends OfficePart {
         return html`<office-texts .desk=${this.desk}><office-seller .desk=${this.desk}></office-seller></office-texts>`;
       case 'house':
         // Only who draws loads what one draws with.
-        import('./drawing-table.js');
+        DRAWING_TABLE.need();
         return html`${keyed(event, html`<drawing-table .desk=${this.desk} .chart=${event}></drawing-table>`)}`;
       case 'event':
         // Another event begins anew: nothing chosen, written or asked of one may reach the other.

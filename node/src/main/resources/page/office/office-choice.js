@@ -19,7 +19,7 @@ export class OfficeChoice extends Shop {
 
   /** Nothing is kept over a reload. */
   async begin(chart) {
-    this.chart = chart;
+    this.basket.chart = chart;
     this.tell();
   }
 

@@ -160,9 +160,9 @@ function sharesWith(plan, label, channel, capacity) {
 
 function renderSell(map) {
   const { choice, chart, sold } = map;
-  const free = map.tools.mayBeSold(choice.named(choice.selected)) || [...choice.selected.keys()].every((object) => map.map.isFree(object));
+  const free = map.tools.mayBeSold(choice.basket.named(choice.selected)) || [...choice.selected.keys()].every((object) => map.map.isFree(object));
   const sell = () => map.act(async () => {
-    const answer = await map.tools.sell(choice.named(choice.selected));
+    const answer = await map.tools.sell(choice.basket.named(choice.selected));
     map.sold = answer;
     map.say(text('tools.sold', { order: answer.order }));
   });

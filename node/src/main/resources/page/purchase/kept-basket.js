@@ -14,10 +14,9 @@ const PREFIX = 'seatkeeper:basket:';
  * @typedef {{order: string, key: string, until?: number}} Name
  */
 /**
- * @typedef {{types?: any[], opening?: {key: string} | null, order?: Name | null, asked?: boolean, token?: string, paid?: Name[]}} Till
+ * @typedef {{types?: any[], opening?: {key: string, body: {holdToken: string}} | null, order?: Name | null, asked?: boolean, token?: string, paid?: Name[]}} Till
  * @typedef {{token?: string, held?: any[], code?: string, price?: string, till?: Till}} Kept
- * @typedef {EventTarget & {busy: boolean, begun: boolean, remainingMillis: number, held: Map<number, number>,
- *   ask(method: string, path: string): Promise<any>, beginAgain(): Promise<void>, lookAgain(): Promise<void>}} Shop
+ * @typedef {import('./shop.js').Shop} Shop
  */
 
 /**
@@ -78,7 +77,7 @@ export class KeptBasket {
    */
   write(kept) {
     const lasts = this.tab.write(this.name, JSON.stringify(kept));
-    if (this.shop?.begun && !this.learning) {
+    if (this.shop?.returns.begun && !this.learning) {
       this.publish(kept, this.shop.remainingMillis);
     }
     return lasts;
@@ -109,7 +108,7 @@ export class KeptBasket {
   /** Takes up what another tab has changed, once nothing is under way here. */
   take() {
     const { shop } = this;
-    if (!this.news || !shop || shop.busy || !shop.begun) {
+    if (!this.news || !shop || shop.busy || !shop.returns.begun) {
       return;
     }
     this.news = false;
@@ -123,16 +122,16 @@ export class KeptBasket {
       if (own.token && !own.till?.order && Math.abs(until - Date.now() - shop.remainingMillis) > SAME_MILLIS) {
         // Another tab has got more time.
         this.learning = true;
-        shop.lookAgain().finally(() => (this.learning = false));
+        shop.returns.lookAgain().finally(() => (this.learning = false));
       }
       return;
     }
     if (own.token && shared.token && own.token !== shared.token) {
       // Both tabs have begun at once: these seats would be nobody's until their time is over.
-      shop.ask('DELETE', `/v1/hold-tokens/${own.token}`).catch(() => {});
+      shop.desk.ask('DELETE', `/v1/hold-tokens/${own.token}`).catch(() => {});
     }
     this.tab.write(this.name, JSON.stringify(merged(own, shared)));
-    shop.beginAgain();
+    shop.returns.beginAgain();
   }
 }
 
@@ -155,12 +154,14 @@ function living(kept, until) {
 }
 
 /**
- * Whether an order is under way in this tab that the others know nothing of: it goes on.
+ * Whether an order is under way in this tab that the others know nothing of: it goes on. That they have ended a purchase
+ * does not end one that the bank may still pay: it may have been another.
  * @param {Kept} own
  * @param {Kept} shared
  */
 function isOther({ token, till = {} }, shared) {
-  return Boolean(till.order || till.opening) && Boolean(shared.token) && token !== shared.token;
+  const unanswered = till.asked === true && !shared.till?.paid?.some(({ order }) => order === till.order?.order);
+  return Boolean(till.order || till.opening) && (Boolean(shared.token) || unanswered) && token !== shared.token;
 }
 
 /**

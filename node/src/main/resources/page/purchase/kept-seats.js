@@ -1,3 +1,5 @@
+// @ts-check
+
 const LEAST_MILLIS = 2000;
 const SPREAD_MILLIS = 6000;
 
@@ -6,9 +8,11 @@ const SPREAD_MILLIS = 6000;
  * the answer of /v1/events/{event}/kept.
  */
 export class KeptSeats {
+  /** @param {import('./shop.js').Shop} shop */
   constructor(shop) {
     this.shop = shop;
     this.asked = 0;
+    /** @type {number | undefined} */
     this.timer = undefined;
   }
 
@@ -17,20 +21,22 @@ export class KeptSeats {
     clearTimeout(this.timer);
     this.timer = undefined;
     const question = ++this.asked;
-    const detail = await this.read(this.shop.means());
+    const detail = await this.read(this.shop.terms.means());
     if (detail && question === this.asked) {
-      this.shop.dispatchEvent(new CustomEvent('kept', { detail }));
+      this.shop.fire('kept', detail);
     }
   }
 
-  /** Whether a presale's code opens anything now; throws the refusal when nobody can say so. */
+  /** Whether a presale's code opens anything now; throws the refusal when nobody can say so. @param {string} presaleCode */
   async isOpenTo(presaleCode) {
-    const known = await this.shop.ask('POST', `${this.shop.base}/kept`, { presaleCode });
+    const { desk } = this.shop;
+    const known = await desk.ask('POST', `${desk.base}/kept`, { presaleCode });
     return known.codeOpens !== false;
   }
 
+  /** @param {object} means */
   read(means) {
-    return this.shop.read('/kept', Infinity, Object.keys(means).length === 0 ? {} : {
+    return this.shop.desk.read('/kept', Infinity, Object.keys(means).length === 0 ? {} : {
       method: 'POST',
       headers: { 'content-type': 'application/json' },
       body: JSON.stringify(means),

@@ -11,12 +11,12 @@ const SPREAD_MILLIS = 5000;
 
 /**
  * @typedef {{code: string, opens: string[], mostOrders?: number, mostTickets?: number}} Taken
- * @typedef {{takesCodes?: boolean, code?: Taken}} Prices
+ * @typedef {import('./price-list.js').PriceDocument & {takesCodes?: boolean, code?: Taken}} Prices
  */
 
 /** The code with which a shop's visitor sees more ticket types, or pays less. */
 export class ShopCode {
-  /** @param {any} shop */
+  /** @param {import('./shop.js').Shop} shop */
   constructor(shop) {
     this.shop = shop;
     /** What the visitor typed; kept while its own order uses it up. */
@@ -58,8 +58,8 @@ export class ShopCode {
   /** @param {Prices} document */
   show(document) {
     const { shop } = this;
-    shop.prices = new PriceList(document);
-    shop.dispatchEvent(new Event('prices'));
+    shop.basket.prices = new PriceList(document);
+    shop.fire('prices');
     shop.tell();
   }
 
@@ -81,7 +81,7 @@ export class ShopCode {
     }
     const why = this.offered ? await this.take(typed) : text('codeRefused');
     if (early) {
-      shop.useCode(typed);
+      shop.terms.useCode(typed);
     }
     return early ? '' : why;
   }
@@ -102,7 +102,7 @@ export class ShopCode {
   /** Asks what a code makes of the prices, and uses it from now on. @param {string} typed */
   async ask(typed) {
     const { shop } = this;
-    const document = await shop.ask('POST', `${shop.base}/prices`, { code: typed });
+    const document = await shop.desk.ask('POST', `${shop.desk.base}/prices`, { code: typed });
     this.typed = typed;
     this.taken = document.code;
     this.show(document);
@@ -151,10 +151,10 @@ export class ShopCode {
 
   /** Uses the code no more. */
   drop() {
-    const { types } = this.shop.till;
+    const { types } = this.shop.basket;
     const opened = this.taken?.opens ?? [];
     for (const [object, chosen] of types) {
-      if (chosen.some((/** @type {string} */ type) => opened.includes(type))) {
+      if (chosen.some((type) => opened.includes(type))) {
         types.delete(object);
       }
     }
@@ -168,12 +168,12 @@ export class ShopCode {
 
   /** Whether more of the held tickets need the code, or are cheaper by it, than it is for. */
   get exceeded() {
-    const { taken, shop: { till, held, prices } } = this;
+    const { taken, shop: { basket, held, prices } } = this;
     let tickets = 0;
     for (const object of taken?.mostTickets ? held.keys() : []) {
-      const category = till.categoryOf(object);
-      tickets += till.typesOf(object).filter((/** @type {string} */ type) => taken?.opens.includes(type)
-        || prices.amount(category, type) !== prices.full?.amount(category, type)).length;
+      const category = basket.categoryOf(object);
+      tickets += basket.typesOf(object).filter((type) => taken?.opens.includes(type)
+        || prices?.amount(category, type) !== prices?.full?.amount(category, type)).length;
     }
     return tickets > (taken?.mostTickets ?? Infinity);
   }
@@ -186,19 +186,19 @@ export class ShopCode {
   /** Gives held tickets of which nobody has said the type one that the code opens, as many as it is for. */
   giveTypes() {
     const { taken, shop } = this;
-    const { till, held, prices } = shop;
+    const { basket, till, held, prices } = shop;
     if (!taken || taken.opens.length === 0 || till.ordering) {
       return;
     }
     const opened = (/** @type {string} */ type) => taken.opens.includes(type);
     let left = taken.mostTickets ?? Infinity;
-    for (const types of till.types.values()) {
+    for (const types of basket.types.values()) {
       left -= types.filter(opened).length;
     }
     for (const object of held.keys()) {
-      const type = prices.typesOf(till.categoryOf(object)).find((/** @type {{key: string}} */ { key }) => opened(key))?.key;
-      if (type && left > 0 && !till.types.has(object)) {
-        till.types.set(object, till.typesOf(object).map((/** @type {string} */ first) => (left-- > 0 ? type : first)));
+      const type = prices?.typesOf(basket.categoryOf(object)).find(({ key }) => opened(key))?.key;
+      if (type && left > 0 && !basket.types.has(object)) {
+        basket.types.set(object, basket.typesOf(object).map((first) => (left-- > 0 ? type : first)));
       }
     }
   }

@@ -1,4 +1,5 @@
 // @ts-check
+import { fetchEarly } from './early-answers.js';
 import { OwnWrites } from './own-writes.js';
 import { pause, retryAfterMillis, waitMillis } from './patience.js';
 
@@ -107,7 +108,7 @@ export class Desk {
       if (attempt > 0) {
         await pause(waitMillis(attempt - 1, retryAfterMillis(response)), signal);
       }
-      response = await fetch(this.node + path, options).catch(() => null);
+      response = await fetchEarly(this.node + path, options).catch(() => null);
       const document = await response?.json().catch(() => null);
       if (response?.ok && document) {
         return document;

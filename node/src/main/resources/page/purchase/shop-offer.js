@@ -1,3 +1,4 @@
+// @ts-check
 import { dropTogether } from './companions.js';
 import { neighbours } from './map-neighbours.js';
 import { namesOf } from './map-words.js';
@@ -5,13 +6,18 @@ import { textsOf } from './texts.js';
 
 const text = textsOf('map');
 
-/** What a shop's visitor is offered for chosen seats that have just gone to somebody else. */
+/**
+ * What a shop's visitor is offered for chosen seats that have just gone to somebody else: to `take` others, and `drop` some.
+ * @typedef {{gone: number[], take: number[], drop: number[], hold: boolean}} Offer
+ * @typedef {import('./shop.js').Shop} Shop
+ */
 
 /**
  * Offers other seats for those that went, and says so.
  *
- * @param gone objects that are chosen no more
- * @param holding whether they were about to be held: taking the offer holds the others at once
+ * @param {Shop} shop
+ * @param {number[]} gone objects that are chosen no more
+ * @param {boolean} holding whether they were about to be held: taking the offer holds the others at once
  */
 export function offerOthers(shop, gone, holding) {
   const found = neighbours(shop.chart, gone, shop.selected, shop.isFree);
@@ -21,10 +27,10 @@ export function offerOthers(shop, gone, holding) {
   const said = found ? text('goneInstead', told) : text('gone', told);
   shop.say(said, 'warn');
   shop.tell();
-  shop.dispatchEvent(new CustomEvent('gone', { detail: { gone, offer: found?.take ?? [], text: said } }));
+  shop.fire('gone', { gone, offer: found?.take ?? [], text: said });
 }
 
-/** Takes the offer: chooses the other seats, or holds them when that was under way. */
+/** Takes the offer: chooses the other seats, or holds them when that was under way. @param {Shop} shop */
 export async function takeOffered(shop) {
   const { offer } = shop;
   if (!offer || shop.busy) {

@@ -1,3 +1,4 @@
+// @ts-check
 import { AREA } from './map-chart.js';
 import { namesOf } from './map-words.js';
 import { placesOf, wordsOf } from './refusal-words.js';
@@ -7,13 +8,15 @@ import { textsOf } from './texts.js';
 
 const text = textsOf('map');
 
+/** @typedef {import('./shop.js').Shop} Shop */
+
 /** Refusals of a hold token that is good for nothing more. */
 const TOKEN_GONE = new Set(['TOKEN_EXPIRED', 'HOLD_TOKEN_INVALID', 'TOKEN_OF_ANOTHER_WORKSPACE']);
 
 /** Refusals of a code that is good for nothing now: the buyer can go on without it. */
 const CODE_GONE = new Set(['CODE_UNKNOWN', 'CODE_NOT_YET', 'CODE_ENDED', 'CODE_USED_UP', 'TICKET_TYPE_NEEDS_CODE']);
 
-/** What a refusal changes for a shop's visitor, and how it is told. */
+/** What a refusal changes for a shop's visitor, and how it is told. @param {Shop} shop @param {unknown} error */
 export async function refused(shop, error) {
   if (!(error instanceof Refusal)) {
     throw error;
@@ -25,46 +28,54 @@ export async function refused(shop, error) {
     shop.expired();
   }
   if (error.code === 'ROOM_FIRST' && shop.held.size === 0) {
-    shop.useCode('');
-    shop.forget();
+    shop.terms.useCode('');
+    shop.lease.forget();
     dropEntry(shop.event);
-    shop.dispatchEvent(new Event('room'));
+    shop.fire('room');
     return;
   }
   if (CODE_GONE.has(error.code)) {
     shop.code.drop();
     shop.say(wordsOf(error, shop), 'warn');
-  } else if (error.code === 'PRESALE_CODE_NEEDED' && shop.presaleCode) {
-    shop.useCode('');
+  } else if (error.code === 'PRESALE_CODE_NEEDED' && shop.terms.presaleCode) {
+    shop.terms.useCode('');
     shop.say(text('codeOpensNothing'), 'warn');
   } else if (error.code === 'NOT_HELD_BY_TOKEN') {
     await lostHeld(shop, error);
-  } else if (error.unknown && shop.token && !shop.till.ordering) {
+  } else if (error.unknown && shop.lease.token && !shop.till.ordering) {
     await lookAtHeld(shop, error);
   } else {
     lostChosen(shop, error);
   }
 }
 
-/** Nobody knows whether it was done: what is held tells, before the map takes the visitor's seats for somebody else's. */
+/**
+ * Nobody knows whether it was done: what is held tells, before the map takes the visitor's seats for somebody else's.
+ * @param {Shop} shop
+ * @param {Refusal} error
+ */
 async function lookAtHeld(shop, error) {
   const before = new Map(shop.held);
   shop.say(wordsOf(error, shop), 'warn');
-  await shop.recall();
+  await shop.lease.recall();
   shop.took(before);
 }
 
-/** Something that was held is not any more, perhaps by the box office's doing: the rest still is. */
+/**
+ * Something that was held is not any more, perhaps by the box office's doing: the rest still is.
+ * @param {Shop} shop
+ * @param {Refusal} error
+ */
 async function lostHeld(shop, error) {
   const before = new Map(shop.held);
-  await shop.recall();
+  await shop.lease.recall();
   const gone = [...before].filter(([object, quantity]) => (shop.held.get(object) ?? 0) < quantity);
   const places = namesOf(shop.chart, gone.map(([object]) => object));
   const said = shop.held.size > 0 ? text('lostSome', { places }) : text('lostAll', { places });
   shop.say(gone.length > 0 ? said : wordsOf(error, shop), 'warn');
 }
 
-/** What was chosen and cannot be had is chosen no more. */
+/** What was chosen and cannot be had is chosen no more. @param {Shop} shop @param {Refusal} error */
 function lostChosen(shop, error) {
   const gone = placesOf(error, shop.chart).filter((object) => shop.selected.has(object));
   const kept = error.code === 'CHANNEL_NOT_ALLOWED';

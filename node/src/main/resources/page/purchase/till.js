@@ -1,12 +1,11 @@
+// @ts-check
 import { BOUGHT_MILLIS } from './kept-basket.js';
-import { AREA } from './map-chart.js';
+import { isPaid, pathOf, pathWithKey } from './order-document.js';
 import { pause } from './patience.js';
-import { askAgainMillis, requireTime } from './pay-line.js';
+import { requireTime } from './pay-line.js';
+import { payUntilAnswered } from './payment.js';
 import { Refusal, randomKey } from './shop-desk.js';
-import { textsOf } from './texts.js';
 import { WayChoice } from './way-choice.js';
-
-const text = textsOf('map');
 
 const LOOK_MILLIS = 3000;
 /** Who approves a payment at the bank until then may have got more time. */
@@ -18,26 +17,43 @@ const CALM_LOOKS = 3;
 /** An order is settled long before that. */
 const MOST_LOOKS = 600;
 
-/** The states of an order that is paid, or costs nothing. */
-const PAID = new Set(['confirmed', 'captured']);
+/**
+ * @typedef {import('./kept-basket.js').Name} Name
+ * @typedef {import('./order-document.js').Order} Order
+ * @typedef {{holdToken: string}} Wish an order as the API asks for it
+ */
 
 /**
- * Where what is held becomes an order, and the order is paid.
+ * Who hears of a till: something has `changed`, or the order has `ended`, paid or not. What the till finds out by itself it
+ * takes in an `attempt`, when nothing else is under way.
+ * @typedef {{changed(): void, ended(order: Order): Promise<void>, attempt(action: () => Promise<void>): Promise<void>}} Listener
+ */
+
+/**
+ * Where an order is opened and paid.
  *
- * Every step may be repeated: how the order was asked for is kept over a reload until its answer is
- * known, and a payment that is asked for again joins the one under way.
+ * Every step may be repeated: how the order was asked for is kept over a reload until its answer is known, and a payment
+ * that is asked for again joins the one under way.
  */
 export class Till {
-  constructor(shop) {
-    this.shop = shop;
-    /** The order that is to be paid, or that ended unpaid; null for none. */
+  /**
+   * @param {import('./event-desk.js').EventDesk} desk
+   * @param {import('./hold-clock.js').HoldClock} clock tells the order's time while there is one
+   * @param {Listener} listener
+   */
+  constructor(desk, clock, listener) {
+    this.desk = desk;
+    this.clock = clock;
+    this.listener = listener;
+    /** The order that is to be paid, or that ended unpaid; null for none. @type {Order | null} */
     this.order = null;
-    /** Orders that are done. */
+    /** Orders that are done. @type {(Order & Name)[]} */
     this.paid = [];
-    /** For each object that is held, the ticket types of its tickets. */
-    this.types = new Map();
+    /** Whether the buyer has seen these, and wants more. */
+    this.more = false;
+    /** How an order was asked for of which no answer has come. @type {{key: string, body: Wish} | null} */
     this.opening = null;
-    /** What takes cards here; null for test cards. */
+    /** What takes cards here; null for test cards. @type {import('./payment.js').Cards | null} */
     this.cards = null;
     this.ways = new WayChoice();
     /** What stands for the card with which the open order is paid; empty for a test card. */
@@ -45,9 +61,8 @@ export class Till {
     this.paying = false;
     /** Whether the open order was paid for, and nobody has said what came of it. */
     this.asked = false;
-    this.declined = false;
     this.following = false;
-    /** Names of orders from before a reload that have not been looked up yet. */
+    /** Orders from before a reload that have not been looked up yet. @type {{order: Name | null, paid: Name[]}} */
     this.unseen = { order: null, paid: [] };
   }
 
@@ -61,245 +76,129 @@ export class Till {
     return this.open || this.opening !== null;
   }
 
-  /** Why nothing more can be held, or given back, before the order is dealt with; empty when it can. */
-  get shut() {
-    if (this.open) {
-      return text('payFirst');
-    }
-    const { busy, prices } = this.shop;
-    if (!this.opening || busy) {
-      return '';
-    }
-    return prices && !prices.free ? text('checkOutAgain') : text('bookAgain');
+  get showsPaid() {
+    return this.paid.length > 0 && !this.more;
   }
 
   /** Whether the order ends before its buyer could pay with a card: nobody is to pay for places that are gone. */
-  get tooLate() {
-    const { cards, order, shop } = this;
-    return Boolean(cards) && this.open && !this.asked && order.total > 0 && this.ways.card && shop.remainingMillis < cards.leastMillis;
+  get endsSoon() {
+    const { cards, order } = this;
+    return cards !== null && order?.state === 'open' && !this.asked && order.total > 0 && this.ways.card
+      && this.clock.remainingMillis < cards.leastMillis;
   }
 
-  // ---- the basket ----
-
-  /** The ticket types of an object's tickets, one for each person in an area. */
-  typesOf(object, places = this.shop.held.get(object) ?? 1) {
-    const { chart, prices } = this.shop;
-    const tickets = chart.kind[object] === AREA ? places : 1;
-    const first = prices?.firstTypeOf(this.categoryOf(object)) ?? '';
-    const chosen = this.types.get(object) ?? [];
-    // A type that a code had opened may be gone with the code.
-    const isOffered = (type) => type !== undefined && prices?.amount(this.categoryOf(object), type) !== undefined;
-    return Array.from({ length: tickets }, (_, at) => (isOffered(chosen[at]) ? chosen[at] : first));
-  }
-
-  clearBasket() {
-    this.types.clear();
-    this.opening = null;
-    this.declined = false;
-  }
-
-  setType(object, at, type) {
-    const types = this.typesOf(object);
-    types[at] = type;
-    this.types.set(object, types);
-    this.shop.keep();
-    this.shop.tell();
-  }
-
-  categoryOf(object) {
-    const { chart } = this.shop;
-    return chart.categories[chart.category[object]].key;
-  }
-
-  /** What an order of all that is held would have, as the API asks for it. */
-  items() {
-    const { chart, held } = this.shop;
-    const items = [];
-    for (const object of held.keys()) {
-      const counts = new Map();
-      this.typesOf(object).forEach((type) => counts.set(type, (counts.get(type) ?? 0) + 1));
-      for (const [ticketType, quantity] of counts) {
-        items.push({ label: chart.labels[object], quantity, ...(ticketType ? { ticketType } : {}) });
-      }
-    }
-    return items;
-  }
-
-  /** What some objects cost as far as the page knows: `{tickets, fees, total}`; the order counts. */
-  sum(objects) {
-    const ticketsOf = ([object, places]) => this.typesOf(object, places)
-      .map((ticketType) => ({ category: this.categoryOf(object), ticketType, quantity: 1 }));
-    return this.shop.prices.sum([...objects].flatMap(ticketsOf));
-  }
-
-  /** What some objects cost, with their fees, in words; empty where all is free. */
-  price(objects) {
-    const { prices } = this.shop;
-    return prices && !prices.free ? prices.money(this.sum(objects).total) : '';
-  }
-
-  // ---- the order ----
-
-  /** Opens the order: from then on its price is fixed, and there is a time to pay it. */
-  checkOut() {
-    return this.shop.attempt(() => this.openOrder());
-  }
-
-  async openOrder() {
-    const { shop } = this;
-    if (this.opening?.body.holdToken !== shop.token) {
-      const body = { holdToken: shop.token, items: this.items(), ...shop.coded(), ...shop.code.coded() };
-      this.opening = { key: randomKey(), body };
-      shop.keep();
+  /**
+   * Opens the order: from then on its price is fixed, and there is a time to pay it.
+   * @param {Wish} wish
+   */
+  async openOrder(wish) {
+    if (this.opening?.body.holdToken !== wish.holdToken) {
+      this.opening = { key: randomKey(), body: wish };
+      this.listener.changed();
     }
     try {
-      this.opened(await this.finishOpening());
+      return this.opened(await this.finishOpening(), false);
     } catch (error) {
       if (error instanceof Refusal && !error.unknown) {
-        this.opening = null;
-        shop.keep();
+        this.dropOpening();
+        this.listener.changed();
       }
       throw error;
     }
   }
 
-  /** Asks for the order as it was asked for first: the answer is the same however often. */
+  /** Asks for the order as it was asked for first: the answer is the same however often. @returns {Promise<Order>} */
   finishOpening() {
-    const { shop, opening } = this;
-    return shop.ask('POST', `${shop.base}/orders`, opening.body, opening.key);
+    const { desk, opening } = this;
+    return desk.ask('POST', `${desk.base}/orders`, opening?.body, opening?.key);
   }
 
-  opened(order) {
-    this.order = order;
+  dropOpening() {
     this.opening = null;
-    this.asked = false;
-    this.shop.started(this.shop.token, order.remainingMillis);
+  }
+
+  /**
+   * @param {Order} order
+   * @param {boolean} asked whether it was paid for already
+   */
+  opened(order, asked) {
+    this.opening = null;
+    this.asked = asked;
+    this.waits(order);
     this.follow();
+    return order;
   }
 
-  /** Pays with a card, or takes what costs nothing; opens an order first where there is none. */
-  pay(number) {
-    return this.shop.attempt(async () => {
-      this.paying = true;
-      try {
-        if (!this.open) {
-          await this.openOrder();
-        }
-        if (this.order.total > 0 && !this.ways.card) {
-          await this.settle({ way: this.ways.chosen.way });
-        } else if (this.tooLate) {
-          throw new Refusal(409, { code: 'ORDER_ENDS_SOON' });
-        } else if (this.cards && this.order.total > 0) {
-          this.order = (await this.shop.read(this.pathWithKey(this.order), 1)) ?? this.order;
-          requireTime(this.order);
-          this.token = await this.cards.token();
-          await this.settle({ card: { number: this.token } });
-        } else {
-          await this.settle(number ? { card: { number } } : {});
-        }
-      } finally {
-        this.paying = false;
-      }
-    });
-  }
-
-  async settle(means) {
-    const { asked, shop } = this;
-    this.asked = true;
-    this.declined = false;
-    shop.keep();
+  /**
+   * Pays in the way that is chosen, or takes what costs nothing.
+   * @param {Wish} wish what to open first where no order is open
+   * @param {string} number of a test card
+   */
+  async pay(wish, number) {
+    const { cards, ways } = this;
+    this.paying = true;
     try {
-      await this.became(await this.answerTo(means));
+      const order = this.order?.state === 'open' ? this.order : await this.openOrder(wish);
+      if (order.total > 0 && !ways.card) {
+        await this.settle(order, { way: ways.chosen.way });
+      } else if (this.endsSoon) {
+        throw new Refusal(409, { code: 'ORDER_ENDS_SOON' });
+      } else if (cards && order.total > 0) {
+        const known = (await this.desk.read(pathWithKey(order), 1)) ?? order;
+        if (known.state !== 'open') {
+          await this.became(known);
+          return;
+        }
+        this.order = known;
+        requireTime(known);
+        this.token = await cards.token();
+        await this.settle(known, { card: { number: this.token } });
+      } else {
+        await this.settle(order, number ? { card: { number } } : {});
+      }
+    } finally {
+      this.paying = false;
+    }
+  }
+
+  /**
+   * @param {Order} order
+   * @param {object} means
+   */
+  async settle(order, means) {
+    const { asked } = this;
+    this.asked = true;
+    this.listener.changed();
+    try {
+      await this.became(await payUntilAnswered(this.desk, order, means, this));
     } catch (error) {
-      this.asked = asked || error.unknown === true;
-      shop.keep();
+      this.asked = asked || (error instanceof Refusal && error.unknown);
+      this.listener.changed();
       this.follow();
       throw error;
     }
   }
 
-  /** What an order has become by a payment. */
-  async answerTo(means) {
-    const body = { key: this.order.key, ...means };
-    let order = this.order;
-    try {
-      order = await this.shop.ask('POST', `${this.path()}/payment`, body);
-      while (order.state === 'open') {
-        this.waits(order);
-        if (order.approval) {
-          await this.cards.approve(order.approval);
-          body.approval = order.approval;
-        } else {
-          await pause(askAgainMillis(order));
-        }
-        order = await this.askAgain(body);
-      }
-    } catch (error) {
-      if (error.code !== 'ORDER_ENDED') {
-        throw error;
-      }
-      order = await this.look(this.order);
-    }
-    return order;
-  }
-
-  /** Has the clock follow: an order gets more time while its buyer approves the payment. */
-  timed(order) {
-    const { shop } = this;
-    if (order.state === 'open' && order.remainingMillis > shop.remainingMillis + MORE_MILLIS) {
-      shop.started(shop.token, order.remainingMillis);
-      shop.tell();
-    }
-  }
-
-  /** Asks again how the payment stands. A node that would have no time for it does not know that it waits at another one. */
-  async askAgain(body) {
-    try {
-      return await this.shop.ask('POST', `${this.path()}/payment`, body);
-    } catch (error) {
-      if (error.code !== 'PAYMENT_LINE_TOO_LONG') {
-        throw error;
-      }
-      return this.look(this.order);
-    }
-  }
-
-  /** Takes how the open order stands: the line before its payment, and its time, which may have become longer. */
+  /**
+   * Takes how the open order stands: the line before its payment, and its time, which may have become longer.
+   * @param {Order} order
+   */
   waits(order) {
     this.order = order;
-    this.shop.started(this.shop.token, order.remainingMillis);
-    this.shop.tell();
+    this.clock.start(order.remainingMillis);
+    this.listener.changed();
   }
 
-  /** Takes what an order has become. */
-  async became(order) {
-    const { shop } = this;
-    this.order = order;
-    this.asked &&= order.state === 'open';
-    if (PAID.has(order.state)) {
-      this.order = null;
-      this.paid.push({ ...order, until: Date.now() + BOUGHT_MILLIS });
-      this.mark(order);
-      shop.forget();
-      shop.say(order.awaited ? text('keptUntilPaid') : text('booked'), 'good');
-    } else if (order.state === 'failed') {
-      this.order = null;
-      shop.keep();
-      await shop.recall();
-      this.declined = shop.held.size > 0;
-      shop.say(this.declined ? text('declinedHeld') : text('declinedOver'), 'warn');
-    } else if (order.state === 'voided') {
-      shop.forget();
-      shop.say(text('notAccepted'), 'warn');
-    } else if (order.state !== 'open') {
-      shop.forget();
-      shop.say(order.state === 'cancelled' ? text('orderCancelled') : text('paidTooLate'), 'warn');
+  /** Takes what an order has become that is open no more. @param {Order} order */
+  became(order) {
+    this.order = isPaid(order) || order.state === 'failed' ? null : order;
+    this.asked = false;
+    if (isPaid(order)) {
+      // What the tabs share may still call it open.
+      this.paid = [...this.paid.filter((other) => other.order !== order.order), { ...order, until: Date.now() + BOUGHT_MILLIS }];
+      this.more = false;
     }
-    shop.keep();
-    shop.tell();
-    if (order.state !== 'open') {
-      await shop.code.wasOrdered(PAID.has(order.state));
-    }
+    return this.listener.ended(order);
   }
 
   /**
@@ -311,19 +210,13 @@ export class Till {
       return;
     }
     this.following = true;
-    const { shop } = this;
-    const { signal } = shop.left;
-    for (let look = 1; look < MOST_LOOKS && this.open && !signal.aborted; look++) {
-      const { order } = this;
-      const calm = !this.asked && shop.remainingMillis > 0 && look % CALM_LOOKS > 0;
-      const soon = shop.remainingMillis < SOON_MILLIS;
-      const known = calm || (this.paying && !soon) ? null : await shop.read(this.pathWithKey(order), 1);
-      if (known && known.state !== 'open' && this.order === order && !this.paying) {
-        await shop.attempt(() => this.became(known));
-      } else if (known && this.order === order && this.paying) {
-        this.timed(known);
-      } else if (known && this.order === order) {
-        this.waits(known);
+    const { signal } = this.desk;
+    for (let look = 1; look < MOST_LOOKS && this.order?.state === 'open' && !signal.aborted; look++) {
+      const { order, clock: { remainingMillis } } = this;
+      const calm = !this.asked && remainingMillis > 0 && look % CALM_LOOKS > 0;
+      const known = calm || (this.paying && remainingMillis >= SOON_MILLIS) ? null : await this.desk.read(pathWithKey(order), 1);
+      if (known && this.order === order) {
+        await this.found(known);
       }
       if (this.open) {
         await pause(LOOK_MILLIS, signal);
@@ -332,61 +225,56 @@ export class Till {
     this.following = false;
   }
 
-  /** Gives the order and its seats up. */
-  giveUp() {
-    return this.shop.attempt(async () => {
-      try {
-        await this.shop.ask('POST', `${this.path()}/cancellation`, { key: this.order.key });
-      } catch (error) {
-        this.follow();
-        throw error;
+  /** Takes what a look has found. A payment that is under way hears by itself what has come of it. @param {Order} order */
+  async found(order) {
+    if (this.paying) {
+      if (order.state === 'open' && order.remainingMillis > this.clock.remainingMillis + MORE_MILLIS) {
+        this.clock.start(order.remainingMillis);
+        this.listener.changed();
       }
-      this.order = null;
-      this.shop.forget();
-    });
+    } else if (order.state === 'open') {
+      this.waits(order);
+    } else {
+      await this.listener.attempt(() => this.became(order));
+    }
+  }
+
+  /** Gives the order and its seats up. */
+  async giveUp() {
+    const { desk, order } = this;
+    try {
+      await (order && desk.ask('POST', `${desk.base}${pathOf(order)}/cancellation`, { key: order.key }));
+    } catch (error) {
+      this.follow();
+      throw error;
+    }
+    this.order = null;
+    this.asked = false;
   }
 
   /** Puts an ended order away. */
   close() {
     this.order = null;
-    this.shop.keep();
-    this.shop.tell();
+    this.listener.changed();
   }
 
   /** Has new tabs begin anew: whoever wants more has seen the tickets. */
   putAway() {
+    this.more = true;
     this.paid = this.paid.map((order) => ({ ...order, until: 0 }));
-    this.shop.keep();
+    this.listener.changed();
   }
 
-  path() {
-    return `${this.shop.base}/orders/${encodeURIComponent(this.order.order)}`;
-  }
-
-  /** An order's path below the event's, with what shows it to anybody. */
-  pathWithKey({ order, key }) {
-    return `/orders/${encodeURIComponent(order)}?key=${encodeURIComponent(key)}`;
-  }
-
+  /** @param {Name} order @returns {Promise<Order>} */
   look(order) {
-    return this.shop.ask('GET', this.shop.base + this.pathWithKey(order));
-  }
-
-  mark(order) {
-    for (const { event, label, quantity } of order.lines) {
-      if (event === this.shop.event) {
-        this.shop.put(this.shop.booked, label, quantity);
-      }
-    }
+    return this.desk.ask('GET', this.desk.base + pathWithKey(order));
   }
 
   // ---- over a reload ----
 
   kept() {
-    const name = ({ order, key, until }) => ({ order, key, until });
-    const { chart } = this.shop;
+    const name = (/** @type {Name} */ { order, key, until }) => ({ order, key, until });
     return {
-      types: [...this.types].map(([object, types]) => [chart.labels[object], types]),
       opening: this.opening,
       order: this.order ? name(this.order) : this.unseen.order,
       asked: this.asked,
@@ -395,15 +283,12 @@ export class Till {
     };
   }
 
-  /** Takes the ticket types, and the names of what this tab had ordered, from before it was loaded again; begin() looks them up. */
-  remember({ types = [], opening = null, order = null, asked = false, token = '', paid = [] }) {
-    this.types = new Map(types.map(([label, chosen]) => [this.shop.chart.indexOf(label), chosen]));
-    this.opening = opening;
-    this.order = null;
-    this.asked = asked;
-    this.token = token;
-    this.paid = [];
-    this.unseen = { order, paid };
+  /**
+   * Takes the names of what this tab had ordered; begin() looks them up.
+   * @param {import('./kept-basket.js').Till} kept
+   */
+  remember({ opening = null, order = null, asked = false, token = '', paid = [] }) {
+    Object.assign(this, { opening, order: null, asked, token, paid: [], unseen: { order, paid } });
   }
 
   /** Has begin() look up the open order once more. */
@@ -415,39 +300,40 @@ export class Till {
     return this.opening !== null || this.unseen.order !== null || this.unseen.paid.length > 0;
   }
 
-  /** Looks up what this tab had ordered; a name is kept until its order is known. */
-  async begin() {
-    const { shop, unseen } = this;
+  /**
+   * Looks up what this tab had ordered; a name is kept until its order is known.
+   * @param {string} holdToken that holds something now
+   */
+  async begin(holdToken) {
+    const { desk, unseen } = this;
     while (unseen.paid.length > 0) {
-      const known = await shop.insist(() => this.look(unseen.paid[0]));
-      const { until } = unseen.paid.shift();
-      if (PAID.has(known?.state)) {
-        this.paid.push({ ...known, until });
-        this.mark(known);
+      const [name] = unseen.paid;
+      const known = await desk.insist(() => this.look(name));
+      unseen.paid.shift();
+      if (known && isPaid(known)) {
+        this.paid.push({ ...known, until: name.until });
       }
     }
-    if (unseen.order) {
-      const known = await shop.insist(() => this.look(unseen.order));
+    const { order } = unseen;
+    if (order) {
+      const known = await desk.insist(() => this.look(order));
       unseen.order = null;
       await this.resume(known);
     } else if (this.opening) {
-      const { holdToken } = this.opening.body;
-      const known = holdToken === shop.token ? await shop.insist(() => this.finishOpening()) : null;
+      const known = this.opening.body.holdToken === holdToken ? await desk.insist(() => this.finishOpening()) : null;
       this.opening = null;
       await this.resume(known);
     }
-    shop.keep();
+    this.listener.changed();
   }
 
-  /** Goes on with an order that was on its way; null for none. */
+  /** Goes on with an order that was on its way. @param {Order | null} order */
   async resume(order) {
     if (order?.state === 'open') {
-      const { asked } = this;
-      this.opened(order);
-      this.asked = asked;
-      if (asked && this.token && this.cards) {
-        // The bank has sent the buyer back: the payment goes on with the same card.
-        this.settle({ card: { number: this.token } }).catch(() => this.shop.tell());
+      this.opened(order, this.asked);
+      if (this.asked && this.token && this.cards) {
+        // The bank has sent the buyer back: the payment goes on with the same card. The order is followed if that fails.
+        this.settle(order, { card: { number: this.token } }).catch(() => {});
       }
     } else if (order) {
       await this.became(order);

@@ -23,15 +23,15 @@ export class WayChoice {
 
   /**
    * Asks what the event's organiser offers now.
-   * @param {{read(path: string): Promise<Ways | null>, tell(): void}} shop
+   * @param {import('./event-desk.js').EventDesk} desk
    */
-  async learn(shop) {
-    const told = await shop.read('/payment-ways');
+  async learn(desk) {
+    /** @type {Ways | null} */
+    const told = await desk.read('/payment-ways');
     this.offered = told?.offered ?? [{ way: CARD }];
     this.timeZone = told?.timeZone ?? '';
     this.seller = told?.seller ?? {};
     this.asksMail = told?.asksMail ?? false;
-    shop.tell();
   }
 
   /** The way that is chosen; the first one unless the visitor said otherwise. */

@@ -1,3 +1,3 @@
+// @ts-check
 import './seatkeeper-map.js';
-import './seatkeeper-list.js';
 import './seat-page.js';

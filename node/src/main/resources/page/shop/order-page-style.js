@@ -1,6 +1,6 @@
 // @ts-check
 import { css } from 'lit';
-import { placesStyle } from './page-ticket.js';
+import { placesStyle } from './places-style.js';
 
 /** The style of an order's page; colours are the document's. */
 export const style = [placesStyle, css`

@@ -1,6 +1,7 @@
 import { LitElement, html, nothing } from 'lit';
 import { DifferenceTill } from './difference-till.js';
 import { CalledOff } from './called-off.js';
+import { fetchEarly } from './early-answers.js';
 import './language-choice.js';
 import './mail-confirmation.js';
 import './pay-instructions.js';
@@ -79,7 +80,7 @@ export class OrderPage extends LitElement {
   /** Asks how the order stands; again as long as it may change, or there was no answer. */
   async look() {
     const path = `/v1/events/${encodeURIComponent(this.event)}/orders/${encodeURIComponent(this.order)}`;
-    const response = await fetch(path + location.search).catch(() => null);
+    const response = await fetchEarly(path + location.search).catch(() => null);
     const document = await response?.json().catch(() => null);
     let again = 0;
     if (response?.ok && document) {
@@ -102,7 +103,7 @@ export class OrderPage extends LitElement {
   }
 
   async learnTimeZone() {
-    const response = await fetch(`/v1/events/${encodeURIComponent(this.event)}/sale`).catch(() => null);
+    const response = await fetchEarly(`/v1/events/${encodeURIComponent(this.event)}/sale`).catch(() => null);
     const sale = response?.ok ? await response.json().catch(() => null) : null;
     this.timeZone = sale?.timeZone ?? '';
     this.eventGone = response?.status === 404;

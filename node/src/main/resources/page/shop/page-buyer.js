@@ -4,11 +4,7 @@ import { language } from './language.js';
 import { pause } from './patience.js';
 import { textsOf } from './texts.js';
 
-/**
- * @typedef {{name: string, mail: string}} Buyer
- * @typedef {{person?: Buyer, base: string, key: string, desk: {node: string}, say(what: string, how: string): void,
- *   till: {asked: boolean, ways: {asksMail: boolean}}}} Shop
- */
+/** @typedef {import('./shop.js').Shop} Shop */
 
 const text = textsOf('shop');
 const TRIES = 4;
@@ -45,9 +41,9 @@ export async function keepBuyer(shop, { order, key }, fields) {
     return;
   }
   for (let attempt = 1; attempt <= TRIES; attempt++) {
-    const response = await fetch(`${shop.desk.node}${shop.base}/orders/${encodeURIComponent(order)}/buyer`, {
+    const response = await fetch(`${shop.desk.node}${shop.desk.base}/orders/${encodeURIComponent(order)}/buyer`, {
       method: 'PUT',
-      headers: { authorization: `Bearer ${shop.key}`, 'content-type': 'application/json' },
+      headers: { authorization: `Bearer ${shop.desk.key}`, 'content-type': 'application/json' },
       body: JSON.stringify({ ...buyer, language, key }),
       // The bank's page may take this one's place meanwhile.
       keepalive: true,

@@ -19,10 +19,14 @@ export function renderChoice(page) {
       </div>
       ${renderFilter(page)}
     </div>
-    ${page.listing
-      ? html`<seatkeeper-list .map=${page.map} .categories=${page.search.wanted} @showall=${() => page.search.limit(Infinity)}
-          @keydown=${(event) => page.typed(event)}></seatkeeper-list>`
-      : renderCategories(page)}</section>`;
+    ${page.listing ? renderList(page) : renderCategories(page)}</section>`;
+}
+
+function renderList(page) {
+  return page.needRest()
+    ? html`<seatkeeper-list .map=${page.map} .categories=${page.search.wanted} @showall=${() => page.search.limit(Infinity)}
+        @keydown=${(event) => page.typed(event)}></seatkeeper-list>`
+    : nothing;
 }
 
 /** The categories that have places, by their indexes. */

@@ -80,8 +80,8 @@ function mapAge(age) {
 
 /** What a demonstration wants to show: nothing is ever sold twice. The node counts, from every change that it hears of. */
 function renderProof({ rivals, shop }) {
-  return rivals > 0 && shop.soldTwice !== null
-    ? html`<footer id="proof" class=${shop.soldTwice > 0 ? 'broken' : ''}>${text('soldTwice')} <b>${number(shop.soldTwice)}</b></footer>`
+  return rivals > 0 && shop.terms.soldTwice !== null
+    ? html`<footer id="proof" class=${shop.terms.soldTwice > 0 ? 'broken' : ''}>${text('soldTwice')} <b>${number(shop.terms.soldTwice)}</b></footer>`
     : nothing;
 }
 

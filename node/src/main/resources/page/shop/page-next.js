@@ -1,8 +1,12 @@
+// @ts-check
 import { html, nothing } from 'lit';
+import { countOf } from './basket.js';
 import { namesOf } from './map-words.js';
 import { renderStepper } from './page-stepper.js';
 import { money } from './price-list.js';
 import { textsOf } from './texts.js';
+
+/** @typedef {import('./seat-page.js').SeatPage} Page */
 
 const text = textsOf('shop');
 const mapText = textsOf('map');
@@ -10,26 +14,30 @@ const orderText = textsOf('order');
 
 const MOST_SEATS = 10;
 
-/** The bar that is always in view: what it is about, what that costs, and the one next step. */
+/** @type {Record<import('./purchase-states.js').State, (page: Page) => unknown>} */
+const NEXT_STEPS = {
+  looking: renderBest,
+  choosing: renderHold,
+  holding: renderCheckOut,
+  paying: renderPay,
+  waiting: renderPay,
+  paid: renderOrder,
+  tooLate: ({ shop: { till } }) => html`<button class="go" id="again" @click=${() => till.close()}>${text('chooseAgain')}</button>`,
+};
+
+/** The bar that is always in view: what it is about, what that costs, and the one next step. @param {Page} page */
 export function renderNext(page) {
-  return page.shop.sells && page.known && !(page.calledOff && page.step === 'choose')
-    ? html`<div class="onward" role="group" aria-label=${text('nextStep')}>${STEPS[page.step](page)}</div>`
+  const { sells, state } = page.shop;
+  return sells && page.known && !(page.calledOff && state === 'looking')
+    ? html`<div class="onward" role="group" aria-label=${text('nextStep')}>${NEXT_STEPS[state](page)}</div>`
     : nothing;
 }
 
-const STEPS = {
-  choose: renderBest,
-  chosen: renderHold,
-  held: renderCheckOut,
-  pay: renderPay,
-  ended: ({ shop: { till } }) => html`<button class="go" id="again" @click=${() => till.close()}>${text('chooseAgain')}</button>`,
-  ticket: renderOrder,
-};
-
+/** @param {Page} page */
 function renderBest(page) {
-  const { shop: { busy, shut, prices, mostPlaces }, search } = page;
+  const { shop: { busy, shut, chart, prices, mostPlaces }, search } = page;
   const { places } = search;
-  const left = new Set(page.chart.categories.filter((_, index) => page.counts[index].free > 0).map(({ key }) => key));
+  const left = new Set(chart.categories.filter((_, index) => page.counts[index].free > 0).map(({ key }) => key));
   const category = search.order.find((key) => left.has(key));
   const off = busy || shut !== '' || category === undefined;
   const price = off ? '' : bestPrice(prices, category, places);
@@ -37,62 +45,72 @@ function renderBest(page) {
     <button class="go" id="best" ?disabled=${off} @click=${() => page.best()}>${text('best', { count: places })}${price && ` · ${price}`}</button>`;
 }
 
-/** What the best places of a category cost with their fees; empty where all is free. */
+/**
+ * What the best places of a category cost with their fees; empty where all is free.
+ * @param {Page['shop']['prices']} prices
+ * @param {string} category
+ * @param {number} quantity
+ */
 function bestPrice(prices, category, quantity) {
-  const ticketType = prices?.firstTypeOf(category);
+  const ticketType = prices?.firstTypeOf(category) ?? '';
   return prices && !prices.free ? prices.short(prices.sum([{ category, ticketType, quantity }]).total) : '';
 }
 
-function renderHold({ shop, chart }) {
-  const { selected, till, busy, shut } = shop;
-  return html`<p><b>${[placesIn(selected), till.price(selected)].filter(Boolean).join(' · ')}</b>
+/** @param {Page} page */
+function renderHold({ shop }) {
+  const { selected, basket, chart, busy, shut } = shop;
+  return html`<p><b>${[placesIn(selected), basket.price(selected)].filter(Boolean).join(' · ')}</b>
       <small>${namesOf(chart, selected.keys())}</small></p>
     <button class="go" id="hold" ?disabled=${busy || shut !== ''} @click=${() => shop.hold()}>${text('hold')}</button>`;
 }
 
+/** @param {Page} page */
 function renderCheckOut({ shop }) {
-  const { held, till, busy } = shop;
-  const price = till.price(held);
-  const fees = price && till.sum(held).fees > 0;
+  const { held, basket, busy } = shop;
+  const price = basket.price(held);
+  const fees = (basket.sum(held)?.fees ?? 0) > 0;
   return price
     ? html`<p><b id="total">${price}</b><small>${fees ? text('placesWithFees', { count: countOf(held) }) : placesIn(held)}</small></p>
-        <button class="go" id="checkout" ?disabled=${busy} @click=${() => till.checkOut()}>${text('checkOut')}</button>`
+        <button class="go" id="checkout" ?disabled=${busy} @click=${() => shop.checkOut()}>${text('checkOut')}</button>`
     : html`<button class="go" id="book" ?disabled=${busy}
         @click=${() => book(shop)}>${text('bookPlaces', { count: countOf(held) })}</button>`;
 }
 
-/** Books free places at once, unless the buyer has to say a mail address first. */
+/** Books free places at once, unless the buyer has to say a mail address first. @param {Page['shop']} shop */
 async function book(shop) {
-  const { till } = shop;
-  if (!till.ways.offered) {
-    await till.ways.learn(shop);
+  const { ways } = shop.till;
+  if (!ways.offered) {
+    await ways.learn(shop.desk);
   }
-  return till.ways.asksMail ? till.checkOut() : till.pay('');
+  return ways.asksMail ? shop.checkOut() : shop.pay();
 }
 
-function renderPay({ shop: { till, busy } }) {
+/** @param {Page} page */
+function renderPay(page) {
+  const { till, busy } = page.shop;
+  if (!till.order || !page.needRest()) {
+    return nothing;
+  }
   const { total, currency, currencyDigits } = till.order;
   return html`<button class="go" id="pay" form="payment" ?disabled=${busy || (total > 0 && !till.ways.offered?.length)}>${till.paying
     ? html`<i class="turn"></i>${total > 0 ? text('paying') : text('booking')}`
     : total === 0 ? text('book') : payWords(till.ways, money(total, currency, currencyDigits))}</button>`;
 }
 
-/** The button says that it costs money, whenever that is paid. */
+/** The button says that it costs money, whenever that is paid. @param {{card: boolean}} ways @param {string} price */
 function payWords(ways, price) {
   return ways.card ? text('pay', { price }) : text('orderFor', { price });
 }
 
+/** @param {Page} page */
 function renderOrder(page) {
-  const order = page.shop.till.paid.at(-1);
+  const [order] = page.shop.till.paid.slice(-1);
   return html`<a class="go order" href=${order.link}>${order.awaited ? orderText('howToPay') : orderText('ticketsOf', { order: order.order })}</a>
     ${page.soldOut || page.shop.shut ? nothing
       : html`<button class="other" id="more" @click=${() => page.buyMore()}>${text('moreSeats')}</button>`}`;
 }
 
-function countOf(objects) {
-  return [...objects.values()].reduce((total, count) => total + count, 0);
-}
-
+/** @param {import('./basket.js').Places} objects */
 function placesIn(objects) {
   return mapText('places', { count: countOf(objects) });
 }

@@ -1,9 +1,11 @@
+// @ts-check
 import { html, nothing } from 'lit';
 import { placeName } from './map-words.js';
 import './order-taxes.js';
 import { stateWords } from './order-words.js';
 import { keepBuyer, renderBuyer } from './page-buyer.js';
 import { renderClock } from './page-clock.js';
+import { renderDeclined, renderSaved, renderUnkept } from './page-notes.js';
 import { renderPayLine } from './page-pay-line.js';
 import { renderSeller } from './page-seller.js';
 import { lineParts } from './page-ticket.js';
@@ -11,11 +13,16 @@ import { renderWays } from './page-ways.js';
 import { money } from './price-list.js';
 import { textsOf } from './texts.js';
 
+/**
+ * @typedef {import('./order-document.js').Order} Order
+ * @typedef {import('./shop.js').Shop} Shop
+ */
+
 const text = textsOf('shop');
 const mapText = textsOf('map');
 const orderText = textsOf('order');
 
-/** The cards of the test provider, as its documentation has them. */
+/** The cards of the test provider, as its documentation has them. @type {[string, () => string][]} */
 const TEST_CARDS = [
   ['4242 4242 4242 4242', () => text('cardAccepted')],
   ['4000 0000 0000 0002', () => text('cardDeclined')],
@@ -24,29 +31,30 @@ const TEST_CARDS = [
   ['4000 0000 0000 0093', () => text('cardLate')],
 ];
 
-/** An order that is to be paid; the bar has the button. */
-export function renderPayment({ shop }) {
+/** An order that is to be paid; the bar has the button. @param {Shop} shop @param {Order} order */
+export function renderPayment(shop, order) {
   const { till, busy } = shop;
-  const pay = (event) => {
+  const pay = (/** @type {SubmitEvent} */ event) => {
     event.preventDefault();
-    keepBuyer(shop, till.order, event.target.elements);
-    till.pay(event.target.elements.card?.value.replaceAll(' ', ''));
+    const { elements } = /** @type {HTMLFormElement} */ (event.target);
+    keepBuyer(shop, order, elements);
+    shop.pay(/** @type {HTMLInputElement | null} */ (elements.namedItem('card'))?.value.replaceAll(' ', ''));
   };
-  const inLine = till.paying && till.order.paymentLine;
+  const inLine = till.paying && order.paymentLine;
   return html`${inLine ? nothing : renderClock(shop, text('toPay'), text('toPayLate'))}
-    ${till.ways.card ? renderPayLine(till.order) : nothing}
+    ${till.ways.card ? renderPayLine(order) : nothing}
     <form class="pay" id="payment" @submit=${pay}>
       ${renderBuyer(shop, busy)}
-      ${till.order.total === 0 ? nothing : renderWays(shop)}
-      ${till.order.total === 0 || !till.ways.card || !till.ways.offered ? nothing : till.cards ? html`<slot name="card"></slot>` : renderCard(busy)}
-      ${renderState(till)} ${renderUnkept(shop)}
+      ${order.total === 0 ? nothing : renderWays(shop)}
+      ${order.total === 0 || !till.ways.card || !till.ways.offered ? nothing : till.cards ? html`<slot name="card"></slot>` : renderCard(busy)}
+      ${renderState(shop)} ${renderUnkept(shop)}
     </form>
-    ${renderLines(till.order)}
+    ${renderLines(order)}
     ${renderSeller(till.ways.seller)}
-    <button class="quiet" id="giveup" ?disabled=${busy} @click=${() => till.giveUp()}>${text('giveUpOrder')}</button>`;
+    <button class="quiet" id="giveup" ?disabled=${busy} @click=${() => shop.giveUp()}>${text('giveUpOrder')}</button>`;
 }
 
-/** A field for the test provider's cards. */
+/** A field for the test provider's cards. @param {boolean} busy */
 export function renderCard(busy) {
   return html`<label for="card">${text('cardNumber')}</label>
     <input id="card" name="card" required inputmode="numeric" autocomplete="off" pattern="[0-9 ]{12,23}"
@@ -55,34 +63,24 @@ export function renderCard(busy) {
       html`<li><code>${card}</code> ${does()}</li>`)}</ul></details>`;
 }
 
-/** How the payment stands, for as long as that is so. */
-function renderState({ paying, asked, declined, tooLate }) {
+/** How the payment stands, for as long as that is so. @param {Shop} shop */
+function renderState({ state, declined, till: { paying, endsSoon } }) {
   if (paying) {
     return html`<p class="hint" role="status">${text('untilTheAnswer')}</p>`;
   }
-  if (asked) {
+  if (state === 'waiting') {
     return html`<p class="hint" role="status">${text('mayBeOnItsWay')}</p>`;
   }
-  if (tooLate) {
+  if (endsSoon) {
     return html`<p class="hint" id="ends-soon" role="status">${mapText('endsSoon')}</p>`;
   }
   return declined ? renderDeclined() : nothing;
 }
 
-/** A card was declined; the seats are still held. */
-export function renderDeclined() {
-  return html`<p class="declined"><b>${text('declined')}</b> ${text('tryAnother')}</p>`;
-}
-
-/** What a reload loses where the browser keeps nothing. */
-export function renderUnkept({ lasts }) {
-  return lasts ? nothing : html`<p class="hint unkept">${text('doNotReload')}</p>`;
-}
-
-/** What an order is of, and what it costs. */
+/** What an order is of, and what it costs. @param {Order} order */
 export function renderLines(order) {
-  const say = (amount) => money(amount, order.currency, order.currencyDigits);
-  const priceOf = ({ price, quantity }) => price * quantity;
+  const say = (/** @type {number} */ amount) => money(amount, order.currency, order.currencyDigits);
+  const priceOf = (/** @type {Order['lines'][0]} */ { price, quantity }) => price * quantity;
   const fees = order.lines.reduce((sum, { fee, quantity }) => sum + fee * quantity, order.orderFee);
   const changed = order.lines.reduce((rest, line) => rest - priceOf(line), order.total - fees);
   return html`<ul class="lines">${order.lines.map((line) => html`<li>
@@ -97,14 +95,8 @@ export function renderLines(order) {
     ${renderSaved(order, say)}`;
 }
 
-/** How much less a basket or an order costs by its code. */
-export function renderSaved({ saved, code, corrected }, say) {
-  // Places that were exchanged since have prices of their own.
-  return saved > 0 && !corrected ? html`<p class="hint" id="saved">${orderText('saved', { price: say(saved), code })}</p>` : nothing;
-}
-
-/** An order that has ended unpaid. */
-export function renderEnded({ shop: { till: { order } } }) {
+/** An order that has ended unpaid. @param {Order} order */
+export function renderEnded(order) {
   const [title, means] = stateWords(order.state);
   return html`<div class="ended" role="status"><b>${title}</b><p>${means}</p>
     <p><a href=${order.link}>${orderText('order', { order: order.order })}</a></p></div>`;

@@ -1,33 +1,29 @@
-import { css, html, nothing } from 'lit';
+// @ts-check
+import { html, nothing } from 'lit';
 import { partsOf } from './map-chart.js';
 import { KINDS, groupsOf, ownName, placesName } from './map-words.js';
 import { money } from './price-list.js';
 import { textsOf } from './texts.js';
 
+/**
+ * @typedef {import('./order-document.js').Order} Order
+ * @typedef {import('./order-document.js').Line} Line
+ */
+
 const text = textsOf('order');
 
-/** The style of places in large letters, for the pages that have them; colours are the document's. */
-export const placesStyle = css`
-  .places { display: grid; gap: 14px; margin: 0; padding: 0; list-style: none; }
-  .places li { display: flex; flex-wrap: wrap; gap: 6px 26px; }
-  .places div { min-width: 0; }
-  .places small { display: block; color: var(--muted); font-size: 13px; }
-  .places b { display: block; font-size: 32px; line-height: 1.15; font-weight: 700; letter-spacing: -.02em; overflow-wrap: anywhere;
-    color: var(--text); font-variant-numeric: tabular-nums; }
-`;
-
-/** What people call the place of an order's line. */
+/** What people call the place of an order's line. @param {Line} line */
 export function lineParts({ kind, section, row, label, displayedLabel = label }) {
   const before = section && displayedLabel.startsWith(`${section}-`) ? section.length + 1 : 0;
   return partsOf(KINDS.indexOf(kind), section, displayedLabel, row ? before + row.length : undefined);
 }
 
-/** Where somebody sits, to be read at the door. */
+/** Where somebody sits, to be read at the door. @param {Order} order */
 export function renderPlaces({ lines }) {
   const groups = groupsOf(lines.map((line) => ({ ...line, ...lineParts(line) })));
   return html`<ul class="places">${groups.map((places) => {
     const [{ section, row }] = places;
-    const one = (what, which) => html`<div><small>${what}</small><b>${which}</b></div>`;
+    const one = (/** @type {string} */ what, /** @type {string} */ which) => html`<div><small>${what}</small><b>${which}</b></div>`;
     const seats = [...new Set(places.map(({ number }) => number))];
     const people = places.reduce((sum, { quantity }) => sum + quantity, 0);
     return html`<li>
@@ -37,7 +33,7 @@ export function renderPlaces({ lines }) {
   })}</ul>`;
 }
 
-/** An order that is done: what all of it was for. */
+/** An order that is done: what all of it was for. @param {Order} order @param {boolean} lasts whether a reload finds it again */
 export function renderTicket(order, lasts) {
   const kinds = [...new Set(order.lines.map(({ categoryName, ticketTypeName }) => [categoryName, ticketTypeName].filter(Boolean).join(', ')))];
   const told = { price: money(order.total, order.currency, order.currencyDigits) };
@@ -48,7 +44,7 @@ export function renderTicket(order, lasts) {
     ${lasts ? nothing : html`<p class="unkept">${text('saveTheLink')}</p>`}</article>`;
 }
 
-/** An order that is done, while the visitor goes on buying. */
+/** An order that is done, while the visitor goes on buying. @param {Order} order */
 export function renderBought(order) {
   return html`<p class="bought">${text('bought')} <a class="order" href=${order.link}>${placesName(order.lines.map(lineParts))}</a></p>`;
 }

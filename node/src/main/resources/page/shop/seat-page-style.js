@@ -1,5 +1,6 @@
+// @ts-check
 import { css } from 'lit';
-import { placesStyle } from './page-ticket.js';
+import { placesStyle } from './places-style.js';
 
 /** The page's own style; colours are the document's. */
 export const style = [placesStyle, css`
@@ -239,9 +240,9 @@ export const style = [placesStyle, css`
     :host { --choosing: 268px; position: relative; display: block; }
     .house { height: calc(100% - var(--choosing)); }
     aside { position: absolute; z-index: 2; inset: auto 0 0; height: var(--choosing); border-radius: 16px 16px 0 0; box-shadow: 0 -1px 0 var(--line); }
-    aside:not([data-step^='cho']) { height: auto; min-height: var(--choosing); max-height: 80%; box-shadow: var(--shadow), 0 -1px 0 var(--line); }
-    aside.listing[data-step^='cho'] { height: 64%; }
-    [data-step='held'] .choice, [data-step='chosen'] h2, .note.test { display: none; }
+    aside:not([data-shows~='house']) { height: auto; min-height: var(--choosing); max-height: 80%; box-shadow: var(--shadow), 0 -1px 0 var(--line); }
+    aside.listing[data-shows~='house'] { height: 64%; }
+    [data-state='holding'] .choice, [data-state='choosing'] h2, .note.test { display: none; }
     section { padding: 12px 16px; }
     /* Smaller letters have some phones zoom in. */
     select, input { font-size: 16px; }
@@ -252,8 +253,8 @@ export const style = [placesStyle, css`
     main .legend { display: none; }
     .banner { left: 14px; right: 14px; top: 66px; }
     .told { bottom: 18px; left: 14px; right: 66px; width: auto; max-width: none; transform: none; }
-    .house:not([data-step^='cho']) .told { inset: 12px 12px auto; }
-    .house:not([data-step^='cho']) .tools { display: none; }
+    .house:not([data-shows~='house']) .told { inset: 12px 12px auto; }
+    .house:not([data-shows~='house']) .tools { display: none; }
     header { left: 16px; right: 16px; top: 14px; }
     header::before { inset: -14px -16px -34px; }
     h1 { font-size: 19px; }

@@ -1,14 +1,21 @@
+// @ts-check
 import { LitElement, html, nothing } from 'lit';
 import { CardForm } from './card-form.js';
+import { LaterModule } from './later-module.js';
 import { namesOf } from './map-words.js';
 import { renderAside } from './page-aside.js';
+import { PageFocus } from './page-focus.js';
 import { renderHouse } from './page-house.js';
+import { rest } from './page-parts.js';
+import { STATES } from './purchase-states.js';
 import { takeEntry } from './room-entry.js';
 import { style } from './seat-page-style.js';
 import { SeatSearch } from './seat-search.js';
 import { buyerOf } from './shop-desk.js';
 import { Shop } from './shop.js';
 import { texts, textsOf } from './texts.js';
+
+/** @typedef {import('./map-counts.js').Count} Count */
 
 const text = textsOf('shop');
 const mapText = textsOf('map');
@@ -17,8 +24,8 @@ const BEATS = 60;
 const SAID_MILLIS = 5200;
 const COUNT_MILLIS = 200;
 const RECOUNT_MILLIS = 5000;
-/** Where a purchase goes on, what comes first first. */
-const NEXT = ['#pay', '#checkout', '#book', '#again', '.onward a.order', '#best'];
+/** The seats have the network and the processor to themselves for so long. */
+const REST_MILLIS = 1000;
 
 /** The buyer's page of one event: the live map, what is left, and the visitor's own seats. */
 export class SeatPage extends LitElement {
@@ -50,31 +57,51 @@ export class SeatPage extends LitElement {
 
   constructor() {
     super();
+    this.event = '';
+    this.key = '';
+    this.cardKey = '';
+    this.cardScript = '';
+    this.mails = false;
     this.title = '';
     this.failure = '';
+    /** For each category. @type {Count[]} */
     this.counts = [];
+    /** @type {Count[]} */
+    this.newCounts = [];
+    /** @type {number | undefined} */
+    this.counting = undefined;
     this.age = Infinity;
     this.live = false;
     this.stale = false;
+    /** @type {import('./shop-desk.js').Wait | null} */
     this.wait = null;
     this.offline = false;
     this.soldOut = false;
     this.listing = false;
-    /** Whether who has tickets wants more. */
-    this.more = false;
     this.search = new SeatSearch(this);
+    this.focused = new PageFocus(this);
+    this.rest = new LaterModule('page-rest.js', () => rest.parts !== null, () => this.requestUpdate());
+    /** @type {{text: string, tone: string} | null} */
     this.said = null;
     this.heard = { polite: '', urgent: '' };
+    /** @type {number[]} */
     this.beats = new Array(BEATS).fill(0);
     this.fenced = false;
     /** Whether the show does not take place. */
     this.calledOff = false;
     /** Why the code that was typed last is not in use; empty when it is. */
     this.codeRefused = '';
+    /** @type {import('./map-chart.js').Chart | null} */
     this.chart = null;
     this.soldBefore = -1;
-    /** What had the focus when the shop became busy: `{element, visible}`; null while it is not. */
-    this.pressed = null;
+    /** How many simulated fans a demonstration sends; 0 for an ordinary sale. */
+    this.rivals = 0;
+    /** There is one before anything is shown. */
+    this.shop = /** @type {Shop} */ (/** @type {unknown} */ (null));
+    /** @type {CardForm | null} */
+    this.cards = null;
+    /** What the panel showed last. */
+    this.shown = '';
     this.connectionChanged = () => (this.offline = !navigator.onLine);
   }
 
@@ -82,27 +109,38 @@ export class SeatPage extends LitElement {
     super.connectedCallback();
     takeEntry(this.event, 'guest');
     const told = new URLSearchParams(location.hash.slice(1));
-    const named = told.get('key') ?? '';
-    /** How many simulated fans a demonstration sends; 0 for an ordinary sale. */
     this.rivals = Math.min(1_000_000, Number.parseInt(told.get('fans') ?? '', 10) || 0);
-    const key = this.key || (named.startsWith('pk_') ? named : '');
-    this.shop = new Shop(location.origin, this.event, key, buyerOf(told.get('buyer'), told.get('buyer-signature')));
-    if (!told.get('buyer')) {
-      this.shop.memory.share(this.shop);
-    }
-    this.shop.code.linked = new URLSearchParams(location.search).get('code') ?? '';
-    this.shop.till.cards = this.cardScript ? new CardForm(this, this.cardKey, this.cardScript) : null;
-    this.shop.addEventListener('change', () => this.shopChanged());
-    this.shop.addEventListener('say', ({ detail }) => this.say(detail.text, detail.tone));
-    this.shop.addEventListener('gone', ({ detail }) => this.seatsWent(detail.offer));
-    // The event has a waiting room: loaded again, the page shows its line.
-    this.shop.addEventListener('room', () => location.reload());
-    this.shop.addEventListener('sale', ({ detail }) => this.saleChanged(detail));
+    this.cards = this.cardScript ? new CardForm(this, this.cardKey, this.cardScript) : null;
+    this.shop = this.openShop(told);
     this.clock = setInterval(() => this.beat(), 1000);
-    this.recount = this.rivals > 0 ? setInterval(() => this.shop.recount(), RECOUNT_MILLIS) : 0;
-    this.shop.learned = this.describeEvent();
+    this.recount = this.rivals > 0 ? setInterval(() => this.shop.terms.recount(), RECOUNT_MILLIS) : 0;
+    this.shop.terms.learned = this.describeEvent();
     addEventListener('online', this.connectionChanged);
     addEventListener('offline', this.connectionChanged);
+  }
+
+  /** @param {URLSearchParams} told what the link says */
+  openShop(told) {
+    const named = told.get('key') ?? '';
+    const key = this.key || (named.startsWith('pk_') ? named : '');
+    const shop = new Shop(location.origin, this.event, key, buyerOf(told.get('buyer'), told.get('buyer-signature')));
+    if (!told.get('buyer')) {
+      shop.memory.share(shop);
+    }
+    shop.code.linked = new URLSearchParams(location.search).get('code') ?? '';
+    shop.till.cards = this.cards;
+    const on = (/** @type {string} */ name, /** @type {(detail: any) => void} */ action) =>
+      shop.addEventListener(name, (event) => action(/** @type {CustomEvent} */ (event).detail));
+    on('change', () => {
+      this.requestUpdate();
+      this.focused.follow(shop.busy);
+    });
+    on('say', (detail) => this.say(detail.text, detail.tone));
+    on('gone', ({ offer }) => this.seatsWent(offer));
+    // The event has a waiting room: loaded again, the page shows its line.
+    on('room', () => location.reload());
+    on('sale', (detail) => this.saleChanged(detail));
+    return shop;
   }
 
   disconnectedCallback() {
@@ -113,113 +151,82 @@ export class SeatPage extends LitElement {
     removeEventListener('offline', this.connectionChanged);
   }
 
-  shopChanged() {
-    this.requestUpdate();
-    if (this.shop.busy && !this.pressed) {
-      const element = this.renderRoot.activeElement;
-      this.pressed = { element, visible: element?.matches(':focus-visible') };
-    } else if (!this.shop.busy && this.pressed) {
-      const { pressed } = this;
-      this.pressed = null;
-      this.goOn(pressed);
-    }
-  }
-
-  /** Who pressed a button that is gone or was disabled stands before the next one. */
-  async goOn({ element, visible }) {
-    await this.updateComplete;
-    const root = this.renderRoot;
-    if (element && !root.activeElement) {
-      const next = element.isConnected ? element
-        : NEXT.map((selector) => [...root.querySelectorAll(selector)].at(-1)).find((found) => found);
-      next?.focus({ preventScroll: !visible });
-    }
-  }
-
   updated() {
-    const { step } = this;
-    if (step !== this.shownStep) {
-      this.shownStep = step;
-      this.more &&= step !== 'ticket' && step !== 'pay';
+    const { state, desk, till: { order, ways } } = this.shop;
+    const paying = STATES[state].shows.includes('payment');
+    const shown = paying ? 'paying' : state;
+    if (shown !== this.shown) {
+      this.shown = shown;
       this.renderRoot.querySelector('.sheet')?.scrollTo(0, 0);
-      if (step === 'pay' || step === 'held') {
-        this.shop.till.ways.learn(this.shop);
+      if (paying || state === 'holding') {
+        this.rest.load();
+        ways.learn(desk).then(() => this.requestUpdate());
       }
     }
-    const { cards, order, ways } = this.shop.till;
-    if (cards && step === 'pay' && order.total > 0 && ways.offered && ways.card) {
-      cards.show(order).catch((error) => this.say(error.message, 'warn'));
+    if (paying && order && order.total > 0 && ways.offered && ways.card) {
+      this.cards?.show(order).catch((error) => this.say(error.message, 'warn'));
     }
   }
 
-  /** Where the visitor is in a purchase. */
-  get step() {
-    const { till, selected, held } = this.shop;
-    if (till.order) {
-      return till.open ? 'pay' : 'ended';
-    }
-    if (selected.size > 0) {
-      return 'chosen';
-    }
-    return held.size > 0 ? 'held' : till.paid.length > 0 && !this.more ? 'ticket' : 'choose';
+  /** What page-rest.js brings; null while that is on its way. */
+  needRest() {
+    return this.rest.need() ? rest.parts : null;
   }
 
-  /** Takes a code if it is good for something now. */
+  /** Takes a code if it is good for something now. @param {string} code */
   async enterCode(code) {
     this.codeRefused = await this.shop.code.enter(code);
     if (!this.codeRefused) {
       this.say(text(this.shop.code.taken ? 'pricesRight' : 'codeRight'), 'good');
-      await this.updateComplete;
-      this.renderRoot.querySelector('#drop-code')?.focus();
+      await this.focused.moveTo('#drop-code');
     }
   }
 
-  async dropCode() {
+  dropCode() {
     this.shop.code.drop();
-    await this.updateComplete;
-    this.renderRoot.querySelector('.presale summary')?.focus();
+    return this.focused.moveTo('.presale summary');
   }
 
   buyMore() {
-    const element = this.renderRoot.activeElement;
-    this.more = true;
+    const pressed = this.focused.now();
     this.shop.till.putAway();
-    this.requestUpdate();
-    return this.goOn({ element, visible: element?.matches(':focus-visible') });
+    return this.focused.goOn(pressed);
   }
 
   get map() {
-    return this.renderRoot.querySelector('seatkeeper-map');
+    return /** @type {import('./seatkeeper-map.js').SeatkeeperMap} */ (this.renderRoot.querySelector('seatkeeper-map'));
   }
 
   async describeEvent() {
-    const known = await this.shop.learn();
+    const known = await this.shop.terms.learn();
     if (known && known.mode !== 'test' && !this.key) {
-      this.shop.key = '';
+      this.shop.desk.key = '';
     }
     this.title = known?.name || this.event;
     document.title = `${this.title} · Seatkeeper`;
   }
 
-  async chartLoaded({ detail }) {
+  /** @param {CustomEvent<{chart: import('./map-chart.js').Chart}>} event */
+  chartLoaded({ detail }) {
     this.chart = detail.chart;
     this.requestUpdate();
   }
 
-  /** Takes new counts, a few times a second at most. */
+  /** Takes new counts, a few times a second at most. @param {CustomEvent<{counts: Count[]}>} event */
   counted({ detail }) {
     this.newCounts = detail.counts;
+    if (this.counts.length === 0) {
+      this.counts = [...detail.counts];
+      setTimeout(() => this.rest.load(), REST_MILLIS);
+      return;
+    }
     this.counting ??= setTimeout(() => {
       this.counting = undefined;
       this.counts = [...this.newCounts];
-    }, this.counts.length === 0 ? 0 : COUNT_MILLIS);
+    }, COUNT_MILLIS);
   }
 
-  stateChanged({ detail }) {
-    this.fenced ||= detail.fenced;
-  }
-
-  /** A visitor who only watches is told so where another would choose. */
+  /** A visitor who only watches is told so where another would choose. @param {Event} event */
   picked(event) {
     if (!this.shop.sells) {
       event.preventDefault();
@@ -227,8 +234,9 @@ export class SeatPage extends LitElement {
     }
   }
 
-  /** Says what has become of the sale to everybody who is here. */
+  /** Says what has become of the sale to everybody who is here. @param {{before: string, state: string}} change */
   saleChanged({ before, state }) {
+    /** @type {Record<string, string>} */
     const words = {
       'on-sale': before === 'paused' ? text('saleGoesOn') : text('doorsOpen'),
       paused: mapText('pausedForAMoment'),
@@ -239,34 +247,37 @@ export class SeatPage extends LitElement {
     }
   }
 
+  /** @param {CustomEvent<{objects: {label: string}[]}>} event */
   returned({ detail: { objects } }) {
-    const places = namesOf(this.chart, objects.slice(0, 3).map(({ label }) => this.chart.indexOf(label)));
+    const { chart } = this.shop;
+    const places = namesOf(chart, objects.slice(0, 3).map(({ label }) => chart.indexOf(label)));
     const count = objects.length - 3;
     this.say(count > 0 ? text('moreBackOnSale', { places, count }) : text('backOnSale', { places }), 'good');
   }
 
-  /** Whoever pressed Hold and was refused stands before the answer. */
+  /** Whoever pressed Hold and was refused stands before the answer. @param {number[]} offered */
   async seatsWent(offered) {
     await this.updateComplete;
-    const here = this.renderRoot.activeElement;
+    const here = this.focused.element;
     if (offered.length > 0 && (here === null || here.id === 'hold')) {
-      this.renderRoot.querySelector('#take')?.focus();
+      this.focused.all('#take')[0]?.focus();
     }
   }
 
-  /** T takes what is offered, for those who are on the map or in the list. */
+  /** T takes what is offered, for those who are on the map or in the list. @param {KeyboardEvent} event */
   typed(event) {
-    if (event.key.toLowerCase() === 't' && this.shop.offer
-      && !event.ctrlKey && !event.metaKey && !event.altKey) {
+    if (event.key.toLowerCase() === 't' && !event.ctrlKey && !event.metaKey && !event.altKey) {
       this.takeOffer();
     }
   }
 
   async takeOffer() {
-    const { take } = this.shop.offer;
-    const held = this.shop.takeOffer();
-    this.say(text('chosenInstead', { places: namesOf(this.chart, take) }), 'good');
-    await held;
+    const { offer, chart } = this.shop;
+    if (offer) {
+      const held = this.shop.takeOffer();
+      this.say(text('chosenInstead', { places: namesOf(chart, offer.take) }), 'good');
+      await held;
+    }
   }
 
   refuseOffer() {
@@ -283,10 +294,10 @@ export class SeatPage extends LitElement {
     }
   }
 
-  /** Shows a sentence for a while, and has it spoken; a warning at once. */
-  say(text, tone) {
-    this.said = { text, tone };
-    this.heard = tone === 'warn' ? { polite: '', urgent: text } : { polite: text, urgent: '' };
+  /** Shows a sentence for a while, and has it spoken; a warning at once. @param {string} said @param {string} tone */
+  say(said, tone) {
+    this.said = { text: said, tone };
+    this.heard = tone === 'warn' ? { polite: '', urgent: said } : { polite: said, urgent: '' };
     clearTimeout(this.saying);
     this.saying = setTimeout(() => (this.said = null), SAID_MILLIS);
   }
@@ -310,22 +321,18 @@ export class SeatPage extends LitElement {
 
   /** How many places there are, by how they are. */
   get sums() {
-    const sum = { free: 0, held: 0, booked: 0, off: 0 };
-    for (const count of this.counts) {
-      sum.free += count.free;
-      sum.held += count.held;
-      sum.booked += count.booked;
-      sum.off += count.off;
-    }
-    return sum;
+    const sum = (/** @type {keyof Count} */ how) => this.counts.reduce((places, count) => places + count[how], 0);
+    return { free: sum('free'), held: sum('held'), booked: sum('booked'), off: sum('off') };
   }
 
   async goToList() {
     this.listing = true;
+    await this.rest.load();
     await this.updateComplete;
-    this.renderRoot.querySelector('seatkeeper-list').scroll.focus();
+    /** @type {any} */ (this.renderRoot.querySelector('seatkeeper-list'))?.scroll.focus();
   }
 
+  /** @param {string} theme */
   restyle(theme) {
     document.documentElement.dataset.theme = theme;
     this.map?.applyTheme();
@@ -333,20 +340,22 @@ export class SeatPage extends LitElement {
   }
 
   render() {
+    /** @type {(action: (detail: any) => unknown) => (event: CustomEvent) => unknown} */
+    const told = (action) => ({ detail }) => action(detail);
     return html`
       <button class="skip" @click=${this.goToList} ?hidden=${!this.known}>${text('chooseFromList')}</button>
-      <main class="house" data-step=${this.step} @keydown=${this.typed}>
+      <main class="house" data-shows=${STATES[this.shop.state].shows.join(' ')} @keydown=${this.typed}>
         <seatkeeper-map class=${this.calledOff ? 'off' : ''} ?inert=${this.calledOff} event=${this.event} selectable .shop=${this.shop}
           @chart=${this.chartLoaded}
           @counts=${this.counted}
-          @age=${({ detail }) => { this.age = detail.ageMillis; this.live = detail.live; }}
-          @stale=${({ detail }) => (this.stale = detail.stale)}
-          @wait=${({ detail }) => (this.wait = detail)}
-          @state=${this.stateChanged}
-          @soldout=${({ detail }) => (this.soldOut = detail.soldOut)}
+          @age=${told(({ ageMillis, live }) => Object.assign(this, { age: ageMillis, live }))}
+          @stale=${told(({ stale }) => (this.stale = stale))}
+          @wait=${told((wait) => (this.wait = wait))}
+          @state=${told(({ fenced }) => (this.fenced ||= fenced))}
+          @soldout=${told(({ soldOut }) => (this.soldOut = soldOut))}
           @returned=${this.returned}
           @pick=${this.picked}
-          @failed=${({ detail }) => (this.failure = detail.message)}></seatkeeper-map>
+          @failed=${told(({ message }) => (this.failure = message))}></seatkeeper-map>
         ${renderHouse(this)}
       </main>
       ${this.known || !this.failure ? renderAside(this) : nothing}

@@ -97,7 +97,7 @@ export class SeatkeeperMap extends MapView {
 
   /** What is held for the visitor: `{holdToken, remainingMillis, objects}`; null for nothing. */
   get held() {
-    const { held, token, remainingMillis } = this.shop;
+    const { held, lease: { token }, remainingMillis } = this.shop;
     const objects = [...held].map(([object, count]) => detailOf(this.chart, object, count));
     return held.size > 0 ? { holdToken: token, remainingMillis, objects } : null;
   }
@@ -185,7 +185,7 @@ export class SeatkeeperMap extends MapView {
     }
     // A server may take places of any channel, a browser only what a presale's code opens.
     const served = !this.hasAttribute('public-key');
-    this.shop.channels = (served && this.getAttribute('channels')?.match(/\S+/g)) || [];
+    this.shop.terms.channels = (served && this.getAttribute('channels')?.match(/\S+/g)) || [];
     this.shopListener = (event) => this.shopSaid(event);
     for (const name of SHOP_EVENTS) {
       this.shop.addEventListener(name, this.shopListener);
@@ -201,7 +201,7 @@ export class SeatkeeperMap extends MapView {
   end() {
     this.link?.close();
     this.link = null;
-    this.shop?.leave();
+    this.shop?.desk.leave();
     for (const name of SHOP_EVENTS) {
       this.shop?.removeEventListener(name, this.shopListener);
     }
@@ -227,7 +227,7 @@ export class SeatkeeperMap extends MapView {
     this.news = new News(this.chart, this.layers, this.glow, this.counts);
     this.withholdUnpriced();
     this.applyTheme();
-    link.follow(this.chart);
+    link.follow(this.chart).catch((error) => this.fail(error.message));
     this.sizes = new ResizeObserver(() => this.resize());
     this.sizes.observe(this);
     this.absence = new Absence();
@@ -263,7 +263,7 @@ export class SeatkeeperMap extends MapView {
         break;
       case 'sale':
         this.sale = message.detail;
-        this.shop.takeSale(message.detail);
+        this.shop.terms.takeSale(message.detail);
         this.fire('sale', message.detail);
         break;
       case 'prices':
@@ -341,7 +341,7 @@ export class SeatkeeperMap extends MapView {
     const booked = [...shop.held.keys()]
       .some((object) => this.chart.kind[object] !== AREA && this.lookOf(object) === TAKEN);
     if (booked && !shop.busy && !shop.till.ordering) {
-      shop.attempt(() => shop.recall());
+      shop.attempt(() => shop.lease.recall());
     }
   }
 
@@ -388,7 +388,7 @@ export class SeatkeeperMap extends MapView {
     this.tellAge();
     if (!document.hidden && !this.shop.busy && this.absence.over()) {
       this.link.reopen();
-      this.shop.lookAgain();
+      this.shop.returns.lookAgain();
     }
   }
 
@@ -396,7 +396,7 @@ export class SeatkeeperMap extends MapView {
   comeBack() {
     if (this.chart) {
       this.link.reopen();
-      this.shop.beginAgain();
+      this.shop.returns.beginAgain();
     }
   }
 

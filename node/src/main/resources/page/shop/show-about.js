@@ -1,5 +1,6 @@
 // @ts-check
 import { LitElement, css, html, nothing } from 'lit';
+import { fetchEarly } from './early-answers.js';
 import { timeAt } from './formats.js';
 import { textsOf } from './texts.js';
 
@@ -60,7 +61,7 @@ export class ShowAbout extends LitElement {
 
   /** Buyers can do without it: it is asked for once. */
   async learn() {
-    const answer = await fetch(`/v1/events/${encodeURIComponent(this.event)}/show`).catch(() => null);
+    const answer = await fetchEarly(`/v1/events/${encodeURIComponent(this.event)}/show`).catch(() => null);
     if (answer?.ok) {
       const { show, calledOff } = await answer.json();
       Object.assign(this, { show, calledOff });
@@ -108,7 +109,7 @@ export class ShowAbout extends LitElement {
       [text('showOrganiser'), show.website ? html`<a href=${show.website} rel="noopener" target="_blank">${show.organiser || show.website}</a>` : show.organiser ?? ''],
     ].filter(([, value]) => value);
     return html`<dialog aria-label=${text('aboutShow')}>
-      ${show.picture ? html`<img src="/v1/pictures/${show.picture}" alt="">` : nothing}
+      ${show.picture ? html`<img src="/v1/pictures/${show.picture}" alt="" loading="lazy">` : nothing}
       ${show.subtitle ? html`<p><b>${show.subtitle}</b></p>` : nothing}
       ${show.text ? html`<p>${show.text}</p>` : nothing}
       <dl>${rows.map(([name, value]) => html`<dt>${name}</dt><dd>${value}</dd>`)}</dl>

@@ -16,16 +16,13 @@ export const brought = (/** @type {any} */ (globalThis)[Symbol.for('seatkeeper.t
  */
 export let language = brought.language ?? languageAt(globalThis.document?.documentElement);
 
-/** Whether there are texts already: from then on all of the page speaks their language. */
-let settled = brought.language !== undefined;
-
 /**
- * Speaks a language from now on.
+ * Speaks a language from now on, and so does all that comes into the page later.
  * @param {string} name
  */
 export function settle(name) {
   language = name;
-  settled = true;
+  brought.language = name;
 }
 
 /**
@@ -33,9 +30,7 @@ export function settle(name) {
  * @param {Element} element
  */
 export function speakAsAround(element) {
-  if (!settled) {
-    settle(languageAt(element));
-  }
+  settle(brought.language ?? languageAt(element));
 }
 
 /** @param {Element | undefined} element */

@@ -1,7 +1,7 @@
 // @ts-check
 import { number, pluralOf } from './formats.js';
 import { brought, language, settle } from './language.js';
-import { pause, waitMillis } from './patience.js';
+import { loadModule, sayLacking } from './patience.js';
 
 /**
  * The texts of the pages, in the page's language. They come in parts, and a module names its own:
@@ -53,22 +53,10 @@ export async function texts(part) {
   return textsOf(part);
 }
 
-/**
- * Loads a part, however often that takes: ever more slowly, also where a file comes that has no texts. Browsers remember that a module could
- * not be loaded: each try has its own address.
- * @param {string} part
- */
+/** @param {string} part */
 async function load(part) {
-  settle(language);
-  for (let tries = 0; !(part in brought.parts); tries++) {
-    if (tries > 0) {
-      console.warn(`The texts of ${part} have not come. Asking again.`);
-      await pause(waitMillis(tries - 1, 0));
-    }
-    try {
-      await import(new URL(`texts/${language}/${part}.js${tries > 0 ? `?try=${tries}` : ''}`, import.meta.url).href);
-    } catch {
-      // The next try may be answered.
-    }
-  }
+  settle(brought.language ?? language);
+  // Texts are never among a release's own files: organisers word them anew.
+  await loadModule(new URL(`/page/texts/${language}/${part}.js`, import.meta.url), () => part in brought.parts, () => sayLacking(part, true));
+  sayLacking(part, false);
 }

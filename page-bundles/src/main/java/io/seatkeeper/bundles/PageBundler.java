@@ -3,7 +3,6 @@ package io.seatkeeper.bundles;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.javascript.jscomp.CheckLevel;
-import com.google.javascript.jscomp.CommandLineRunner;
 import com.google.javascript.jscomp.CompilationLevel;
 import com.google.javascript.jscomp.Compiler;
 import com.google.javascript.jscomp.CompilerOptions;
@@ -17,9 +16,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes few files of the pages' many modules: one of all that a page needs at once. Each answers at
@@ -27,20 +28,34 @@ import java.util.Map;
  */
 public final class PageBundler {
   /**
-   * What is made together: modules that browsers ask for first. What several of them need is in the
-   * first file, which the others import; {@code base} begins with no module.
+   * A file, named after the module that it begins with.
+   *
+   * @param later the files that import it: it has what several of these need
    */
-  private static final List<List<String>> GROUPS =
+  private record Bundle(String name, List<Bundle> later) {
+    Bundle(String name, Bundle... later) {
+      this(name, List.of(later));
+    }
+
+    String module() {
+      return name + ".js";
+    }
+  }
+
+  private static final List<Bundle> BUNDLES =
       List.of(
-          List.of("base", "waiting-line", "main"),
-          List.of("map-base", "seatkeeper-map", "seatkeeper-list"),
-          List.of("box-office", "drawing-table"),
-          List.of("order-page"),
-          List.of("ticket-page"),
-          List.of("receipt-page"),
-          List.of("door-page"),
-          List.of("map-worker"),
-          List.of("puzzle-worker"));
+          new Bundle(
+              "texts", new Bundle("waiting-line"), new Bundle("main", new Bundle("page-rest"))),
+          new Bundle("box-office", new Bundle("drawing-table")),
+          new Bundle("seatkeeper-map"),
+          new Bundle("seatkeeper-list"),
+          new Bundle("order-page"),
+          new Bundle("ticket-page"),
+          new Bundle("receipt-page"),
+          new Bundle("door-page"),
+          new Bundle("page-start"),
+          new Bundle("map-worker"),
+          new Bundle("puzzle-worker"));
 
   /**
    * Names the files, a line for each, and what they were made of, with its SHA-256: nodes leave
@@ -50,62 +65,73 @@ public final class PageBundler {
 
   private final PageModules modules;
   private final Path target;
-  private final List<SourceFile> browser;
+  private final StringBuilder contents = new StringBuilder();
 
-  private PageBundler(PageModules modules, Path target) throws IOException {
+  private PageBundler(PageModules modules, Path target) {
     this.modules = modules;
     this.target = target;
-    this.browser = CommandLineRunner.getBuiltinExterns(CompilerOptions.Environment.BROWSER);
   }
 
   /** Takes the folder with the pages' sources, and the one for the files. */
   public static void main(String[] args) throws IOException {
-    PageBundler bundler =
-        new PageBundler(
-            PageModules.in(Path.of(args[0])), Files.createDirectories(Path.of(args[1])));
-    StringBuilder contents = new StringBuilder();
-    for (List<String> group : GROUPS) {
-      bundler.make(group);
-      group.forEach(name -> contents.append(name).append(".js\n"));
+    PageBundler bundler = new PageBundler(PageModules.in(Path.of(args[0])), Path.of(args[1]));
+    for (Bundle bundle : BUNDLES) {
+      bundler.make(bundle);
     }
-    contents.append(bundler.modules.digests());
-    Files.writeString(bundler.target.resolve(CONTENTS), contents);
+    Files.writeString(
+        bundler.target.resolve(CONTENTS), bundler.contents + bundler.modules.digests());
   }
 
-  private void make(List<String> group) throws IOException {
-    Map<String, String> places = places(group);
+  /** Makes a file with those that import it. Nodes serve files that are alone at more addresses. */
+  private void make(Bundle first) throws IOException {
     List<JSChunk> files = new ArrayList<>();
-    for (String name : group) {
-      JSChunk file = new JSChunk(name);
-      for (Map.Entry<String, String> place : places.entrySet()) {
-        if (place.getValue().equals(name)) {
-          file.add(
-              SourceFile.fromCode("/" + place.getKey(), modules.module(place.getKey()).code()));
-        }
-      }
-      if (!files.isEmpty()) {
-        file.addDependency(files.getFirst());
-      }
-      files.add(file);
-    }
+    place(first, null, new HashSet<>(), files);
     Compiler compiler = new Compiler(System.err);
-    if (!compiler.compileChunks(browser, files, options()).success) {
-      throw new IOException("no file can be made of " + group);
+    // It is told nothing about browsers, which would take it seconds for each file: so it leaves
+    // every name alone that no module declares.
+    if (!compiler.compileChunks(List.of(), files, options()).success) {
+      throw new IOException("no file can be made of " + first);
     }
+    String folder = files.size() == 1 ? "alone" : "together";
+    Files.createDirectories(target.resolve(folder));
     for (JSChunk file : files) {
-      Files.writeString(target.resolve(file.getName() + ".js"), compiler.toSource(file));
+      String name = folder + "/" + file.getName() + ".js";
+      Files.writeString(target.resolve(name), compiler.toSource(file));
+      contents.append(name).append('\n');
     }
   }
 
-  /** The file that each module is in, each module behind what it needs. */
-  private Map<String, String> places(List<String> group) throws IOException {
-    Map<String, String> places = new LinkedHashMap<>();
-    for (String name : group) {
-      for (String module : modules.neededBy(name + ".js")) {
-        places.merge(module, name, (_, _) -> group.getFirst());
+  /** Gives a file the modules that it needs or that later ones share, and have no place yet. */
+  private void place(
+      Bundle bundle, @Nullable JSChunk before, Set<String> placed, List<JSChunk> files)
+      throws IOException {
+    JSChunk file = new JSChunk(bundle.name());
+    if (before != null) {
+      file.addDependency(before);
+    }
+    files.add(file);
+    Set<String> own = new LinkedHashSet<>(modules.neededBy(bundle.module()));
+    Set<String> once = new HashSet<>();
+    for (Bundle later : bundle.later()) {
+      neededBy(later).stream().filter(module -> !once.add(module)).forEach(own::add);
+    }
+    for (String module : own) {
+      if (placed.add(module)) {
+        file.add(SourceFile.fromCode("/" + module, modules.module(module).code()));
       }
     }
-    return places;
+    for (Bundle later : bundle.later()) {
+      place(later, file, placed, files);
+    }
+  }
+
+  /** The modules of a file and of those that import it, each behind what it needs itself. */
+  private Set<String> neededBy(Bundle bundle) throws IOException {
+    Set<String> needed = new LinkedHashSet<>(modules.neededBy(bundle.module()));
+    for (Bundle later : bundle.later()) {
+      needed.addAll(neededBy(later));
+    }
+    return needed;
   }
 
   private static CompilerOptions options() {
@@ -118,6 +144,8 @@ public final class PageBundler {
     options.setLanguageOut(LanguageMode.ECMASCRIPT_NEXT);
     options.setChunkOutputType(ChunkOutputType.ES_MODULES);
     options.setRewritePolyfills(false);
+    // Reading an element's size lays the page out.
+    options.setAssumeGettersArePure(false);
     options.setAllowDynamicImport(true);
     // What is imported later comes as a file of its own.
     options.setWarningLevel(DiagnosticGroups.MODULE_LOAD, CheckLevel.OFF);

@@ -66,12 +66,10 @@ final class PageModules {
     return modules;
   }
 
-  /** A module with all that it needs, each behind what it needs itself; none where it is not. */
+  /** A module with all that it needs, each behind what it needs itself. */
   SequencedSet<String> neededBy(String name) throws IOException {
     SequencedSet<String> needed = new LinkedHashSet<>();
-    if (own.containsKey(name)) {
-      collect(name, new LinkedHashSet<>(), needed);
-    }
+    collect(name, new LinkedHashSet<>(), needed);
     return needed;
   }
 

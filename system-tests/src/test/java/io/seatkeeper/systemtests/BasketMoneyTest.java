@@ -42,17 +42,16 @@ class BasketMoneyTest {
       """
       async (json) => {
         const basket = JSON.parse(json);
-        const [{ render }, { Till }, { renderHeld }, { renderNext }] = await Promise.all(
-          ['lit', '/page/till.js', '/page/page-basket.js', '/page/page-next.js'].map((name) => import(name)));
+        const [{ render }, { Basket }, { renderHeld }, { renderNext }] = await Promise.all(
+          ['lit', '/page/basket.js', '/page/page-basket.js', '/page/page-next.js'].map((name) => import(name)));
         const { shop: real, chart } = document.querySelector('seat-page');
         const held = new Map(basket.map(({ label, types }) => [chart.indexOf(label), types.length]));
-        const shop = Object.create(real, {
-          held: { value: held }, selected: { value: held }, keep: { value() {} }, tell: { value() {} },
-          till: { writable: true, value: null },
+        const own = Object.assign(new Basket(), { chart, prices: real.prices, held });
+        const shopIn = (state) => Object.create(real, {
+          basket: { value: own }, held: { value: held }, selected: { value: held }, state: { value: state },
         });
-        shop.till = new Till(shop);
         for (const { label, types } of basket) {
-          types.forEach((type, at) => type && shop.till.setType(chart.indexOf(label), at, type));
+          types.forEach((type, at) => type && own.setType(chart.indexOf(label), at, type));
         }
         const read = (template, selector) => {
           const place = document.createElement('div');
@@ -60,12 +59,12 @@ class BasketMoneyTest {
           return [...place.querySelectorAll(selector)]
             .map((found) => (found.selectedOptions?.[0] ?? found).textContent.trim());
         };
-        const page = { shop, chart, known: true };
+        const page = { shop: shopIn('holding'), known: true };
         return JSON.stringify({
-          items: shop.till.items(),
+          items: own.items(),
           tickets: read(renderHeld(page), '.mine select, .mine em'),
           sums: read(renderHeld(page), '.sum dd'),
-          totals: ['chosen', 'held'].flatMap((step) => read(renderNext({ ...page, step }), 'b')),
+          totals: ['choosing', 'holding'].flatMap((state) => read(renderNext({ ...page, shop: shopIn(state) }), 'b')),
         });
       }
       """;

@@ -2,27 +2,29 @@ package io.seatkeeper.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.gson.JsonObject;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
-import com.microsoft.playwright.CDPSession;
-import com.microsoft.playwright.Page;
-import com.microsoft.playwright.options.WaitUntilState;
 import io.seatkeeper.replication.tls.TlsFiles;
+import io.seatkeeper.server.charts.Arena;
 import io.seatkeeper.server.cli.FreePort;
 import io.seatkeeper.server.cli.NodeProcess.Surroundings;
 import io.seatkeeper.server.cli.ProgramBuild;
 import io.seatkeeper.server.http.ApiClient;
 import io.seatkeeper.server.http.TestCertificates;
+import io.seatkeeper.systemtests.PhoneNetwork.Visit;
 import io.seatkeeper.testsupport.Chromium;
+import io.vertx.core.json.JsonObject;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.cert.CertificateFactory;
 import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,50 +33,56 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * What the buyers' pages ask of a phone's network: 150 ms to the node and back, 1.6 Mbit/s.
- *
- * <p>It prints the figures. {@code -Dseatkeeper.previous=JAR} measures another build beside this
- * one.
+ * What the buyers' pages ask of a {@link PhoneNetwork}. It prints the figures: of several people,
+ * the one with the middle time. {@code -Dseatkeeper.previous=JAR} measures another build beside
+ * this one.
  */
 @Isolated
 @Tag("long")
-@Timeout(600)
+@Timeout(1800)
 class PageVisitsTest {
-  private static final int LATENCY_MILLIS = 150;
-  private static final int BYTES_A_SECOND = 200_000;
-  private static final int MOST_REQUESTS_AGAIN = 20;
+  private static final int PEOPLE = Integer.getInteger("seatkeeper.people", 3);
+  private static final int MOST_REQUESTS = 12;
+  private static final int MOST_BYTES = 80_000;
 
   @TempDir private Path folder;
   @AutoClose private final Chromium chromium = new Chromium();
 
-  /** What it took until somebody could press a button, and what was asked for by then. */
-  private record Visit(long millis, int requests, long bytes) {}
-
   @Test
-  void shouldAskForLittleWhenSomebodyComesAgain() throws Exception {
+  void shouldAskForLittleBeforeTheFirstButton() throws Exception {
     TlsFiles certificate = TestCertificates.in(folder.resolve("certificate"));
-    Map<String, ProgramBuild> builds = new LinkedHashMap<>();
+    // Browsers keep nothing from nodes whose certificate they only put up with.
+    Browser browser =
+        chromium.launchWith("--ignore-certificate-errors-spki-list=" + keyHash(certificate));
     String previous = System.getProperty("seatkeeper.previous");
     if (previous != null) {
-      builds.put("before", ProgramBuild.at(Path.of(previous)));
-    }
-    builds.put("now", ProgramBuild.STARTERS);
-    List<Visit> again = new ArrayList<>();
-    for (Map.Entry<String, ProgramBuild> build : builds.entrySet()) {
-      again = visits(build.getKey(), build.getValue(), certificate);
+      visitAll("before", ProgramBuild.at(Path.of(previous)), certificate, browser);
     }
 
-    assertThat(again)
-        .hasSize(2)
-        .allSatisfy(visit -> assertThat(visit.requests()).isLessThan(MOST_REQUESTS_AGAIN));
+    Map<String, Visit> first = visitAll("now", ProgramBuild.STARTERS, certificate, browser);
+
+    assertThat(first.values())
+        .allSatisfy(visit -> assertThat(visit.requests()).isBetween(1L, (long) MOST_REQUESTS));
+    // An arena's drawing is larger than its page.
+    first.remove("arena");
+    assertThat(first.values())
+        .allSatisfy(visit -> assertThat(visit.bytes()).isLessThan(MOST_BYTES));
   }
 
-  /**
-   * Visits a build's pages twice by HTTP/1.1, and once by HTTP/2: browsers keep nothing from nodes
-   * whose certificate they do not know. Returns the second visits.
-   */
-  private List<Visit> visits(String name, ProgramBuild build, TlsFiles certificate)
-      throws Exception {
+  private static String keyHash(TlsFiles files) throws Exception {
+    try (InputStream file = Files.newInputStream(files.certificate())) {
+      byte[] key =
+          CertificateFactory.getInstance("X.509")
+              .generateCertificate(file)
+              .getPublicKey()
+              .getEncoded();
+      return Base64.getEncoder().encodeToString(MessageDigest.getInstance("SHA-256").digest(key));
+    }
+  }
+
+  /** Visits a build's pages by both protocols; the first visits by HTTP/1.1. */
+  private Map<String, Visit> visitAll(
+      String name, ProgramBuild build, TlsFiles certificate, Browser browser) throws Exception {
     Path home = Files.createDirectories(folder.resolve(name));
     int port = FreePort.any();
     Path config =
@@ -82,70 +90,64 @@ class PageVisitsTest {
             home.resolve("node.yaml"),
             "http: {tls: {certificate: %s, key: %s, port: %d}}"
                 .formatted(certificate.certificate(), certificate.key(), port));
-    List<Visit> again = new ArrayList<>();
+    Map<String, Visit> first = new LinkedHashMap<>();
     try (RunningNode node =
             RunningNode.start(
                 home, Surroundings.NONE.running(build), "--config", config.toString());
-        ApiClient shop = new ApiClient(node.url(), node.secretKey())) {
+        PhoneNetwork plain = new PhoneNetwork("http", node.url().getPort());
+        PhoneNetwork encrypted = new PhoneNetwork("https", port)) {
+      pages(node)
+          .forEach(
+              (page, path) -> {
+                first.put(page, visit(name + ", " + page + ", HTTP/1.1", browser, plain, path));
+                visit(name + ", " + page + ", HTTP/2", browser, encrypted, path);
+              });
+    }
+    return first;
+  }
+
+  /** Sets the pages up; their paths by their names. */
+  private static Map<String, String> pages(RunningNode node) throws Exception {
+    try (ApiClient shop = new ApiClient(node.url(), node.secretKey())) {
       shop.putOnSale("show", "A small show", SmallHall.drawing(), "");
+      shop.putOnSale("arena", "A large show", Arena.drawing(), "");
       shop.createEvent("crowd", "show", "A crowded show", "");
       shop.put(
           "/v1/events/crowd/waiting-room",
-          "{'on':true,'opensBeforeMillis':60000,'drawBeforeMillis':2000}");
-      for (String event : List.of("show", "crowd")) {
-        again.add(visit(name, node.url().resolve("/e/" + event).toString(), 2));
-        visit(name, "https://localhost:" + port + "/e/" + event, 1);
-      }
+          "{'on':true,'opensBeforeMillis':60000,'drawBeforeMillis':2000,'perMinute':1}");
+      String token = shop.token(60_000);
+      String seats = "'S-A-1','S-A-2'";
+      shop.post(
+          "/v1/events/show/holds", "{'holdToken':'%s','objects':[%s]}".formatted(token, seats));
+      JsonObject order =
+          new JsonObject(
+              shop.post("/v1/events/show/orders", "{'holdToken':'%s'}".formatted(token)));
+      shop.post("/v1/events/show/orders/%s/payment".formatted(order.getString("order")), "{}");
+      Map<String, String> pages = new LinkedHashMap<>();
+      pages.put("event", "/e/show");
+      pages.put("arena", "/e/arena");
+      pages.put("line", "/e/crowd");
+      pages.put("order", order.getString("link"));
+      return pages;
     }
-    return again;
   }
 
-  /** Has somebody open a page so many times; the last. */
-  private Visit visit(String build, String url, int times) {
-    Visit last = new Visit(0, 0, 0);
-    try (BrowserContext person =
-        chromium
-            .launch()
-            .newContext(
-                new Browser.NewContextOptions()
-                    .setViewportSize(390, 844)
-                    .setIgnoreHTTPSErrors(true))) {
-      for (int time = 1; time <= times; time++) {
-        last = visit(person.newPage(), url);
-        System.out.printf(
-            "[pages] %s, %s, visit %d: first button after %d ms, %d requests, %d KB%n",
-            build, url, time, last.millis(), last.requests(), last.bytes() / 1000);
+  /** Has some people open a page twice; the middle one of their first visits. */
+  private static Visit visit(String what, Browser browser, PhoneNetwork network, String path) {
+    List<Visit> first = new ArrayList<>();
+    List<Visit> second = new ArrayList<>();
+    for (int each = 0; each < PEOPLE; each++) {
+      try (BrowserContext person =
+          browser.newContext(new Browser.NewContextOptions().setViewportSize(390, 844))) {
+        first.add(network.visit(person, path));
+        second.add(network.visit(person, path));
       }
     }
-    return last;
+    System.out.printf("[pages] %s: first %s, second %s%n", what, middle(first), middle(second));
+    return middle(first);
   }
 
-  private static Visit visit(Page page, String url) {
-    CDPSession devtools = page.context().newCDPSession(page);
-    var _ = devtools.send("Network.enable");
-    JsonObject network = new JsonObject();
-    network.addProperty("offline", false);
-    network.addProperty("latency", LATENCY_MILLIS);
-    network.addProperty("downloadThroughput", BYTES_A_SECOND);
-    network.addProperty("uploadThroughput", BYTES_A_SECOND / 2);
-    var _ = devtools.send("Network.emulateNetworkConditions", network);
-    AtomicInteger requests = new AtomicInteger();
-    AtomicLong bytes = new AtomicLong();
-    devtools.on(
-        "Network.responseReceived",
-        event -> {
-          if (!event.getAsJsonObject("response").get("fromDiskCache").getAsBoolean()) {
-            requests.incrementAndGet();
-          }
-        });
-    devtools.on(
-        "Network.loadingFinished",
-        event -> bytes.addAndGet(event.get("encodedDataLength").getAsLong()));
-    long startNanos = System.nanoTime();
-    page.navigate(url, new Page.NavigateOptions().setWaitUntil(WaitUntilState.COMMIT));
-    page.locator("button:visible").first().waitFor();
-    long millis = (System.nanoTime() - startNanos) / 1_000_000;
-    page.close();
-    return new Visit(millis, requests.get(), bytes.get());
+  private static Visit middle(List<Visit> visits) {
+    return visits.stream().sorted(Comparator.comparing(Visit::millis)).toList().get(PEOPLE / 2);
   }
 }

@@ -95,7 +95,7 @@ class SaleDoorsTest {
               """
               async () => {
                 const page = document.querySelector('seat-page');
-                await page.shop.learned;
+                await page.shop.terms.learned;
                 await page.updateComplete;
               }\
               """);

@@ -27,9 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 class WaitingJoinTest {
   private static final String HAS_PLACE = "dt:text-is('Your place')";
 
-  private static final String ENTRY =
-      "async () => (await import('/page/room-entry.js')).entryToken()";
-
   @TempDir private static Path folder;
   @AutoClose private static PageHouse pages;
 
@@ -209,7 +206,9 @@ class WaitingJoinTest {
       hold(buyer, "S-A-1");
       buyer.click("#extend");
       buyer.awaitHeard("Your seats are held for");
-      Until.holds("the time inside is over", () -> buyer.page().evaluate(ENTRY).equals(""));
+      // The page goes by its own clock, and was let in before it could hold.
+      Object inside = buyer.page().evaluate("() => performance.now()");
+      buyer.page().waitForFunction("inside => performance.now() - inside > 10000", inside);
 
       buyer.page().reload();
 

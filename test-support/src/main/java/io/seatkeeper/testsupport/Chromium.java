@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
 
 /**
  * The browsers of a test, each a process of its own, driven by Playwright. The next test goes on
@@ -34,6 +35,7 @@ public final class Chromium implements AutoCloseable {
   private final Path program;
   private final Driver driver;
   private final List<Browser> browsers = new ArrayList<>();
+  private final List<Browser> special = new ArrayList<>();
 
   /** Finds the browser, or skips the test that needs it. */
   public Chromium() {
@@ -58,8 +60,17 @@ public final class Chromium implements AutoCloseable {
     return browser;
   }
 
+  /** Starts a browser with further flags; no other test gets it. */
+  public Browser launchWith(String... flags) {
+    Browser browser =
+        driver.start(program, Stream.concat(FLAGS.stream(), Stream.of(flags)).toList());
+    special.add(browser);
+    return browser;
+  }
+
   @Override
   public void close() {
+    special.forEach(Browser::close);
     browsers.forEach(browser -> driver.takeBack(program, browser));
     IDLE.add(driver);
   }
@@ -75,15 +86,17 @@ public final class Chromium implements AutoCloseable {
 
     Browser launch(Path program) {
       Browser browser = idle.computeIfAbsent(program, _ -> new ArrayDeque<>()).poll();
-      return browser != null && browser.isConnected()
-          ? browser
-          : playwright
-              .chromium()
-              .launch(
-                  new BrowserType.LaunchOptions()
-                      .setExecutablePath(program)
-                      .setHeadless(true)
-                      .setArgs(FLAGS));
+      return browser != null && browser.isConnected() ? browser : start(program, FLAGS);
+    }
+
+    Browser start(Path program, List<String> flags) {
+      return playwright
+          .chromium()
+          .launch(
+              new BrowserType.LaunchOptions()
+                  .setExecutablePath(program)
+                  .setHeadless(true)
+                  .setArgs(flags));
     }
 
     void takeBack(Path program, Browser browser) {

@@ -31,6 +31,10 @@ final class EditedPages {
     folder = sources;
   }
 
+  boolean isFollowed() {
+    return folder != null;
+  }
+
   /** A file by its path below the folder; null when there is none. */
   byte @Nullable [] read(String file) {
     Path sources = folder;
@@ -65,7 +69,7 @@ final class EditedPages {
   /** Has the texts read again when one of their files has changed. */
   void refresh(PageTexts texts) {
     // Each request asks: without a folder none is to wait for another.
-    if (folder != null) {
+    if (isFollowed()) {
       readChanged(texts);
     }
   }

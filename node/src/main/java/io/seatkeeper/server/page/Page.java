@@ -6,7 +6,6 @@ import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.server.exchange.AllowedOrigins;
 import io.seatkeeper.server.exchange.Caching;
 import io.seatkeeper.server.exchange.OwnOrigin;
-import io.seatkeeper.server.page.files.ModuleAddresses;
 import io.seatkeeper.server.page.files.PageFile;
 import io.seatkeeper.server.page.files.ShippedFiles;
 import io.seatkeeper.server.payment.CardForm;
@@ -147,7 +146,7 @@ public final class Page implements Handler<HttpServerRequest> {
   private @Nullable PageFile file(String path) {
     edited.refresh(texts);
     PageFile newer = edited.file(ShippedFiles.DOOR_WORKERS.contains(path) ? "/page" + path : path);
-    return newer != null ? newer : ShippedFiles.ALL.getOrDefault(path, texts.file(path));
+    return newer != null ? newer : ShippedFiles.OURS.files().getOrDefault(path, texts.file(path));
   }
 
   private void sendDocument(HttpServerRequest request, String path) {
@@ -163,9 +162,10 @@ public final class Page implements Handler<HttpServerRequest> {
     } else if (path.equals(DOOR)) {
       send(request, doorDocument, Map.of());
     } else if (!event.isEmpty()) {
-      keyOf(event.getFirst()).onSuccess(key -> sendEvent(request, event.getFirst(), key));
+      keyOf(event.getFirst()).onComplete(key -> sendEvent(request, event.getFirst(), key.result()));
     } else if (!order.isEmpty()) {
       keyOf(order.getFirst())
+          .otherwise("")
           .onSuccess(key -> sendOrder(request, order.getFirst(), order.getLast(), key));
     } else if (!ticket.isEmpty() && ticket.getLast().equals(RECEIPT)) {
       send(request, receiptDocument, Map.of("event", ticket.get(0), "order", ticket.get(1)));
@@ -181,35 +181,43 @@ public final class Page implements Handler<HttpServerRequest> {
 
   /** Without a key a page sells nothing, and shows all the rest: also while that cannot be read. */
   private Future<String> keyOf(String event) {
-    return Future.fromCompletionStage(keys.publicKey(event), Vertx.currentContext()).otherwise("");
+    return Future.fromCompletionStage(keys.publicKey(event), Vertx.currentContext());
   }
 
-  /** Where the page sells, whoever opens it stands in line first. */
-  private void sendEvent(HttpServerRequest request, String event, String key) {
+  /**
+   * Where the page sells, whoever opens it stands in line first.
+   *
+   * @param key null while it cannot be read
+   */
+  private void sendEvent(HttpServerRequest request, String event, @Nullable String key) {
     String shop = shop(request.query());
     if (shop != null) {
       sendToShop(request, event, ShopAddress.of(shop));
-      return;
-    }
-    boolean line = !key.isEmpty() && rooms.test(event);
-    if (line) {
+    } else if (key == null) {
+      shows.of(event, show -> sendSeats(request, event, "", show));
+    } else if (!key.isEmpty() && rooms.test(event)) {
       sendLine(request, event, key, "");
     } else {
+      letCachesKeep(request);
       shows.of(event, show -> sendSeats(request, event, key, show));
     }
   }
 
   /**
-   * The page that a crowd opens at once: caches may keep it for all who read the same language and
-   * have not chosen another one.
+   * For a page that a crowd opens at once: caches may keep it for all who read the same language
+   * and have not chosen another one.
    */
-  private void sendLine(HttpServerRequest request, String event, String key, String shop) {
+  private static void letCachesKeep(HttpServerRequest request) {
     if (!VisitorLanguage.isChosen(request)) {
       request
           .response()
           .putHeader(HttpHeaders.VARY, "accept-language, cookie")
           .putHeader(HttpHeaders.CACHE_CONTROL, Caching.MOMENT);
     }
+  }
+
+  private void sendLine(HttpServerRequest request, String event, String key, String shop) {
+    letCachesKeep(request);
     // The shop takes the line's place in the same document, unless it is on a page of its own.
     CardForm cards = shop.isEmpty() ? cards(key) : null;
     send(
@@ -336,10 +344,11 @@ public final class Page implements Handler<HttpServerRequest> {
     if (!response.headers().contains(HttpHeaders.CACHE_CONTROL)) {
       response.putHeader(HttpHeaders.CACHE_CONTROL, Caching.NEVER);
     }
+    byte[] html = document.html(texts, language, names, markup);
     end(
         request,
         "text/html; charset=utf-8",
-        Buffer.buffer(document.html(texts, language, names, markup)));
+        Buffer.buffer(compresses(request) ? PageFile.compress(html) : html));
   }
 
   private void send(HttpServerRequest request, PageFile file) {
@@ -347,27 +356,36 @@ public final class Page implements Handler<HttpServerRequest> {
     origins.permit(request.getHeader(HttpHeaders.ORIGIN), response.headers());
     // The map runs on pages of other origins, which may have shut others out.
     response.putHeader("cross-origin-resource-policy", "cross-origin");
-    response.headers().add(HttpHeaders.VARY, HttpHeaders.ACCEPT_ENCODING);
+    boolean compressed = compresses(request);
     response
         .putHeader(HttpHeaders.ETAG, file.etag())
         .putHeader(
             HttpHeaders.CACHE_CONTROL,
-            ModuleAddresses.isExact(file, request.query())
-                ? "public, max-age=31536000, immutable"
-                : Caching.MOMENT);
+            file.isExact(request.query()) ? "public, max-age=31536000, immutable" : Caching.MOMENT);
     if (file.etag().equals(request.getHeader(HttpHeaders.IF_NONE_MATCH))) {
+      response.headers().remove(HttpHeaders.CONTENT_ENCODING);
       response.setStatusCode(304).end();
       return;
-    }
-    String accepted = request.getHeader(HttpHeaders.ACCEPT_ENCODING);
-    boolean compressed = accepted != null && accepted.contains("gzip");
-    if (compressed) {
-      response.putHeader(HttpHeaders.CONTENT_ENCODING, "gzip");
     }
     if (request.path().equals(TICKET_WORKER)) {
       response.putHeader("service-worker-allowed", ORDER_PATH);
     }
     end(request, file.contentType(), compressed ? file.gzip() : file.plain());
+  }
+
+  /** Whether the answer is to be compressed; it says so itself then. */
+  private static boolean compresses(HttpServerRequest request) {
+    // In one line: some caches read only the last of several.
+    String others = request.response().headers().get(HttpHeaders.VARY);
+    request
+        .response()
+        .putHeader(HttpHeaders.VARY, (others == null ? "" : others + ", ") + "accept-encoding");
+    String accepted = request.getHeader(HttpHeaders.ACCEPT_ENCODING);
+    boolean compressed = accepted != null && accepted.contains("gzip");
+    if (compressed) {
+      request.response().putHeader(HttpHeaders.CONTENT_ENCODING, "gzip");
+    }
+    return compressed;
   }
 
   private static void text(HttpServerRequest request, int status, byte[] text) {

@@ -2,12 +2,12 @@ package io.seatkeeper.server.page;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.seatkeeper.server.page.files.ModuleAddresses;
 import io.seatkeeper.server.page.files.PageFile;
+import io.seatkeeper.server.page.files.ShippedFiles;
 import io.seatkeeper.server.page.files.WebLibrary;
 import io.seatkeeper.server.payment.CardForm;
-import java.util.Base64;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -28,14 +28,11 @@ final class PageDocument {
   private final EditedPages edited;
   private final String file;
   private final String texts;
-  private final Form shipped;
-
-  /** The document as browsers get it, and what it may load. */
-  private record Form(String template, String policy) {}
+  private final DocumentForm shipped;
 
   /** A document of the folder {@code /page} without modules that say something. */
   PageDocument(EditedPages edited, String file) {
-    this(edited, file, false, "");
+    this(edited, file, ShippedFiles.PAGE, "");
   }
 
   /**
@@ -45,21 +42,14 @@ final class PageDocument {
    * @param parts the texts that its modules need at once
    */
   PageDocument(EditedPages edited, String file, PageParts parts) {
-    this(edited, file, false, script(parts, ""));
+    this(edited, file, ShippedFiles.PAGE, script(parts, ""));
   }
 
-  private PageDocument(EditedPages edited, String file, boolean kept, String texts) {
+  private PageDocument(EditedPages edited, String file, String folder, String texts) {
     this.edited = edited;
     this.file = file;
     this.texts = texts;
-    String content = new String(WebLibrary.read("/page/" + file), UTF_8);
-    this.shipped =
-        kept
-            ? form(
-                ModuleAddresses.addressed(content),
-                ModuleAddresses.map(content),
-                ModuleAddresses.preloads(content))
-            : form(content, ModuleAddresses.plainMap(), "");
+    this.shipped = DocumentForm.of(source(), folder, texts, PageDocument::shippedFile);
   }
 
   /**
@@ -67,29 +57,33 @@ final class PageDocument {
    * keeps: it would not know the files of the next release.
    */
   static PageDocument kept(EditedPages edited, String file, PageParts parts) {
-    String version = ModuleAddresses.VERSION + '@' + TEXTS_OF + parts.file() + '@';
-    return new PageDocument(edited, file, true, script(parts, version));
+    String version = '?' + PageFile.VERSION + '@' + TEXTS_OF + parts.file() + '@';
+    return new PageDocument(edited, file, ShippedFiles.OURS.folder(), script(parts, version));
   }
 
   private static String script(PageParts parts, String version) {
-    return "\n<script type=\"module\" src=\"%s\"></script>"
+    return "<script type=\"module\" src=\"%s\"></script>"
         .formatted(PageTexts.path("@lang@", parts.file()) + version);
   }
 
-  private Form form(String content, String importMap, String preloads) {
-    String hash = Base64.getEncoder().encodeToString(PageFile.sha256(importMap.getBytes(UTF_8)));
-    return new Form(
-        content.replace("@importmap@</script>", importMap + "</script>" + preloads + texts),
-        "default-src 'none'; script-src 'self' 'sha256-"
-            + hash
-            + "'; style-src 'self'; img-src 'self' data:; connect-src 'self'; worker-src 'self';"
-            + " base-uri 'none'; form-action 'none'; frame-ancestors 'none'");
+  private String source() {
+    byte[] newer = edited.read(file);
+    return new String(newer == null ? WebLibrary.read(ShippedFiles.PAGE + file) : newer, UTF_8);
+  }
+
+  private static PageFile shippedFile(String path) {
+    return Objects.requireNonNull(ShippedFiles.OURS.files().get(path), path);
   }
 
   /** A developer reads every file anew. */
-  private Form form() {
-    byte[] newer = edited.read(file);
-    return newer == null ? shipped : form(new String(newer, UTF_8), ModuleAddresses.plainMap(), "");
+  private DocumentForm form() {
+    return edited.isFollowed()
+        ? DocumentForm.of(
+            source(),
+            ShippedFiles.PAGE,
+            texts,
+            path -> Objects.requireNonNullElseGet(edited.file(path), () -> shippedFile(path)))
+        : shipped;
   }
 
   /**
@@ -125,11 +119,12 @@ final class PageDocument {
    */
   byte[] html(
       PageTexts texts, String language, Map<String, String> names, Map<String, String> markup) {
+    DocumentForm form = form();
     return PLACE
-        .matcher(form().template())
+        .matcher(form.template())
         .replaceAll(
             place -> {
-              String part = markup.get(place.group(1));
+              String part = markup.getOrDefault(place.group(1), form.inlined().get(place.group(1)));
               return Matcher.quoteReplacement(
                   part == null ? said(place.group(1), texts, language, names) : part);
             })

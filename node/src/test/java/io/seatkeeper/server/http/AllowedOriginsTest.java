@@ -88,7 +88,7 @@ class AllowedOriginsTest {
   @Test
   void shouldNotLetCachesMixOriginsUp() throws Exception {
     assertThat(ask(listed, "GET", MODULE, STRANGER).headers().allValues("vary"))
-        .containsExactlyInAnyOrder("origin", "accept-encoding");
+        .containsExactly("origin, accept-encoding");
     assertThat(ask(listed, "GET", EVENT, SHOP).headers().allValues("vary")).contains("origin");
   }
 

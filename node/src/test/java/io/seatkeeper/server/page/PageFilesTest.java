@@ -5,6 +5,7 @@ import static io.seatkeeper.server.page.ServedPage.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.page.files.OwnFiles;
+import io.seatkeeper.server.page.files.ShippedFiles;
 import java.io.ByteArrayInputStream;
 import java.net.URI;
 import java.net.http.HttpResponse;
@@ -29,6 +30,7 @@ class PageFilesTest {
       Pattern.compile("(?:\\bfrom|\\bimport)\\s*[\"']([\\w./@-]+)[\"']");
   private static final Pattern WORKER =
       Pattern.compile("new URL\\([\"']([\\w./-]+)[\"'], ?import\\.meta\\.url");
+  private static final Pattern LOADED = Pattern.compile("(?:src|href)=\"(/page/[^\"]+)\"");
   private static final Pattern MAPPING = Pattern.compile("\"([^\"]+)\":\"(/[^\"]+)\"");
   private static final Pattern IMPORT_MAP =
       Pattern.compile("<script type=\"importmap\">(.*?)</script>");
@@ -69,7 +71,7 @@ class PageFilesTest {
   }
 
   private static String resolve(String from, String name, Map<String, String> mappings) {
-    if (name.startsWith(".")) {
+    if (name.startsWith(".") || name.startsWith("/")) {
       return URI.create(from).resolve(name).getPath();
     }
     if (mappings.containsKey(name)) {
@@ -94,15 +96,31 @@ class PageFilesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"/page/main.js", "/page/texts/en/page-seats.js"})
-  void shouldLetBrowsersKeepAModuleUntilItChanges(String path) {
-    Matcher module =
-        Pattern.compile('"' + path + "\\?v=[\\w-]+\"").matcher(text(PAGE.get("/e/show")));
-    assertThat(module.find()).isTrue();
+  @ValueSource(strings = {"/e/show", "/e/big-show", "/admin"})
+  void shouldLetBrowsersKeepAllThatADocumentLoadsForEver(String document) {
+    assertThat(loadedBy(document))
+        .hasSizeGreaterThan(1)
+        .allSatisfy(
+            path -> assertThat(header(PAGE.get(path), "cache-control")).contains("immutable"));
+  }
 
-    assertThat(header(PAGE.get(module.group().replace("\"", "")), "cache-control"))
-        .contains("immutable");
-    assertThat(header(PAGE.get(path + "?v=older"), "cache-control")).contains("max-age=0");
+  private static List<String> loadedBy(String document) {
+    return LOADED.matcher(text(PAGE.get(document))).results().map(found -> found.group(1)).toList();
+  }
+
+  @Test
+  void shouldLetNobodyKeepTextsThatAreOthersThanTheirAddressSays() {
+    assertThat(header(PAGE.get("/page/texts/en/page-seats.js?v=older"), "cache-control"))
+        .contains("max-age=0");
+  }
+
+  /** Its modules would not fit those that the page has already. */
+  @Test
+  void shouldNotAnswerForTheFolderOfAnotherRelease() {
+    HttpResponse<byte[]> answer = PAGE.get("/page/0123456789ab/main.js");
+
+    assertThat(answer.statusCode()).isEqualTo(404);
+    assertThat(header(answer, "cache-control")).isEqualTo("private, no-store");
   }
 
   @Test
@@ -129,32 +147,26 @@ class PageFilesTest {
     }
   }
 
-  /** One that is reached at two addresses would be two modules, each with a state of its own. */
   @Test
-  void shouldMapEveryModuleOfAPageToItsAddress() {
-    String html = text(PAGE.get("/e/show"));
-    Deque<String> open = new ArrayDeque<>(List.of("/page/main.js"));
-    Set<String> seen = new LinkedHashSet<>(open);
-    while (!open.isEmpty()) {
-      String path = open.remove();
-      assertThat(html).contains('"' + path + "\":\"" + path + "?v=");
-      IMPORT
-          .matcher(text(PAGE.get(path)))
-          .results()
-          .map(found -> found.group(1))
-          .filter(name -> name.startsWith("./"))
-          .map(name -> URI.create(path).resolve(name).getPath())
-          .filter(seen::add)
-          .forEach(open::add);
+  void shouldCompressADocument() throws Exception {
+    HttpResponse<byte[]> compressed =
+        PAGE.send(PAGE.request("/e/show").header("accept-encoding", "gzip"));
+
+    try (GZIPInputStream content =
+        new GZIPInputStream(new ByteArrayInputStream(compressed.body()))) {
+      assertThat(content.readAllBytes()).isEqualTo(PAGE.get("/e/show").body());
     }
-    assertThat(seen).hasSizeGreaterThan(1);
   }
 
+  /** One that is reached at two addresses would be two modules, each with a state of its own. */
   @Test
-  void shouldAskForAllModulesOfAPageTogetherOnceTheyAreMapped() {
+  void shouldLoadAllModulesOfAPageFromOneFolderOnceLibrariesAreMapped() {
     String html = text(PAGE.get("/e/show"));
+    String folder = ShippedFiles.OURS.folder();
 
-    assertThat(html).contains("<link rel=\"modulepreload\" href=\"/page/main.js?v=");
+    assertThat(loadedBy("/e/show"))
+        .filteredOn(path -> !path.startsWith("/page/texts/"))
+        .containsExactly(folder + "texts.js", folder + "map-worker.js", folder + "main.js");
     assertThat(html.indexOf("importmap")).isLessThan(html.indexOf("modulepreload"));
   }
 
@@ -162,6 +174,6 @@ class PageFilesTest {
   @ParameterizedTest
   @ValueSource(strings = {"/o/show/K7Q2-9XFD", "/o/show/K7Q2-9XFD/12-0", "/door"})
   void shouldNameNoContentWhereAServiceWorkerKeepsThePage(String document) {
-    assertThat(text(PAGE.get(document))).doesNotContain("?v=", "modulepreload");
+    assertThat(text(PAGE.get(document))).doesNotContain("?v=", ShippedFiles.OURS.folder());
   }
 }

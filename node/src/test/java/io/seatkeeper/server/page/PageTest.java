@@ -13,6 +13,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.security.MessageDigest;
 import java.util.Base64;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -23,8 +24,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PageTest {
-  private static final Pattern IMPORT_MAP =
-      Pattern.compile("<script type=\"importmap\">(.*?)</script>");
+  private static final Pattern INLINE_SCRIPT =
+      Pattern.compile("<script type=\"(?:importmap|module)\">(.*?)</script>", Pattern.DOTALL);
 
   @AutoClose private static final ServedPage PAGE = new ServedPage();
 
@@ -35,7 +36,6 @@ class PageTest {
     assertThat(page.statusCode()).isEqualTo(200);
     assertThat(header(page, "content-type")).isEqualTo("text/html; charset=utf-8");
     assertThat(text(page)).contains("<seat-page event=\"show\" key=\"pk_test_abc\">");
-    assertThat(header(page, "cache-control")).isEqualTo("private, no-store");
   }
 
   @ParameterizedTest
@@ -104,14 +104,21 @@ class PageTest {
         .doesNotContain("<seat-page");
   }
 
-  @Test
-  void shouldLetCachesKeepTheLineForAllWhoReadItsLanguage() {
-    HttpResponse<byte[]> page = PAGE.get("/e/big-show");
+  @ParameterizedTest
+  @ValueSource(strings = {"/e/show", "/e/big-show"})
+  void shouldLetCachesKeepAnEventsPageForAllWhoReadItsLanguage(String path) {
+    HttpResponse<byte[]> page = PAGE.get(path);
 
     assertThat(header(page, "cache-control")).startsWith("public, max-age=0, s-maxage=10");
-    assertThat(header(page, "vary")).isEqualTo("accept-language, cookie");
-    assertThat(header(PAGE.get("/e/big-show?lang=de"), "cache-control"))
-        .isEqualTo("private, no-store");
+    assertThat(page.headers().allValues("vary"))
+        .containsExactly("accept-language, cookie, accept-encoding");
+    assertThat(header(PAGE.get(path + "?lang=de"), "cache-control")).isEqualTo("private, no-store");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/e/unread-show", "/o/show/K7Q2-9XFD?key=secret"})
+  void shouldLetNoCacheKeepAnOrdersPageOrOneWhoseKeyCouldNotBeRead(String path) {
+    assertThat(header(PAGE.get(path), "cache-control")).isEqualTo("private, no-store");
   }
 
   @Test
@@ -219,13 +226,16 @@ class PageTest {
   @Test
   void shouldForbidEveryScriptButItsOwn() throws Exception {
     HttpResponse<byte[]> page = PAGE.get("/e/show");
-    Matcher importMap = IMPORT_MAP.matcher(text(page));
-    assertThat(importMap.find()).isTrue();
-    byte[] hash = MessageDigest.getInstance("SHA-256").digest(importMap.group(1).getBytes(UTF_8));
+    StringBuilder hashes = new StringBuilder();
+    for (MatchResult script : INLINE_SCRIPT.matcher(text(page)).results().toList()) {
+      byte[] hash = MessageDigest.getInstance("SHA-256").digest(script.group(1).getBytes(UTF_8));
+      hashes.append(" 'sha256-").append(Base64.getEncoder().encodeToString(hash)).append("'");
+    }
 
+    assertThat(hashes).isNotEmpty();
     assertThat(header(page, "content-security-policy"))
         .contains("default-src 'none'")
-        .contains("script-src 'self' 'sha256-" + Base64.getEncoder().encodeToString(hash) + "';")
+        .contains("script-src 'self'" + hashes + ";")
         .doesNotContain("unsafe");
   }
 

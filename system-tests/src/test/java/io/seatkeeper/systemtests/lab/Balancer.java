@@ -9,6 +9,8 @@ import java.util.List;
 
 /** A load balancer before one node, which keeps idle connections to it for a time of one's own. */
 public final class Balancer implements AutoCloseable {
+  private static final int CACHE_KEEP_MILLIS = 10_000;
+
   private final int port;
   private final Process process;
 
@@ -47,17 +49,43 @@ public final class Balancer implements AutoCloseable {
 
   /** Nginx, which keeps connections only when it is told to. */
   public static Balancer nginx(Path folder, int node, int keepMillis) throws IOException {
+    return nginx(folder, node, keepMillis, "access_log off;");
+  }
+
+  /**
+   * Nginx as a cache that does what answers say, and nothing else.
+   *
+   * @param asked gets a line for each request that reaches the node
+   */
+  public static Balancer nginxCache(Path folder, int node, Path asked) throws IOException {
+    return nginx(
+        folder,
+        node,
+        CACHE_KEEP_MILLIS,
+        """
+        proxy_cache_path cache keys_zone=pages:1m;
+        proxy_cache pages;
+        proxy_cache_lock on;
+        log_format path $request_uri;
+        access_log %s path if=$upstream_addr;
+        """
+            .formatted(asked));
+  }
+
+  private static Balancer nginx(Path folder, int node, int keepMillis, String more)
+      throws IOException {
     int port = FreePort.any();
     Path file =
         Files.writeString(
             Files.createDirectories(folder).resolve("nginx.conf"),
             """
+            %s
             daemon off;
             pid nginx.pid;
             error_log stderr;
             events {}
             http {
-              access_log off;
+              %s
               client_body_temp_path client;
               proxy_temp_path proxy;
               fastcgi_temp_path fastcgi;
@@ -78,12 +106,17 @@ public final class Balancer implements AutoCloseable {
               }
             }
             """
-                .formatted(node, keepMillis, port));
+                .formatted(user(), more, node, keepMillis, port));
     String program = RequiredProgram.nginx().path().toString();
     return new Balancer(
         port,
         folder.resolve("log"),
         List.of(program, "-p", folder.toString(), "-c", file.toString()));
+  }
+
+  /** Started by root, nginx would work as somebody who may not write into a test's folder. */
+  private static String user() {
+    return System.getProperty("user.name").equals("root") ? "user root;" : "";
   }
 
   /** Where clients reach it. */

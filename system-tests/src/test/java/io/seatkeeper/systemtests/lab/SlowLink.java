@@ -33,6 +33,8 @@ public final class SlowLink implements AutoCloseable {
   private final InetSocketAddress target;
   private final long oneWayNanos;
   private final ServerSocket listener;
+  private final Wire up = new Wire();
+  private final Wire down = new Wire();
   private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition healed = lock.newCondition();
@@ -60,6 +62,16 @@ public final class SlowLink implements AutoCloseable {
     SlowLink link = new SlowLink(target, oneWay, listener);
     Thread.ofVirtual().name("slow link").start(link::accept);
     return link;
+  }
+
+  /** The way to the target, which all connections share. */
+  public Wire up() {
+    return up;
+  }
+
+  /** The way back. */
+  public Wire down() {
+    return down;
   }
 
   /** The near end. */
@@ -129,8 +141,8 @@ public final class SlowLink implements AutoCloseable {
       far.connect(target, CONNECT_MILLIS);
       near.setTcpNoDelay(true);
       far.setTcpNoDelay(true);
-      pump(near, far);
-      pump(far, near);
+      pump(near, far, up);
+      pump(far, near, down);
     } catch (IOException e) {
       end(near, far);
     } catch (InterruptedException e) {
@@ -139,18 +151,20 @@ public final class SlowLink implements AutoCloseable {
     }
   }
 
-  private void pump(Socket from, Socket to) {
+  private void pump(Socket from, Socket to, Wire wire) {
     BlockingQueue<Chunk> underWay = new ArrayBlockingQueue<>(MOST_CHUNKS);
     Thread writer = Thread.ofVirtual().name("slow link out").start(() -> write(underWay, from, to));
-    Thread.ofVirtual().name("slow link in").start(() -> read(from, to, underWay, writer));
+    Thread.ofVirtual().name("slow link in").start(() -> read(from, to, wire, underWay, writer));
   }
 
-  private void read(Socket from, Socket to, BlockingQueue<Chunk> underWay, Thread writer) {
+  private void read(
+      Socket from, Socket to, Wire wire, BlockingQueue<Chunk> underWay, Thread writer) {
     try {
       InputStream in = from.getInputStream();
       byte[] buffer = new byte[CHUNK_BYTES];
       for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
-        underWay.put(new Chunk(ByteBuffer.wrap(buffer, 0, count), System.nanoTime() + oneWayNanos));
+        ByteBuffer bytes = ByteBuffer.wrap(buffer, 0, count);
+        underWay.put(new Chunk(bytes, wire.carry(bytes) + oneWayNanos));
         buffer = new byte[CHUNK_BYTES];
       }
       underWay.put(new Chunk(ByteBuffer.allocate(0), System.nanoTime() + oneWayNanos));

@@ -10,26 +10,30 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the build makes of the pages' modules: a few files in which is all that a page needs at
- * once. They answer in place of the modules that they begin with.
+ * What the build makes of the pages' modules, by path. Each file answers in place of the module
+ * that it begins with.
+ *
+ * @param alone files that import nothing
+ * @param together files that import each other by names that the build has made up: they work only
+ *     with those of the same release
  */
-final class BundledFiles {
+record BundledFiles(Map<String, PageFile> alone, Map<String, PageFile> together) {
   private static final Logger LOG = LoggerFactory.getLogger(BundledFiles.class);
   private static final String FOLDER = "/page/bundled/";
   private static final String CONTENTS = "contents.txt";
-  private static final String PAGE = "/page/";
+  private static final String ALONE = "alone/";
 
-  private BundledFiles() {}
-
-  /** The files by their paths, for these modules. */
-  static Map<String, PageFile> of(Map<String, PageFile> own) {
+  /** Those of these modules. */
+  static BundledFiles of(Map<String, PageFile> own) {
+    BundledFiles files = new BundledFiles(new HashMap<>(), new HashMap<>());
     if (BundledFiles.class.getResource(FOLDER + CONTENTS) == null) {
-      return Map.of();
+      return files;
     }
-    Map<String, PageFile> files = new HashMap<>();
     for (String name : names(new String(WebLibrary.read(FOLDER + CONTENTS), UTF_8), own)) {
-      files.put(
-          PAGE + name, PageFile.of(PageFile.typeOf(name), WebLibrary.read(FOLDER + name), false));
+      (name.startsWith(ALONE) ? files.alone : files.together)
+          .put(
+              ShippedFiles.PAGE + name.substring(name.indexOf('/') + 1),
+              PageFile.of(PageFile.typeOf(name), WebLibrary.read(FOLDER + name), false));
     }
     return files;
   }
@@ -48,7 +52,7 @@ final class BundledFiles {
         names.add(line);
         continue;
       }
-      PageFile module = own.get(PAGE + line.substring(0, end));
+      PageFile module = own.get(ShippedFiles.PAGE + line.substring(0, end));
       if (module == null || !module.has(line.substring(end + 1))) {
         LOG.info("Browsers load the pages' modules one by one: the build had another {}", line);
         return List.of();

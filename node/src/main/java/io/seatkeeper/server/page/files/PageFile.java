@@ -8,6 +8,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.zip.GZIPOutputStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One file of the page, ready to be sent.
@@ -19,6 +20,9 @@ import java.util.zip.GZIPOutputStream;
  */
 public record PageFile(
     String contentType, Buffer plain, Buffer gzip, String etag, boolean forever) {
+  /** Begins the query of an address that names the content. */
+  public static final String VERSION = "v=";
+
   private static final int ETAG_START = 3;
   private static final int VERSION_CHARS = 10;
 
@@ -31,6 +35,16 @@ public record PageFile(
   /** Names the content in an address. */
   public String version() {
     return etag.substring(ETAG_START, ETAG_START + VERSION_CHARS);
+  }
+
+  /** Whether a request with this query asks for exactly this content. */
+  public boolean isExact(@Nullable String query) {
+    return forever || (VERSION + version()).equals(query);
+  }
+
+  /** The same at a path whose content never changes. */
+  PageFile keptForever() {
+    return new PageFile(contentType, plain, gzip, etag, true);
   }
 
   /** Whether the content has this SHA-256, in URL-safe Base64. */
@@ -61,7 +75,7 @@ public record PageFile(
     }
   }
 
-  private static byte[] compress(byte[] content) {
+  public static byte[] compress(byte[] content) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream(content.length / 2 + 64);
     try (GZIPOutputStream gzip = new GZIPOutputStream(bytes)) {
       gzip.write(content);

@@ -1,0 +1,58 @@
+// @ts-check
+
+/**
+ * The node writes this into each document, so it imports nothing. It asks for the page's data while the modules come, and
+ * loads the page again when they do not.
+ */
+
+const FIRST_MILLIS = 500;
+const MOST_DOUBLINGS = 6;
+/** Whoever takes an answer has a way to ask again. */
+const TRY_MILLIS = 10_000;
+
+/** The page's element, which the node has told its names. */
+const page = document.querySelector('[event]');
+
+/** @param {string} attribute */
+const named = (attribute) => encodeURIComponent(page?.getAttribute(attribute) ?? '');
+
+/** What each page reads first, below its event's path; early-answers.js hands it out. @type {Record<string, string[]>} */
+const FIRST = {
+  'seat-page': ['/chart', '', '/prices', '/sale', '/kept', '/show'],
+  'waiting-line': ['/line', '', '/sale'],
+  'order-page': [`/orders/${named('order')}${location.search}`, '/sale'],
+};
+
+/** @param {string} address */
+function ask(address) {
+  // The time is for the answer's beginning only: a large house takes longer on a slow network.
+  const late = new AbortController();
+  const timer = setTimeout(() => late.abort(), TRY_MILLIS);
+  return fetch(address, { signal: late.signal }).then((response) => ({ response, at: performance.now() }), () => null)
+    .finally(() => clearTimeout(timer));
+}
+
+/** @type {any} */ (globalThis)[Symbol.for('seatkeeper.early')] = new Map((FIRST[page?.localName ?? ''] ?? []).map((path) => {
+  const { href } = new URL(`/v1/events/${named('event')}${path}`, location.href);
+  return [href, ask(href)];
+}));
+
+/** The network has failed, or a node of another release has answered. The tries are counted over reloads. */
+async function loadAgain() {
+  document.getElementById('seatkeeper-lacks')?.removeAttribute('hidden');
+  for (let tries = history.state?.tries ?? 0; ; tries++) {
+    await new Promise((resolve) => {
+      setTimeout(resolve, FIRST_MILLIS * 2 ** Math.min(tries, MOST_DOUBLINGS) * (1 + Math.random() / 2));
+    });
+    if ((await ask(location.href))?.response.ok) {
+      history.replaceState({ tries: tries + 1 }, '');
+      location.reload();
+      return;
+    }
+  }
+}
+
+document.getElementById('entry')?.addEventListener('error', loadAgain);
+document.getElementById('entry')?.addEventListener('load', () => history.state?.tries && history.replaceState(null, ''));
+
+export {};

@@ -1,0 +1,48 @@
+// @ts-check
+import { pathOf, pathWithKey } from './order-document.js';
+import { pause } from './patience.js';
+import { askAgainMillis } from './pay-line.js';
+import { Refusal } from './shop-desk.js';
+
+/**
+ * @typedef {import('./order-document.js').Order} Order
+ * @typedef {{leastMillis: number, token(): Promise<string>, approve(secret: string): Promise<void>}} Cards the provider's form
+ */
+
+/**
+ * Pays an order, and asks until it is open no more: the payment may stand in line, and the bank may want to see the buyer.
+ * Answers with what the order has become.
+ * @param {import('./event-desk.js').EventDesk} desk
+ * @param {Order} asked
+ * @param {object} means a card or a way, as the API asks for it
+ * @param {{cards: Cards | null, waits(order: Order): void}} till hears how the order stands meanwhile
+ * @returns {Promise<Order>}
+ */
+export async function payUntilAnswered(desk, asked, means, till) {
+  /** @type {{key: string, approval?: string}} */
+  const body = { key: asked.key, ...means };
+  const pay = () => desk.ask('POST', `${desk.base}${pathOf(asked)}/payment`, body);
+  const lookAfter = (/** @type {string} */ code, /** @type {unknown} */ error) => {
+    if (error instanceof Refusal && error.code === code) {
+      return desk.ask('GET', desk.base + pathWithKey(asked));
+    }
+    throw error;
+  };
+  try {
+    let order = await pay();
+    while (order.state === 'open') {
+      till.waits(order);
+      if (order.approval) {
+        await till.cards?.approve(order.approval);
+        body.approval = order.approval;
+      } else {
+        await pause(askAgainMillis(order));
+      }
+      // A node that would have no time for the payment does not know that it waits at another one.
+      order = await pay().catch((error) => lookAfter('PAYMENT_LINE_TOO_LONG', error));
+    }
+    return order;
+  } catch (error) {
+    return lookAfter('ORDER_ENDED', error);
+  }
+}

@@ -1,0 +1,95 @@
+// @ts-check
+import { textsOf } from './texts.js';
+
+const text = textsOf('map');
+
+/**
+ * How a visitor comes back to a purchase: by a reload, by the browser's way back, from another tab, or after the device has
+ * slept. The browser keeps only names; what they stand for is looked up at the node.
+ */
+export class ShopReturns {
+  /** @param {import('./shop.js').Shop} shop */
+  constructor(shop) {
+    this.shop = shop;
+    /** Whether all that was kept has been taken up. */
+    this.begun = false;
+  }
+
+  /** Keeps what is the visitor's now; answers whether it outlasts a reload. */
+  keep() {
+    const { memory, basket, lease, till, code, terms } = this.shop;
+    return memory.write({
+      token: lease.token,
+      held: basket.named(basket.held),
+      code: terms.presaleCode,
+      price: code.typed,
+      till: { types: basket.keptTypes(), ...till.kept() },
+    });
+  }
+
+  /** The page was loaded, or its map has begun anew. */
+  async begin() {
+    const { shop } = this;
+    const { desk, lease, terms, till } = shop;
+    if (desk.enter()) {
+      terms.learned = undefined;
+    }
+    if (this.begun) {
+      shop.keptSeats.ask();
+      till.follow();
+      return;
+    }
+    const kept = shop.memory.read();
+    // What is kept from now on names all of it, whether it has been looked up or not.
+    lease.token = kept.token ?? '';
+    shop.basket.rememberTypes(kept.till?.types ?? []);
+    till.remember(kept.till ?? {});
+    terms.useCode(kept.code || terms.presaleCode);
+    terms.learned ??= terms.learn();
+    if (lease.token || till.remembers) {
+      await shop.attempt(() => this.lookUp());
+    }
+    await terms.learned;
+    await shop.code.begin(kept.price);
+    this.begun = !desk.signal.aborted;
+    shop.tell();
+  }
+
+  /** Another page of this tab, or another tab, may have gone on: begins as if loaded again, unless something is under way. */
+  async beginAgain() {
+    const { shop } = this;
+    if (shop.busy) {
+      return;
+    }
+    this.begun = false;
+    shop.lease.clock.stop();
+    shop.held.clear();
+    shop.booked.clear();
+    await this.begin();
+  }
+
+  /** Learns how long what is the visitor's stays so: the clock may have stood still. */
+  async lookAgain() {
+    const { shop } = this;
+    const only = shop.held.size > 0 && !shop.till.ordering;
+    if (shop.lease.token) {
+      shop.till.doubt();
+      await shop.attempt(async () => {
+        const living = await this.lookUp();
+        if (only && !living) {
+          shop.say(text('timeOver'), 'warn');
+        }
+      });
+    }
+  }
+
+  /** Looks up what is held and ordered; answers whether the hold's time goes on. */
+  async lookUp() {
+    const { shop } = this;
+    const { lease } = shop;
+    await shop.terms.learned;
+    const living = lease.token !== '' && shop.sells && await lease.recall();
+    await shop.till.begin(lease.token);
+    return living;
+  }
+}

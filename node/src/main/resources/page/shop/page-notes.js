@@ -1,0 +1,28 @@
+// @ts-check
+import { html, nothing } from 'lit';
+import { textsOf } from './texts.js';
+
+/** Sentences that both a basket and an order have. */
+
+const text = textsOf('shop');
+const orderText = textsOf('order');
+
+/** A card was declined; the seats are still held. */
+export function renderDeclined() {
+  return html`<p class="declined"><b>${text('declined')}</b> ${text('tryAnother')}</p>`;
+}
+
+/** What a reload loses where the browser keeps nothing. @param {{lasts: boolean}} shop */
+export function renderUnkept({ lasts }) {
+  return lasts ? nothing : html`<p class="hint unkept">${text('doNotReload')}</p>`;
+}
+
+/**
+ * How much less a basket or an order costs by its code.
+ * @param {{saved?: number, code?: string, corrected?: object}} order
+ * @param {(amount: number) => string} say
+ */
+export function renderSaved({ saved = 0, code = '', corrected }, say) {
+  // Places that were exchanged since have prices of their own.
+  return saved > 0 && !corrected ? html`<p class="hint" id="saved">${orderText('saved', { price: say(saved), code })}</p>` : nothing;
+}

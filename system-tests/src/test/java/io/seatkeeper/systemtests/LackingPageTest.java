@@ -1,0 +1,155 @@
+package io.seatkeeper.systemtests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Route;
+import io.seatkeeper.systemtests.PageHouse.Show;
+import io.seatkeeper.systemtests.PageVisitor.Look;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The buyer's page comes in parts. Some come late, and after an upgrade some never do. */
+@Tag("slow")
+class LackingPageTest {
+  private static final String NOTE = "#seatkeeper-lacks:visible";
+  private static final String REST = "**/page-rest.js*";
+
+  @TempDir private static Path folder;
+  @AutoClose private static PageHouse pages;
+
+  private final Show show = pages.show("'purchaseLimit':20");
+
+  @BeforeAll
+  static void start() throws IOException {
+    pages = new PageHouse(folder.resolve("house"));
+  }
+
+  private static void notFound(Route route) {
+    route.fulfill(new Route.FulfillOptions().setStatus(404));
+  }
+
+  private static void checkOut(PageVisitor buyer) {
+    buyer.click("#best");
+    buyer.click("#checkout");
+  }
+
+  @Test
+  void shouldAskForTheEventOnceAndBeforeItsModulesHaveCome() {
+    try (PageVisitor buyer = show.newcomer(Look.PHONE)) {
+      List<Route> modules = new ArrayList<>();
+      List<String> asked = new ArrayList<>();
+      buyer.page().route("**/main.js", modules::add);
+      buyer.page().onRequest(request -> asked.add(URI.create(request.url()).getPath()));
+      buyer.page().evaluate("url => { location.href = url; }", show.url());
+      buyer
+          .page()
+          .waitForCondition(
+              () -> !modules.isEmpty() && asked.stream().anyMatch(path -> path.endsWith("/chart")));
+
+      modules.getFirst().resume();
+      buyer.find("#best").waitFor();
+
+      assertThat(asked).filteredOn(path -> path.matches(".*/(chart|prices|show)")).hasSize(3);
+      buyer.assertContent();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"**/main.js", "**/page/texts/**"})
+  void shouldSayWhatHasNotComeAndBeginWhenItDoes(String files) {
+    try (PageVisitor buyer = show.newcomer(Look.PHONE)) {
+      buyer.page().route(files, Route::abort);
+      buyer.page().navigate(show.url());
+      buyer.find(NOTE).waitFor();
+      buyer.picture("page-lacks");
+
+      buyer.page().unroute(files);
+
+      buyer.find("#best").waitFor();
+      assertThat(buyer.find(NOTE).count()).isZero();
+    }
+  }
+
+  @Test
+  void shouldLoadThePageAgainEverMoreSlowly() {
+    try (PageVisitor buyer = show.newcomer(Look.PHONE)) {
+      buyer.page().route("**/main.js", LackingPageTest::notFound);
+      buyer.page().navigate(show.url());
+
+      buyer.page().waitForFunction("() => history.state?.tries === 2");
+    }
+  }
+
+  @Test
+  void shouldHoldSeatsWithoutThePaymentAndPayWhenThatHasCome() {
+    try (PageVisitor buyer = show.newcomer(Look.PHONE)) {
+      buyer.page().route(REST, Route::abort);
+      checkOut(buyer.open(show.url()));
+      buyer.find(NOTE).waitFor();
+
+      buyer.page().unroute(REST);
+      buyer.click("#pay");
+
+      buyer.find(".ticket").waitFor();
+      assertThat(buyer.find(NOTE).count()).isZero();
+    }
+  }
+
+  @Test
+  void shouldGoOnWithTheOrderOnThePageOfANewerRelease() {
+    try (PageVisitor buyer = show.newcomer(Look.PHONE)) {
+      buyer.page().route(REST, LackingPageTest::notFound);
+      buyer.open(show.url());
+      buyer.page().evaluate("() => { window.older = true; }");
+      buyer
+          .page()
+          .route(
+              show.url(),
+              route -> {
+                if (route.request().isNavigationRequest()) {
+                  route.resume();
+                } else {
+                  route.fulfill(new Route.FulfillOptions().setBody("/page/0123456789ab/main.js"));
+                }
+              });
+
+      checkOut(buyer);
+      buyer.page().waitForFunction("() => !window.older");
+      buyer.page().unrouteAll();
+
+      buyer.click("#pay");
+      buyer.find(".ticket").waitFor();
+    }
+  }
+
+  @Test
+  void shouldFollowTheMapWhenANodeOfAnotherReleaseIsAskedForItsWorker() {
+    try (PageVisitor buyer = show.newcomer(Look.PHONE)) {
+      List<String> refused = new ArrayList<>();
+      buyer
+          .page()
+          .context()
+          .route(
+              "**/page/*/map-worker.js",
+              route -> {
+                refused.add(route.request().url());
+                notFound(route);
+              });
+
+      buyer.open(show.url());
+
+      assertThat(refused).isNotEmpty();
+      assertThat(buyer.status("S-A-1")).isEqualTo("free");
+    }
+  }
+}
