@@ -183,7 +183,7 @@ class InterruptedPurchaseTest {
           .page()
           .evaluate(
               "async () => { const { shop } = document.querySelector('seat-page');"
-                  + " await shop.ask('DELETE', `/v1/hold-tokens/${shop.token}`); }");
+                  + " await shop.desk.ask('DELETE', `/v1/hold-tokens/${shop.lease.token}`); }");
       buyer.awaitStatus("S-C-5", "free", PATIENCE);
       sleep(buyer);
 
