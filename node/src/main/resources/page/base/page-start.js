@@ -37,6 +37,13 @@ function ask(address) {
   return [href, ask(href)];
 }));
 
+// A browser's first date and first price take it longer than drawing a house. It has the time now.
+setTimeout(() => {
+  const { lang } = document.documentElement;
+  new Date().toLocaleString(lang, { dateStyle: 'full', timeStyle: 'short', timeZone: 'UTC' });
+  (1).toLocaleString(lang, { style: 'currency', currency: 'EUR' });
+});
+
 /** The network has failed, or a node of another release has answered. The tries are counted over reloads. */
 async function loadAgain() {
   document.getElementById('seatkeeper-lacks')?.removeAttribute('hidden');

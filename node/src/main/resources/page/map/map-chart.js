@@ -172,7 +172,7 @@ function typicalPitch(chart) {
     const x = chart.x[seats[sample]];
     const y = chart.y[seats[sample]];
     for (const other of seats) {
-      const distance = Math.hypot(chart.x[other] - x, chart.y[other] - y);
+      const distance = Math.sqrt((chart.x[other] - x) ** 2 + (chart.y[other] - y) ** 2);
       if (distance > 0.01 && distance < nearest) {
         nearest = distance;
       }

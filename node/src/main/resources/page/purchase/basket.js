@@ -1,6 +1,7 @@
 // @ts-check
 import { dropTogether, placeOf } from './companions.js';
 import { AREA } from './map-chart.js';
+import { moveTo } from './newer-chart.js';
 
 /**
  * @typedef {import('./map-chart.js').Chart} Chart
@@ -25,21 +26,12 @@ export class Basket {
     this.types = new Map();
   }
 
-  /**
-   * Names objects by their places in a drawing, which may be a newer one; what is gone there is left out.
-   * @param {Chart} chart
-   */
+  /** Goes by a drawing from now on, which may be a newer one. @param {Chart} chart */
   moveTo(chart) {
-    const before = this.chart;
+    if (this.chart) {
+      moveTo(this.chart, chart, [this.selected, this.held, this.booked, this.types]);
+    }
     this.chart = chart;
-    if (!before) {
-      return;
-    }
-    for (const objects of /** @type {Map<number, unknown>[]} */ ([this.selected, this.held, this.booked, this.types])) {
-      const found = [...objects].map(([object, what]) => /** @type {const} */ ([chart.indexOf(before.labels[object]), what]));
-      objects.clear();
-      found.filter(([object]) => object >= 0).forEach(([object, what]) => objects.set(object, what));
-    }
   }
 
   /**

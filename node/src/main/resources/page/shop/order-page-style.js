@@ -30,6 +30,7 @@ export const style = [placesStyle, css`
   .sum b { color: var(--text); }
   a { color: var(--text); }
   a:focus-visible { outline: 2px solid var(--accent); outline-offset: 2px; }
+  .link a { display: inline-block; padding: 6px 0; }
   .when { margin-bottom: 12px; }
   .find { margin: 12px 0; }
   @media (max-width: 480px) {

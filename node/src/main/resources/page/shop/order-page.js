@@ -18,6 +18,8 @@ import { texts, textsOf } from './texts.js';
 const text = textsOf('order');
 const commonText = textsOf('common');
 
+/** What stands below the tickets waits for them so long: they would push it away under a finger. */
+const TICKETS_MILLIS = 2000;
 const ASK_AGAIN_MILLIS = 5000;
 const ASK_CALMLY_MILLIS = 10_000;
 
@@ -113,6 +115,7 @@ export class OrderPage extends LitElement {
     this.failures = 0;
     this.failure = '';
     this.known = document;
+    this.knownAt ??= performance.now();
     this.deadline = performance.now() + document.remainingMillis;
     this.till?.show(document);
     this.calledOff.follow(document);
@@ -144,6 +147,7 @@ export class OrderPage extends LitElement {
     const [title, means] = known.awaited ? [text('toBePaid'), text('toBePaidMeans')]
       : stateWords(known.corrected?.owed > 0 ? 'confirmed' : known.state);
     const booked = GOOD.has(known.state) && !known.awaited;
+    const coming = booked && !this.eventGone && this.tickets === undefined && performance.now() - this.knownAt < TICKETS_MILLIS;
     const left = known.state === 'open' ? Math.max(0, this.deadline - performance.now()) : 0;
     return html`
       <p class="event">${text('orderNumber')} <span id="order">${known.order}</span></p>
@@ -152,17 +156,22 @@ export class OrderPage extends LitElement {
         <p>${means}</p>${left > 0 ? html`<p>${text('leftToPay', { time: countdown(left) })}</p>` : nothing}</div>
       ${this.calledOff.render()}
       ${booked ? html`<mail-confirmation .event=${this.event} .order=${this.order}></mail-confirmation>` : nothing}
-      ${GOOD.has(known.state) && !this.tickets?.tickets.length ? renderPlaces(known) : nothing}
+      ${GOOD.has(known.state) && !coming && !this.tickets?.tickets.length ? renderPlaces(known) : nothing}
       ${known.awaited ? html`<pay-instructions .event=${this.event} .order=${this.order}></pay-instructions>` : nothing}
       ${this.eventGone || known.awaited ? nothing : this.renderTickets(known.state)}
+      ${coming ? nothing : this.renderMoney(known)}`;
+  }
+
+  renderMoney(known) {
+    return html`
       ${known.refundDue > 0 && known.state !== 'refund-due' ? html`<p id="second">
         ${text(known.corrected ? 'willReturn' : 'paidTwice', { price: money(known.refundDue, known.currency, known.currencyDigits) })}</p>` : nothing}
       ${known.corrected?.owed > 0 ? this.renderOwed(known) : nothing}
       ${renderLines(known)}
       <p class="when">${text('ordered', {
         time: inZone(known.openedAt, this.timeZone, { dateStyle: 'long', timeStyle: 'short' }) })}</p>
-      ${known.currency && RECEIPTED.has(known.state) ? html`<p><a id="receipt" href=${known.link.replace('?', '/receipt?')}>${text('receipt')}</a></p>` : nothing}
-      ${this.eventGone ? nothing : html`<p><a href="/e/${encodeURIComponent(known.event)}">${text('toTheEvent')}</a></p>`}
+      ${known.currency && RECEIPTED.has(known.state) ? html`<p class="link"><a id="receipt" href=${known.link.replace('?', '/receipt?')}>${text('receipt')}</a></p>` : nothing}
+      ${this.eventGone ? nothing : html`<p class="link"><a href="/e/${encodeURIComponent(known.event)}">${text('toTheEvent')}</a></p>`}
       <language-choice></language-choice>`;
   }
 

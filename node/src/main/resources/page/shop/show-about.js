@@ -14,7 +14,7 @@ const text = textsOf('shop');
 
 /** When and where a show is, in a line; what it is about, on request. */
 export class ShowAbout extends LitElement {
-  static properties = { event: {}, house: {}, closed: {}, show: { state: true }, calledOff: { state: true } };
+  static properties = { event: {}, house: {}, closed: {}, show: { state: true }, calledOff: { state: true }, opened: { state: true } };
 
   static styles = css`
     :host { display: block; color: var(--muted); font-size: 13.5px; }
@@ -45,6 +45,8 @@ export class ShowAbout extends LitElement {
     this.calledOff = undefined;
     /** Whether the sale is closed: then the show may have been called off. */
     this.closed = false;
+    /** Whether somebody has asked for more: only then it is written, and its picture loaded. */
+    this.opened = false;
   }
 
   /** @param {Map<string, unknown>} changed */
@@ -86,8 +88,14 @@ export class ShowAbout extends LitElement {
     const where = place ? [place.name, place.town].filter(Boolean).join(', ') : this.house;
     return html`${this.calledOff === undefined ? nothing : html`<p class="off" role="status"><b>${text('calledOff')}</b> ${this.calledOff}</p>`}
       <p>${[when, where].filter(Boolean).join(' · ')}
-      ${this.hasMore ? html`<button id="about" @click=${() => this.renderRoot.querySelector('dialog')?.showModal()}>${text('aboutShow')}</button>` : nothing}</p>
-      ${this.hasMore ? this.renderMore() : nothing}`;
+      ${this.hasMore ? html`<button id="about" @click=${this.open}>${text('aboutShow')}</button>` : nothing}</p>
+      ${this.opened ? this.renderMore() : nothing}`;
+  }
+
+  async open() {
+    this.opened = true;
+    await this.updateComplete;
+    this.renderRoot.querySelector('dialog')?.showModal();
   }
 
   get hasMore() {
@@ -109,7 +117,7 @@ export class ShowAbout extends LitElement {
       [text('showOrganiser'), show.website ? html`<a href=${show.website} rel="noopener" target="_blank">${show.organiser || show.website}</a>` : show.organiser ?? ''],
     ].filter(([, value]) => value);
     return html`<dialog aria-label=${text('aboutShow')}>
-      ${show.picture ? html`<img src="/v1/pictures/${show.picture}" alt="" loading="lazy">` : nothing}
+      ${show.picture ? html`<img src="/v1/pictures/${show.picture}" alt="">` : nothing}
       ${show.subtitle ? html`<p><b>${show.subtitle}</b></p>` : nothing}
       ${show.text ? html`<p>${show.text}</p>` : nothing}
       <dl>${rows.map(([name, value]) => html`<dt>${name}</dt><dd>${value}</dd>`)}</dl>

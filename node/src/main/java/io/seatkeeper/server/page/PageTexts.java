@@ -49,6 +49,8 @@ public final class PageTexts {
   /** All texts by language and name, and the files that browsers load, by path. */
   private record Worded(
       Map<String, NavigableMap<String, Map<String, String>>> texts, Map<String, PageFile> files) {
+    private static final String FIRST = " ??= { parts: {} }";
+
     /** What comes with the program: read once, however many nodes a process has. */
     private static final Worded OURS = with(Map.of(), TextFiles::read);
 
@@ -65,9 +67,10 @@ public final class PageTexts {
         Map<String, String> parts = parts(texts);
         parts
             .keySet()
-            .forEach(part -> files.put(path(language, part), file(language, parts, List.of(part))));
+            .forEach(
+                part -> files.put(path(language, part), file(language, parts, List.of(part), "")));
         for (PageParts page : PageParts.values()) {
-          files.put(path(language, page.file()), file(language, parts, page.parts()));
+          files.put(path(language, page.file()), file(language, parts, page.parts(), FIRST));
         }
       }
       return new Worded(all, files);
@@ -92,20 +95,26 @@ public final class PageTexts {
           .collect(Collectors.toMap(Map.Entry::getKey, part -> TextFiles.write(part.getValue())));
     }
 
-    /** A file that brings parts; text/language.js says where. */
-    private static PageFile file(String language, Map<String, String> texts, List<String> parts) {
+    /**
+     * A file that brings parts; text/language.js says where.
+     *
+     * @param first what makes that place, in a file that runs before the modules. Others fail
+     *     without it: a page of an older release, which has none, then pauses before it asks again
+     */
+    private static PageFile file(
+        String language, Map<String, String> texts, List<String> parts, String first) {
       String brought =
           parts.stream()
               .map(part -> "%s: %s".formatted(part, texts.get(part)))
               .collect(Collectors.joining(",\n"));
       String module =
           """
-          const page = (globalThis[Symbol.for('seatkeeper.texts')] ??= { parts: {} });
+          const page = (globalThis[Symbol.for('seatkeeper.texts')]%s);
           page.language = '%s';
           Object.assign(page.parts, {
           %s });
           """
-              .formatted(language, brought);
+              .formatted(first, language, brought);
       return PageFile.of(PageFile.typeOf(".js"), module.getBytes(UTF_8), false);
     }
   }
