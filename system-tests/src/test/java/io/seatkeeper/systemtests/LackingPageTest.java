@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,11 +28,16 @@ class LackingPageTest {
   @TempDir private static Path folder;
   @AutoClose private static PageHouse pages;
 
-  private final Show show = pages.show("'purchaseLimit':20");
+  private Show show;
 
   @BeforeAll
   static void start() throws IOException {
     pages = new PageHouse(folder.resolve("house"));
+  }
+
+  @BeforeEach
+  void putOnSale() {
+    show = pages.show("'purchaseLimit':20");
   }
 
   private static void notFound(Route route) {

@@ -148,6 +148,6 @@ class PageVisitsTest {
   }
 
   private static Visit middle(List<Visit> visits) {
-    return visits.stream().sorted(Comparator.comparing(Visit::millis)).toList().get(PEOPLE / 2);
+    return visits.stream().sorted(Comparator.comparingLong(Visit::millis)).toList().get(PEOPLE / 2);
   }
 }
