@@ -33,7 +33,7 @@ class HaproxyPagesTest {
                 folder.resolve("log"),
                 List.of(ofAnotherRelease(), URI.create(house.url("")), ofAnotherRelease()),
                 Map.of());
-        HttpClient client = HttpClient.newHttpClient()) {
+        HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
       Until.holds("HAProxy has the node", () -> haproxy.listens() && haproxy.isNode("n2", "UP"));
       URI file =
           URI.create("http://127.0.0.1:" + haproxy.port() + ShippedFiles.OURS.folder() + "main.js");

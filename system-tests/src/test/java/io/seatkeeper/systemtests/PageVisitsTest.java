@@ -114,7 +114,8 @@ class PageVisitsTest {
       shop.createEvent("crowd", "show", "A crowded show", "");
       shop.put(
           "/v1/events/crowd/waiting-room",
-          "{'on':true,'opensBeforeMillis':60000,'drawBeforeMillis':2000,'perMinute':1}");
+          "{'on':true,'opensBeforeMillis':60000,'drawBeforeMillis':2000}");
+      shop.put("/v1/events/crowd/waiting-room/door", "{'paused':true}");
       String token = shop.token(60_000);
       String seats = "'S-A-1','S-A-2'";
       shop.post(
