@@ -20,7 +20,7 @@ const named = (attribute) => encodeURIComponent(page?.getAttribute(attribute) ??
 const FIRST = {
   'seat-page': ['/chart', '', '/prices', '/sale', '/kept', '/show'],
   'waiting-line': ['/line', '', '/sale'],
-  'order-page': [`/orders/${named('order')}${location.search}`, '/sale'],
+  'order-page': [`/orders/${named('order')}${location.search}`, `/orders/${named('order')}/tickets?after=0&${location.search.slice(1)}`, '/sale'],
 };
 
 /** @param {string} address */

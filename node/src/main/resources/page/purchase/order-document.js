@@ -13,7 +13,7 @@
  * }} Order
  */
 
-/** Whether an order is paid, or costs nothing. @param {Order} order */
+/** Whether an order is paid, or costs nothing. @param {{state: string}} order */
 export function isPaid({ state }) {
   return state === 'confirmed' || state === 'captured';
 }

@@ -1,5 +1,7 @@
 // @ts-check
 import { LitElement, css, html, nothing } from 'lit';
+import { fetchEarly } from './early-answers.js';
+import { isPaid } from './order-document.js';
 import { pause, waitMillis } from './patience.js';
 import './ticket-card.js';
 import { forgetsSoon, keepForOffline } from './ticket-keeper.js';
@@ -63,9 +65,16 @@ export class TicketList extends LitElement {
     /** @type {Ticket[]} */
     const tickets = [];
     let after = '0';
+    let first = true;
     for (let tries = 0; this.isConnected && this.about === about; tries++) {
-      const response = await fetch(`${this.path}?${new URLSearchParams({ after, key: this.key })}`).catch(() => null);
+      const response = await fetchEarly(`${this.path}?${new URLSearchParams({ after, key: this.key })}`).catch(() => null);
       const found = response?.ok ? await response.json().catch(() => null) : null;
+      // The first answer was asked for together with the order, which may have been paid or cancelled in between.
+      const outdated = first && found && about && (found.state === 'valid') !== isPaid({ state: about });
+      first = false;
+      if (outdated) {
+        continue;
+      }
       if (found) {
         tries = 0;
         after = found.next;
