@@ -42,6 +42,11 @@ export function pause(millis, signal) {
   });
 }
 
+/** Lets the browser answer a touch between two long steps, where it has a way to go on at once afterwards. */
+export function giveWay() {
+  return /** @type {any} */ (globalThis).scheduler?.yield?.();
+}
+
 /**
  * Loads a module, however often that takes: ever more slowly, also where another file comes in its place. Browsers remember
  * that a module could not be loaded, so each try has its own address.

@@ -7,6 +7,7 @@ import { renderAside } from './page-aside.js';
 import { PageFocus } from './page-focus.js';
 import { renderHouse } from './page-house.js';
 import { rest } from './page-parts.js';
+import { giveWay } from './patience.js';
 import { STATES } from './purchase-states.js';
 import { takeEntry } from './room-entry.js';
 import { style } from './seat-page-style.js';
@@ -364,4 +365,4 @@ export class SeatPage extends LitElement {
   }
 }
 
-Promise.all(['common', 'map', 'order', 'shop'].map(texts)).then(() => customElements.define('seat-page', SeatPage));
+Promise.all(['common', 'map', 'order', 'shop'].map(texts)).then(giveWay).then(() => customElements.define('seat-page', SeatPage));

@@ -11,6 +11,7 @@ import { Link } from './map-link.js';
 import { News } from './map-news.js';
 import { MapView } from './map-view.js';
 import { describe, detailOf } from './map-words.js';
+import { giveWay } from './patience.js';
 import { takeEntry } from './room-entry.js';
 import { buyerOf } from './shop-desk.js';
 import { Shop } from './shop.js';
@@ -213,12 +214,14 @@ export class SeatkeeperMap extends MapView {
 
   async load(link) {
     const [drawing] = await Promise.all([link.drawing(), texts('map')]);
-    if (this.link !== link || !drawing) {
+    const chart = drawing && new Chart(drawing);
+    await giveWay();
+    if (this.link !== link || !chart) {
       return;
     }
     this.tellWait(null);
     this.endSketch();
-    this.chart = new Chart(drawing);
+    this.chart = chart;
     const [one, other, names, light] = this.shadowRoot.querySelectorAll('canvas');
     other.style.visibility = 'hidden';
     this.layers = new Layers([one, other], this.chart, new Ground(this.chart));
