@@ -11,6 +11,9 @@ import { loadModule, sayLacking } from './patience.js';
 
 /** @typedef {Record<string, string | number>} Values */
 
+/** Beside the modules, but not in a release's own folder: organisers word texts anew. */
+const FOLDER = new URL('texts/', import.meta.url.replace(/\/[0-9a-f]{12}(\/[^/]*)$/, '$1'));
+
 /** @type {Map<string, Promise<void>>} */
 const loading = new Map();
 
@@ -56,7 +59,6 @@ export async function texts(part) {
 /** @param {string} part */
 async function load(part) {
   settle(brought.language ?? language);
-  // Texts are never among a release's own files: organisers word them anew.
-  await loadModule(new URL(`/page/texts/${language}/${part}.js`, import.meta.url), () => part in brought.parts, () => sayLacking(part, true));
+  await loadModule(new URL(`${language}/${part}.js`, FOLDER), () => part in brought.parts, () => sayLacking(part, true));
   sayLacking(part, false);
 }
