@@ -14,7 +14,7 @@
 
   <properties>
     <!-- Closing a log makes the Raft library wait a second, in nearly every test. -->
-    <seatkeeper.tests.at-once>10</seatkeeper.tests.at-once>
+    <seatkeeper.tests.at-once>6</seatkeeper.tests.at-once>
   </properties>
 
   <dependencies>

@@ -164,6 +164,8 @@ final class ClusterCopyTest {
     try (Cluster cluster = Cluster.of(root.resolve("old"), 1, 2);
         ClusterSetup setup = new ClusterSetup(cluster.config(0));
         PeerChannels peers = new PeerChannels(null)) {
+      // A shard without a leader would be another reason to refuse.
+      List.of("main", "s1").forEach(cluster::leader);
       assertThatExceptionOfType(PeerRefusedException.class)
           .isThrownBy(() -> ClusterBackup.copy(peers, setup.hellos(), placements::next, backup))
           .withMessageContaining(words);

@@ -77,6 +77,7 @@ final class InstalledSnapshotTest {
       Nodes.await("it knows that it has everything", () -> !told.isReplacing());
 
       cluster.kill(lost);
+      assertThat(cluster.leader("main")).isNotEqualTo(lost);
       Nodes.get(cluster.node(3 - lost - follower).shard().submit(Cluster.book("after")));
 
       assertThat(cluster.settled("main")).containsOnlyKeys("before", "after");
