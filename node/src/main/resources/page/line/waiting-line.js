@@ -177,7 +177,7 @@ class LinePage {
   /** The shop is there when its turn comes. Most who wait never need it: it is asked for near the head of the line only. */
   preloadShop() {
     this.preload ??= document.head.appendChild(
-      Object.assign(document.createElement('link'), { rel: 'modulepreload', href: new URL('main.js', import.meta.url).href }));
+      Object.assign(document.createElement('link'), { rel: 'modulepreload', href: new URL('./main.js', import.meta.url).href }));
   }
 
   show() {

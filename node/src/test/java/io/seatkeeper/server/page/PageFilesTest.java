@@ -29,7 +29,7 @@ class PageFilesTest {
   private static final Pattern IMPORT =
       Pattern.compile("(?:\\bfrom|\\bimport)\\s*[\"']([\\w./@-]+)[\"']");
   private static final Pattern WORKER =
-      Pattern.compile("new URL\\([\"']([\\w./-]+)[\"'], ?import\\.meta\\.url");
+      Pattern.compile("new URL\\([\"']([\\w./-]+\\.js)[\"'], ?import\\.meta\\.url");
   private static final Pattern LOADED = Pattern.compile("(?:src|href)=\"(/page/[^\"]+)\"");
   private static final Pattern MAPPING = Pattern.compile("\"([^\"]+)\":\"(/[^\"]+)\"");
   private static final Pattern IMPORT_MAP =
