@@ -14,8 +14,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** What people would build instead, beside real nodes: every system does every kind of work. */
+@Isolated
 @Tag("slow")
 @Timeout(300)
 class PeersBenchTest {
