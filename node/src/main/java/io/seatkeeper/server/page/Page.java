@@ -36,8 +36,8 @@ import org.jspecify.annotations.Nullable;
  * of an entrance, {@code /page/…} and {@code /webjars/…} with their files, and what is left with
  * 404.
  *
- * <p>All files are read and compressed when this is made; a request only looks one up. Safe for
- * concurrent use, never blocks, unless it follows a developer's edits.
+ * <p>All files are read when this is made; a request only looks one up. Safe for concurrent use,
+ * never blocks, unless it follows a developer's edits.
  */
 public final class Page implements Handler<HttpServerRequest> {
   private static final String EVENT_PATH = "/e/";
@@ -370,7 +370,7 @@ public final class Page implements Handler<HttpServerRequest> {
     if (request.path().equals(TICKET_WORKER)) {
       response.putHeader("service-worker-allowed", ORDER_PATH);
     }
-    end(request, file.contentType(), compressed ? file.gzip() : file.plain());
+    end(request, file.contentType(), compressed ? file.gzip().bytes() : file.plain());
   }
 
   /** Whether the answer is to be compressed; it says so itself then. */
