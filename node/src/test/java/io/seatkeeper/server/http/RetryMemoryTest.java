@@ -134,7 +134,7 @@ class RetryMemoryTest {
 
       leads(first, "n2");
       Until.holds("the new leader's memory", () -> capacity(first) == larger.outcomes());
-      assertThat(second.get("/health/ready").status()).isEqualTo(200);
+      Until.holds("the new leader is ready", () -> second.get("/health/ready").status() == 200);
 
       leads(first, "n1");
       Until.holds("the first one's again", () -> capacity(first) == byHeap);
