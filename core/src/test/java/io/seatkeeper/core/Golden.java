@@ -2,6 +2,8 @@ package io.seatkeeper.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.core.command.EventSettings;
+import io.seatkeeper.core.command.SettingsChange;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -11,6 +13,7 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * Bytes that an earlier build wrote and every later one must read the same way, as lines of text in
@@ -32,12 +35,21 @@ public final class Golden {
           ", role=OWNER",
           ", payment=, amount=0",
           " timeZone=,",
-          ", refusesLoneSeats=false",
-          ", refusesLoneSeats=null",
           ", maxExtensions=10, maxExtendedMillis=3600000",
           ", maxExtensions=null, maxExtendedMillis=null");
 
+  /** How many settings of an event there are before those that came one by one. */
+  private static final int EARLY_SETTINGS = 5;
+
+  private static final List<String> UNSET =
+      Stream.of(EventSettings.DEFAULT, SettingsChange.NONE).flatMap(Golden::laterFields).toList();
+
   private Golden() {}
+
+  private static Stream<String> laterFields(Record settings) {
+    String text = settings.toString();
+    return Stream.of(text.substring(0, text.length() - 1).split("(?=, )")).skip(EARLY_SETTINGS);
+  }
 
   /** The lines of a file: of behaviour version 1, unless its name begins with another's folder. */
   public static List<String> lines(String file) {
@@ -82,6 +94,9 @@ public final class Golden {
     String all = object.toString();
     for (String unsaid : UNSAID) {
       all = all.replace(unsaid, "");
+    }
+    for (String unset : UNSET) {
+      all = all.replace(unset, "");
     }
     all = all.replace(", by=]", "]");
     StringBuilder text = new StringBuilder();

@@ -17,9 +17,7 @@ import io.seatkeeper.core.codec.wire.CreateEventMessage;
 import io.seatkeeper.core.codec.wire.CreateWorkspaceMessage;
 import io.seatkeeper.core.codec.wire.DeleteEventMessage;
 import io.seatkeeper.core.codec.wire.EndTokenMessage;
-import io.seatkeeper.core.codec.wire.EventSettingsMessage;
 import io.seatkeeper.core.codec.wire.ExtendTokenMessage;
-import io.seatkeeper.core.codec.wire.ExtensionLimitsMessage;
 import io.seatkeeper.core.codec.wire.HoldBestAvailableMessage;
 import io.seatkeeper.core.codec.wire.HoldObjectsMessage;
 import io.seatkeeper.core.codec.wire.ModeWire;
@@ -27,7 +25,6 @@ import io.seatkeeper.core.codec.wire.NumberEventsMessage;
 import io.seatkeeper.core.codec.wire.ObjectUpdateMessage;
 import io.seatkeeper.core.codec.wire.ReleaseObjectsMessage;
 import io.seatkeeper.core.codec.wire.RequestMessage;
-import io.seatkeeper.core.codec.wire.SettingsChangeMessage;
 import io.seatkeeper.core.codec.wire.StoreChartChunkMessage;
 import io.seatkeeper.core.codec.wire.TokenLeaseMessage;
 import io.seatkeeper.core.codec.wire.UpdateEventMessage;
@@ -35,10 +32,8 @@ import io.seatkeeper.core.codec.wire.UpdateObjectsMessage;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.Command;
-import io.seatkeeper.core.command.EventSettings;
 import io.seatkeeper.core.command.ObjectUpdate;
 import io.seatkeeper.core.command.ObjectUpdate.ChannelCapacity;
-import io.seatkeeper.core.command.SettingsChange;
 import io.seatkeeper.core.command.TokenLease;
 import java.util.ArrayList;
 import java.util.List;
@@ -209,24 +204,15 @@ final class CommandReader {
         message.getName(),
         message.getChart(),
         message.getChartVersion(),
-        settings(required(message.hasSettings(), message.getSettings())),
+        SaleWire.settings(required(message.hasSettings(), message.getSettings())),
         message.getDraft());
   }
 
   private static Command updateEvent(UpdateEventMessage message) {
     return new Command.UpdateEvent(
-        message.getEvent(), message.hasName() ? message.getName() : null, settingsChange(message));
-  }
-
-  private static SettingsChange settingsChange(UpdateEventMessage message) {
-    SettingsChangeMessage change = known(message.getSettings());
-    return new SettingsChange(
-        change.hasPurchaseLimit() ? change.getPurchaseLimit() : null,
-        change.hasObjectsPerToken() ? change.getObjectsPerToken() : null,
-        change.hasMaxHoldMillis() ? change.getMaxHoldMillis() : null,
-        change.hasMaxExtensions() ? change.getMaxExtensions() : null,
-        change.hasMaxExtendedMillis() ? change.getMaxExtendedMillis() : null,
-        change.hasRefusesLoneSeats() ? change.getRefusesLoneSeats() : null);
+        message.getEvent(),
+        message.hasName() ? message.getName() : null,
+        SaleWire.change(known(message.getSettings())));
   }
 
   private static Command updateObjects(UpdateObjectsMessage message) {
@@ -278,18 +264,6 @@ final class CommandReader {
         message.getEveryChannel(),
         List.copyOf(message.getChannelsList()),
         SaleWire.caller(message.hasBuyer(), message.getBuyer()));
-  }
-
-  static EventSettings settings(EventSettingsMessage message) {
-    EventSettings usual = EventSettings.DEFAULT;
-    ExtensionLimitsMessage extensions = known(message.getExtensions());
-    return new EventSettings(
-        message.getPurchaseLimit(),
-        message.getObjectsPerToken(),
-        message.getMaxHoldMillis(),
-        message.hasExtensions() ? extensions.getMaxExtensions() : usual.maxExtensions(),
-        message.hasExtensions() ? extensions.getMaxExtendedMillis() : usual.maxExtendedMillis(),
-        message.getRefusesLoneSeats());
   }
 
   private static Command.Mode mode(ModeWire mode) {

@@ -18,9 +18,7 @@ import io.seatkeeper.core.codec.wire.CreateWorkspaceMessage;
 import io.seatkeeper.core.codec.wire.DeleteEventMessage;
 import io.seatkeeper.core.codec.wire.DeletedEventMessage;
 import io.seatkeeper.core.codec.wire.EndTokenMessage;
-import io.seatkeeper.core.codec.wire.EventSettingsMessage;
 import io.seatkeeper.core.codec.wire.ExtendTokenMessage;
-import io.seatkeeper.core.codec.wire.ExtensionLimitsMessage;
 import io.seatkeeper.core.codec.wire.HoldBestAvailableMessage;
 import io.seatkeeper.core.codec.wire.HoldObjectsMessage;
 import io.seatkeeper.core.codec.wire.ModeWire;
@@ -28,7 +26,6 @@ import io.seatkeeper.core.codec.wire.NumberEventsMessage;
 import io.seatkeeper.core.codec.wire.ObjectUpdateMessage;
 import io.seatkeeper.core.codec.wire.ReleaseObjectsMessage;
 import io.seatkeeper.core.codec.wire.RequestMessage;
-import io.seatkeeper.core.codec.wire.SettingsChangeMessage;
 import io.seatkeeper.core.codec.wire.StoreChartChunkMessage;
 import io.seatkeeper.core.codec.wire.SwitchBehaviourMessage;
 import io.seatkeeper.core.codec.wire.TickMessage;
@@ -39,7 +36,6 @@ import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Caller;
 import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.Command;
-import io.seatkeeper.core.command.EventSettings;
 import io.seatkeeper.core.command.ObjectUpdate;
 import io.seatkeeper.core.command.ObjectUpdate.ChannelCapacity;
 import io.seatkeeper.core.command.OrderCommand;
@@ -156,7 +152,7 @@ final class CommandWriter {
                   .setName(text(create.name()))
                   .setChart(text(create.chart()))
                   .setChartVersion(create.chartVersion())
-                  .setSettings(settings(create.settings()))
+                  .setSettings(SaleWire.settings(create.settings()))
                   .setDraft(create.draft()));
       case Command.SetPrices prices -> request.setSetPrices(SaleWire.write(prices));
       case Command.ScheduleSale schedule -> request.setScheduleSale(SaleWire.write(schedule));
@@ -173,7 +169,7 @@ final class CommandWriter {
           message.setName(text(name));
         }
         if (!update.settings().equals(SettingsChange.NONE)) {
-          message.setSettings(change(update.settings()));
+          message.setSettings(SaleWire.change(update.settings()));
         }
         request.setUpdateEvent(message);
       }
@@ -314,44 +310,6 @@ final class CommandWriter {
             .addAllChannels(texts(access.channels()));
     if (access.caller() instanceof Caller.Buyer buyer) {
       message.setBuyer(SaleWire.write(buyer));
-    }
-    return message.build();
-  }
-
-  static EventSettingsMessage settings(EventSettings settings) {
-    EventSettingsMessage.Builder message =
-        EventSettingsMessage.newBuilder()
-            .setPurchaseLimit(settings.purchaseLimit())
-            .setObjectsPerToken(settings.objectsPerToken())
-            .setMaxHoldMillis(settings.maxHoldMillis());
-    if (!settings.extendsByDefault()) {
-      message.setExtensions(
-          ExtensionLimitsMessage.newBuilder()
-              .setMaxExtensions(settings.maxExtensions())
-              .setMaxExtendedMillis(settings.maxExtendedMillis()));
-    }
-    return message.setRefusesLoneSeats(settings.refusesLoneSeats()).build();
-  }
-
-  private static SettingsChangeMessage change(SettingsChange change) {
-    SettingsChangeMessage.Builder message = SettingsChangeMessage.newBuilder();
-    if (change.purchaseLimit() != null) {
-      message.setPurchaseLimit(change.purchaseLimit());
-    }
-    if (change.objectsPerToken() != null) {
-      message.setObjectsPerToken(change.objectsPerToken());
-    }
-    if (change.maxHoldMillis() != null) {
-      message.setMaxHoldMillis(change.maxHoldMillis());
-    }
-    if (change.maxExtensions() != null) {
-      message.setMaxExtensions(change.maxExtensions());
-    }
-    if (change.maxExtendedMillis() != null) {
-      message.setMaxExtendedMillis(change.maxExtendedMillis());
-    }
-    if (change.refusesLoneSeats() != null) {
-      message.setRefusesLoneSeats(change.refusesLoneSeats());
     }
     return message.build();
   }

@@ -41,7 +41,7 @@ final class EventPart {
             .setChart(event.chart())
             .setChartVersion(event.chartVersion())
             .setName(event.name())
-            .setSettings(CommandWriter.settings(event.settings()))
+            .setSettings(SaleWire.settings(event.settings()))
             .setVersion(event.version())
             .setFenced(event.fenced())
             .addAllStatuses(event.statuses())
@@ -151,7 +151,7 @@ final class EventPart {
         message.getChart(),
         message.getChartVersion(),
         message.getName(),
-        CommandReader.settings(required(message.hasSettings(), message.getSettings())),
+        SaleWire.settings(required(message.hasSettings(), message.getSettings())),
         message.hasSale() ? SaleWire.read(message.getSale()) : EventSale.OPEN,
         message.hasPrices() ? SaleWire.read(message.getPrices()) : Prices.FREE,
         message.getVersion(),

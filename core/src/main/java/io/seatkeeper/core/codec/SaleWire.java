@@ -6,6 +6,8 @@ import static io.seatkeeper.core.codec.Wire.text;
 
 import io.seatkeeper.core.codec.wire.BuyerMessage;
 import io.seatkeeper.core.codec.wire.EventSaleMessage;
+import io.seatkeeper.core.codec.wire.EventSettingsMessage;
+import io.seatkeeper.core.codec.wire.ExtensionLimitsMessage;
 import io.seatkeeper.core.codec.wire.OutcomeMessage;
 import io.seatkeeper.core.codec.wire.PresaleMessage;
 import io.seatkeeper.core.codec.wire.PriceMessage;
@@ -15,22 +17,25 @@ import io.seatkeeper.core.codec.wire.ScheduleMessage;
 import io.seatkeeper.core.codec.wire.ScheduleSaleMessage;
 import io.seatkeeper.core.codec.wire.SetPricesMessage;
 import io.seatkeeper.core.codec.wire.SetSaleStateMessage;
+import io.seatkeeper.core.codec.wire.SettingsChangeMessage;
 import io.seatkeeper.core.codec.wire.StopSaleMessage;
 import io.seatkeeper.core.codec.wire.TicketTypeMessage;
 import io.seatkeeper.core.command.Caller;
 import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.EventSettings;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.Prices.Price;
 import io.seatkeeper.core.command.Prices.TicketType;
 import io.seatkeeper.core.command.SaleSchedule;
 import io.seatkeeper.core.command.SaleSchedule.PresaleWindow;
 import io.seatkeeper.core.command.SaleState;
+import io.seatkeeper.core.command.SettingsChange;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.state.EventSale;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Prices, sale states and who buys, to and from their messages. */
+/** Settings, prices, sale states and who buys, to and from their messages. */
 final class SaleWire {
   private SaleWire() {}
 
@@ -203,5 +208,65 @@ final class SaleWire {
       case UNRECOGNIZED ->
           throw new UnknownFormatException("a sale's state that this build does not know");
     };
+  }
+
+  static EventSettingsMessage settings(EventSettings settings) {
+    EventSettingsMessage.Builder message =
+        EventSettingsMessage.newBuilder()
+            .setPurchaseLimit(settings.purchaseLimit())
+            .setObjectsPerToken(settings.objectsPerToken())
+            .setMaxHoldMillis(settings.maxHoldMillis());
+    if (!settings.extendsByDefault()) {
+      message.setExtensions(
+          ExtensionLimitsMessage.newBuilder()
+              .setMaxExtensions(settings.maxExtensions())
+              .setMaxExtendedMillis(settings.maxExtendedMillis()));
+    }
+    return message.setRefusesLoneSeats(settings.refusesLoneSeats()).build();
+  }
+
+  static EventSettings settings(EventSettingsMessage message) {
+    EventSettings usual = EventSettings.DEFAULT;
+    ExtensionLimitsMessage extensions = known(message.getExtensions());
+    return new EventSettings(
+        message.getPurchaseLimit(),
+        message.getObjectsPerToken(),
+        message.getMaxHoldMillis(),
+        message.hasExtensions() ? extensions.getMaxExtensions() : usual.maxExtensions(),
+        message.hasExtensions() ? extensions.getMaxExtendedMillis() : usual.maxExtendedMillis(),
+        message.getRefusesLoneSeats());
+  }
+
+  static SettingsChangeMessage change(SettingsChange change) {
+    SettingsChangeMessage.Builder message = SettingsChangeMessage.newBuilder();
+    if (change.purchaseLimit() != null) {
+      message.setPurchaseLimit(change.purchaseLimit());
+    }
+    if (change.objectsPerToken() != null) {
+      message.setObjectsPerToken(change.objectsPerToken());
+    }
+    if (change.maxHoldMillis() != null) {
+      message.setMaxHoldMillis(change.maxHoldMillis());
+    }
+    if (change.maxExtensions() != null) {
+      message.setMaxExtensions(change.maxExtensions());
+    }
+    if (change.maxExtendedMillis() != null) {
+      message.setMaxExtendedMillis(change.maxExtendedMillis());
+    }
+    if (change.refusesLoneSeats() != null) {
+      message.setRefusesLoneSeats(change.refusesLoneSeats());
+    }
+    return message.build();
+  }
+
+  static SettingsChange change(SettingsChangeMessage change) {
+    return new SettingsChange(
+        change.hasPurchaseLimit() ? change.getPurchaseLimit() : null,
+        change.hasObjectsPerToken() ? change.getObjectsPerToken() : null,
+        change.hasMaxHoldMillis() ? change.getMaxHoldMillis() : null,
+        change.hasMaxExtensions() ? change.getMaxExtensions() : null,
+        change.hasMaxExtendedMillis() ? change.getMaxExtendedMillis() : null,
+        change.hasRefusesLoneSeats() ? change.getRefusesLoneSeats() : null);
   }
 }

@@ -17,6 +17,7 @@ import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Rejection;
+import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Random commands, outcomes and changes of every kind. */
@@ -109,7 +111,7 @@ final class Samples {
             new Command.UpdateEvent(
                 number(random),
                 textOrNull(random),
-                random.nextBoolean() ? change(random) : SettingsChange.NONE));
+                random.nextBoolean() ? filled(SettingsChange.class, random) : SettingsChange.NONE));
     kinds.put(
         Command.DeleteEvent.class,
         random -> new Command.DeleteEvent(number(random), random.nextBoolean()));
@@ -370,26 +372,36 @@ final class Samples {
     return new ChannelAccess(random.nextBoolean(), list(random, Samples::text), caller(random));
   }
 
-  private static SettingsChange change(Random random) {
-    return new SettingsChange(
-        random.nextBoolean() ? number(random) : null,
-        random.nextBoolean() ? number(random) : null,
-        random.nextBoolean() ? random.nextLong() : null,
-        random.nextBoolean() ? number(random) : null,
-        random.nextBoolean() ? random.nextLong() : null,
-        random.nextBoolean() ? random.nextBoolean() : null);
-  }
-
   private static EventSettings settings(Random random) {
     return random.nextBoolean()
         ? new EventSettings(number(random), number(random), random.nextLong())
-        : new EventSettings(
-            number(random),
-            number(random),
-            random.nextLong(),
-            number(random),
-            random.nextLong(),
-            random.nextBoolean());
+        : filled(EventSettings.class, random);
+  }
+
+  /**
+   * A record of numbers and flags, so that a new field is tried without anybody's thinking of it.
+   */
+  private static <R extends Record> R filled(Class<R> type, Random random) {
+    Class<?>[] fields =
+        Stream.of(type.getRecordComponents()).map(RecordComponent::getType).toArray(Class[]::new);
+    Object[] values =
+        Stream.of(fields)
+            .map(field -> field.isPrimitive() || random.nextBoolean() ? value(field, random) : null)
+            .toArray();
+    try {
+      return type.getConstructor(fields).newInstance(values);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  private static Object value(Class<?> type, Random random) {
+    return switch (type.getSimpleName()) {
+      case "int", "Integer" -> number(random);
+      case "long", "Long" -> random.nextLong();
+      case "boolean", "Boolean" -> random.nextBoolean();
+      default -> throw new IllegalArgumentException("make a sample of " + type + " here");
+    };
   }
 
   private static ObjectUpdate update(Random random) {

@@ -122,6 +122,7 @@ final class ApiDocument {
             WebhookEndpoint.class));
     JsonObject document = parts.whole().put("x-problems", problems());
     OpenAnswers.in(document);
+    WholeExamples.in(document);
     return document.toBuffer().getBytes();
   }
 

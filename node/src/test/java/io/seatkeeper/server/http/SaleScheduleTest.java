@@ -221,8 +221,9 @@ class SaleScheduleTest {
 
     Response changed = server.patch("/v1/events/extended", "{\"settings\":{\"maxExtensions\":4}}");
 
-    assertThat((Map<?, ?>) changed.json("settings"))
-        .isEqualTo(
+    assertThat(changed.json("settings"))
+        .asInstanceOf(InstanceOfAssertFactories.MAP)
+        .containsAllEntriesOf(
             Map.of(
                 "purchaseLimit", 0L,
                 "objectsPerToken", 100L,

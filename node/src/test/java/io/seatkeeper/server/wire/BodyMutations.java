@@ -159,7 +159,7 @@ final class BodyMutations {
 
   private static void misshape(Draft draft, Skeleton skeleton, RandomGenerator random) {
     JsonTree tree = tree(skeleton);
-    Spot spot = pick(spots(tree, skeleton), random);
+    Spot spot = pick(tree.places(Objects.requireNonNull(skeleton.shape())), random);
     spot.put(new Raw(pick(wrong(spot.shape()), random)));
     set(draft, tree);
   }

@@ -41,6 +41,10 @@ final class JsonTree {
       ((Map<String, Object>) container).remove((String) step);
     }
 
+    boolean filled() {
+      return !(container instanceof Map<?, ?> map) || map.get(step) != null;
+    }
+
     boolean named() {
       return container instanceof Map<?, ?>;
     }
@@ -48,6 +52,11 @@ final class JsonTree {
 
   /** Every value in the body, with what it must look like. */
   List<Spot> spots(Shape.Fields shape) {
+    return places(shape).stream().filter(Spot::filled).toList();
+  }
+
+  /** The same with the fields that the body leaves out. */
+  List<Spot> places(Shape.Fields shape) {
     List<Spot> found = new ArrayList<>();
     collect(root, shape, "", found);
     return found;
@@ -93,8 +102,8 @@ final class JsonTree {
     Map<?, ?> map = (Map<?, ?>) value;
     for (Shape.Field field : shape.fields()) {
       Object inner = map.get(field.name());
+      found.add(new Spot(map, field.name(), field.name(), field.shape(), field.required()));
       if (inner != null) {
-        found.add(new Spot(map, field.name(), field.name(), field.shape(), field.required()));
         collect(inner, field.shape(), field.name(), found);
       }
     }
