@@ -51,6 +51,8 @@ class RehearsalTest {
             String.valueOf(SECONDS),
             "--seed",
             String.valueOf(SEED),
+            "--least-faults",
+            String.valueOf(SECONDS / SECONDS_A_FAULT),
             "--faults",
             "kill,pause,cut,clock,disk",
             "--data",

@@ -13,6 +13,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -24,7 +27,9 @@ import org.opentest4j.TestAbortedException;
 
 /**
  * How long buyers wait for a node that starts: from the start of the {@code seatkeeper} script to
- * the first answered hold. The median of three starts counts.
+ * the first answered hold. What makes that short holds on any machine: the classes come from the
+ * JDK's cache, and there is no log to replay. The times are a benchmark, for a machine as quick as
+ * the manual's; the median of three starts counts.
  */
 @Isolated
 @Timeout(240)
@@ -36,8 +41,15 @@ class StartTimeTest {
   private static final int LARGE_EVENTS = 20;
   private static final TestHouse SMALL = new TestHouse(1, 20, 0, 0, 0);
   private static final TestHouse LARGE = new TestHouse(200, 250, 0, 0, 0);
+  private static final String CACHED = "source: shared objects file";
+  private static final int UNCACHED_PERCENT = 10;
+  private static final Pattern OPEN = Pattern.compile("is open at log index (\\d+)");
+
+  /** What a node writes by itself when it comes to lead. */
+  private static final long OWN_ENTRIES = 3;
 
   @TempDir private Path folder;
+  private final List<String> before = new ArrayList<>();
   private final List<Program> started = new ArrayList<>();
 
   @BeforeAll
@@ -54,6 +66,57 @@ class StartTimeTest {
   }
 
   @Test
+  void shouldTakeTheClassesOfAStartOnNothingFromTheCache() throws Exception {
+    Path classes = noteClasses();
+
+    firstHoldOnNothing("nothing");
+
+    assertCached(classes);
+  }
+
+  @Test
+  void shouldStartWithAMillionObjectsFromTheCacheAndASnapshotOfEverything() throws Exception {
+    Path data = folder.resolve("large");
+    String key = sellOneSeatOfAMillion(data);
+    long snapshot = newestSnapshot(data);
+    Path classes = noteClasses();
+
+    firstHoldInALargeHouse(data, key, "R1-7");
+
+    assertCached(classes);
+    Matcher open = OPEN.matcher(started.getLast().errors());
+    assertThat(open.find()).isTrue();
+    assertThat(Long.parseLong(open.group(1)) - snapshot)
+        .as("entries after the snapshot")
+        .isBetween(0L, OWN_ENTRIES);
+  }
+
+  /** Has the next nodes write down where they take each class from. */
+  private Path noteClasses() {
+    Path file = folder.resolve("classes");
+    before.addAll(List.of("env", "JAVA_TOOL_OPTIONS=-Xlog:class+load:file=" + file));
+    return file;
+  }
+
+  private static void assertCached(Path classes) throws IOException {
+    List<String> loaded = Files.readAllLines(classes);
+    List<String> read = loaded.stream().filter(line -> !line.contains(CACHED)).toList();
+    System.out.println("Classes of a start: " + loaded.size() + ", not cached: " + read.size());
+    assertThat(read).hasSizeLessThan(loaded.size() * UNCACHED_PERCENT / 100);
+  }
+
+  private static long newestSnapshot(Path data) throws IOException {
+    try (Stream<Path> files = Files.list(data.resolve("snapshots"))) {
+      return files
+          .map(file -> String.valueOf(file.getFileName()).split("-", 3)[1])
+          .mapToLong(Long::parseLong)
+          .max()
+          .orElseThrow();
+    }
+  }
+
+  @Test
+  @Tag("long")
   void shouldAnswerTheFirstHoldSoonAfterAStartOnNothing() throws Exception {
     List<Long> millis = new ArrayList<>();
     for (int start = 1; start <= STARTS; start++) {
@@ -65,6 +128,7 @@ class StartTimeTest {
   }
 
   @Test
+  @Tag("long")
   void shouldAnswerTheFirstHoldSoonAfterAStartWithAMillionObjects() throws Exception {
     Path data = folder.resolve("large");
     String key = sellOneSeatOfAMillion(data);
@@ -130,7 +194,7 @@ class StartTimeTest {
   private Program serve(Path data) throws IOException {
     Program program =
         Program.run(
-            List.of(SCRIPT.toString(), "serve"),
+            Stream.concat(before.stream(), Stream.of(SCRIPT.toString(), "serve")).toList(),
             Path.of(data + ".said"),
             "--data",
             data.toString(),

@@ -42,6 +42,7 @@ public final class Rehearsal {
   /** What the sale goes on for after its time, at most, until the nodes are well. */
   private static final long SLACK_SECONDS = 120;
 
+  private static final long OVERTIME_MILLIS = 60_000;
   private static final long WHOLE_MILLIS = 60_000;
 
   /** A majority was there all the time: a sale that stands still for so long has failed. */
@@ -70,6 +71,7 @@ public final class Rehearsal {
    * What to rehearse.
    *
    * @param seconds how long to sell
+   * @param leastFaults it goes on for up to a minute longer until so many faults have come
    * @param fans how many people buy at a time
    * @param setting what the report says it was rehearsed on; its seed draws the faults
    * @param history the file for what the buyers asked and saw
@@ -79,6 +81,7 @@ public final class Rehearsal {
    */
   public record Options(
       long seconds,
+      int leastFaults,
       int fans,
       RehearsalReport.Setting setting,
       Path history,
@@ -193,7 +196,8 @@ public final class Rehearsal {
     int misfits = plan.isEmpty() ? MISFITS : 0;
     while (misfits < MISFITS && reasons.isEmpty()) {
       RehearsedFault fault = plan.next();
-      if (elapsedMillis() + fault.way().wholeMillis() > endMillis) {
+      long overtime = faults.size() < options.leastFaults() ? OVERTIME_MILLIS : 0;
+      if (elapsedMillis() + fault.way().wholeMillis() > endMillis + overtime) {
         misfits++;
       } else {
         inject(injector, fault, sales);

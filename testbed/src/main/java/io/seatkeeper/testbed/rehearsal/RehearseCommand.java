@@ -61,6 +61,14 @@ public final class RehearseCommand implements Callable<Integer> {
   private long seconds;
 
   @Option(
+      names = "--least-faults",
+      paramLabel = "NUMBER",
+      description =
+          "Sells for up to a minute longer until so many faults have come: slow machines need more"
+              + " time for each.")
+  private int leastFaults;
+
+  @Option(
       names = "--fans",
       defaultValue = "240",
       description = "How many people buy at a time (default: ${DEFAULT-VALUE}).")
@@ -132,6 +140,7 @@ public final class RehearseCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     NumberBounds.check("--nodes", nodes, 3, 9);
     NumberBounds.check("--seconds", seconds, 10, 3_600);
+    NumberBounds.check("--least-faults", leastFaults, 0, 1_000);
     NumberBounds.check("--fans", fans, 10, 1_000);
     Set<FaultKind> kinds = kinds();
     try (OrderlyEnd end = OrderlyEnd.atExit()) {
@@ -220,6 +229,7 @@ public final class RehearseCommand implements Callable<Integer> {
     return Rehearsal.run(
         new Rehearsal.Options(
             seconds,
+            leastFaults,
             fans,
             new RehearsalReport.Setting(
                 nodes, drawn, Runtime.getRuntime().availableProcessors(), diskWritesPerSecond),
