@@ -14,6 +14,7 @@
 
   <properties>
     <seatkeeper.tests.at-once>6</seatkeeper.tests.at-once>
+    <skipTests>false</skipTests>
   </properties>
 
   <dependencies>
@@ -90,6 +91,22 @@
             <configuration>
               <target>
                 <touch file="${project.build.directory}/packaged" />
+              </target>
+            </configuration>
+          </execution>
+          <!-- The system tests start the program a hundred times: the script has the JDK keep what a start needs. -->
+          <execution>
+            <id>prepare-fast-starts</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <skip>${skipTests}</skip>
+              <target>
+                <exec executable="${project.basedir}/../seatkeeper" osfamily="unix">
+                  <arg value="--version" />
+                </exec>
               </target>
             </configuration>
           </execution>

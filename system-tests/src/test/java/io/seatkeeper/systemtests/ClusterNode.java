@@ -127,7 +127,7 @@ final class ClusterNode implements AutoCloseable {
   }
 
   private static List<String> java() {
-    List<String> command = new ArrayList<>(NodeProcess.javaCommand());
+    List<String> command = new ArrayList<>(TestedProgram.command());
     command.add(1, QUICK_START);
     return command;
   }
@@ -153,7 +153,7 @@ final class ClusterNode implements AutoCloseable {
     process =
         NodeProcess.start(
             folder.resolve("node.log"),
-            new Surroundings(List.of(), Map.of("JAVA_TOOL_OPTIONS", QUICK_START)),
+            TestedProgram.in(new Surroundings(List.of(), Map.of("JAVA_TOOL_OPTIONS", QUICK_START))),
             List.of("--config", yaml().toString()));
   }
 

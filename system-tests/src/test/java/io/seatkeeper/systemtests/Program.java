@@ -28,9 +28,9 @@ final class Program implements AutoCloseable {
     this.errors = errors;
   }
 
-  /** Starts it on this Java and class path; its output goes to files of a folder. */
+  /** Starts it on this Java; its output goes to files of a folder. */
   static Program start(Path folder, String... arguments) throws IOException {
-    return run(NodeProcess.javaCommand(), folder, arguments);
+    return run(TestedProgram.command(), folder, arguments);
   }
 
   /** Starts it by another command, such as the {@code seatkeeper} script. */

@@ -3,7 +3,6 @@ package io.seatkeeper.systemtests;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.server.cli.FreePort;
-import io.seatkeeper.server.cli.NodeProcess;
 import io.seatkeeper.server.cli.NodeProcess.Surroundings;
 import io.seatkeeper.systemtests.lab.SlowLink;
 import java.io.IOException;
@@ -94,7 +93,7 @@ final class Regions implements AutoCloseable {
     // Several JVMs share a few cores: the quick compiler alone, as 'seatkeeper cluster' has it.
     String options = "-XX:TieredStopAtLevel=1 -Djdk.net.hosts.file=" + hosts;
     List<String> command = new ArrayList<>(List.of("env", JAVA_OPTIONS + "=" + options));
-    command.addAll(NodeProcess.javaCommand());
+    command.addAll(TestedProgram.command());
     String verb = node == 0 ? "init" : "join";
     try (Program admin = Program.run(command, own, "admin", verb, "--config", config.toString())) {
       admin.awaitEnd(0);

@@ -50,7 +50,7 @@ final class RunningNode implements AutoCloseable {
                 "--port", String.valueOf(port),
                 "--keys-file", folder.resolve("keys").toString()));
     all.addAll(options);
-    return NodeProcess.start(folder.resolve("node.log"), surroundings, all);
+    return NodeProcess.start(folder.resolve("node.log"), TestedProgram.in(surroundings), all);
   }
 
   URI url() {
