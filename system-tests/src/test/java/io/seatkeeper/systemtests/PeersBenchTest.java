@@ -25,7 +25,7 @@ class PeersBenchTest {
   private static final List<String> WORKS =
       List.of("random2", "bestAvailable2", "fight20", "soldOut", "echo");
   private static final List<String> SYSTEMS =
-      List.of("postgres", "redis", "seatkeeper1", "seatkeeper3", "bare");
+      List.of("postgres", "postgres3", "redis", "seatkeeper1", "seatkeeper3", "bare");
 
   @TempDir private Path folder;
 
@@ -68,6 +68,12 @@ class PeersBenchTest {
                 assertThat(result.getDouble("p99Ms"))
                     .isGreaterThanOrEqualTo(result.getDouble("p50Ms"));
               });
+      assertThat(results)
+          .filteredOn(result -> result.getString("work").equals("random2"))
+          .filteredOn(result -> result.getDouble("entryCpuMs", 0.0) > 0)
+          .allSatisfy(result -> assertThat(result.getDouble("entryRequests")).isPositive())
+          .extracting(result -> result.getString("system"))
+          .containsExactly("seatkeeper1", "seatkeeper3");
     }
   }
 

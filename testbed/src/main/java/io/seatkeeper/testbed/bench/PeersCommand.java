@@ -33,8 +33,10 @@ import picocli.CommandLine.Option;
       "Measures Seatkeeper beside a table in PostgreSQL (behind a pool of 16 connections), scripts"
           + " in Redis (appendfsync always) and a bare HTTP handler that does nothing. All run on"
           + " this machine, on folders of their own, and do the same work in turn.",
+      "postgres3 has two standbys, and answers when one of them has the change on disk. It is"
+          + " compared with three nodes, the others with one.",
       "Needs PostgreSQL and Redis (Debian: apt install postgresql redis-server), and a machine with"
-          + " nothing else to do. With the defaults it takes a quarter of an hour."
+          + " nothing else to do. With the defaults it takes twenty minutes."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {"0:measured", "2:the command was not called right, or a system did not work"})
@@ -53,7 +55,7 @@ public final class PeersCommand implements Callable<Integer> {
       names = "--system",
       split = ",",
       paramLabel = "SYSTEM",
-      defaultValue = "postgres,redis,seatkeeper1,seatkeeper3,bare",
+      defaultValue = "postgres,postgres3,redis,seatkeeper1,seatkeeper3,bare",
       description = "Who is measured (default: ${DEFAULT-VALUE}).")
   private List<PeerKind> systems = new ArrayList<>();
 
@@ -81,7 +83,9 @@ public final class PeersCommand implements Callable<Integer> {
       names = "--warm",
       paramLabel = "SECONDS",
       defaultValue = "25",
-      description = "How long each works before that (default: ${DEFAULT-VALUE}).")
+      description =
+          "How long each works before that (default: ${DEFAULT-VALUE}); up to ten times as long"
+              + " while its JVMs compile.")
   private long warmSeconds;
 
   @Option(
@@ -94,7 +98,9 @@ public final class PeersCommand implements Callable<Integer> {
   @Option(
       names = "--earlier",
       paramLabel = "JAR",
-      description = "Measures one node of another build, too: what a change has brought.")
+      description =
+          "Measures one node of another build, too: what a change has brought. With --system"
+              + " earlier3 it is three nodes.")
   private @Nullable Path earlier;
 
   @Option(names = "--json", paramLabel = "FILE", description = "Writes the figures there, too.")
@@ -106,9 +112,10 @@ public final class PeersCommand implements Callable<Integer> {
     NumberBounds.check("--seconds", seconds, 1, 3_600);
     NumberBounds.check("--windows", windows, 1, 1_000);
     NumberBounds.check("--warm", warmSeconds, 0, 3_600);
-    if (earlier != null) {
+    boolean named = systems.contains(PeerKind.EARLIER) || systems.contains(PeerKind.EARLIER3);
+    if (earlier != null && !named) {
       systems.add(PeerKind.EARLIER);
-    } else if (systems.contains(PeerKind.EARLIER)) {
+    } else if (earlier == null && named) {
       throw new CommandException(ExitCode.USAGE, "Name the other build with --earlier.");
     }
     PeersBench.Options options =

@@ -6,6 +6,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.List;
 
 /**
  * What HTTP itself costs: reads each request as the nodes' HTTP library does, and answers what a
@@ -44,7 +45,7 @@ final class BareServer {
       return new ServerPeer(
           PeerKind.BARE,
           folder,
-          server,
+          List.of(server),
           address,
           () -> new HttpDialect(address, "sk_bare"),
           Integer.MAX_VALUE);

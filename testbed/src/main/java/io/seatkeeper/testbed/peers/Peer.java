@@ -19,4 +19,9 @@ interface Peer extends OrderlyEnd.Part {
 
   /** The processes whose time is what it costs, with all that they start. */
   List<Long> processes();
+
+  /** How many entries its logs have had; 0 for a system that does not say. */
+  default long entries() throws InterruptedException {
+    return 0;
+  }
 }

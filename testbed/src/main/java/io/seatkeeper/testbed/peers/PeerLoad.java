@@ -53,7 +53,8 @@ final class PeerLoad implements AutoCloseable, OpenConnections.Listener<Shopper>
       double p50Millis,
       double p99Millis,
       double serverMicros,
-      double loadMicros) {}
+      double loadMicros,
+      EntryCost entry) {}
 
   private PeerLoad(Peer peer, double perSecond) throws IOException {
     this.peer = peer;
@@ -72,7 +73,7 @@ final class PeerLoad implements AutoCloseable, OpenConnections.Listener<Shopper>
    */
   static Window measure(
       Peer peer, Work work, int clients, long firstNumber, long seconds, double perSecond)
-      throws IOException {
+      throws IOException, InterruptedException {
     try (PeerLoad load = new PeerLoad(peer, perSecond)) {
       load.connections.open(peer.connections(clients));
       for (int client = 0; client < clients; client++) {
@@ -82,7 +83,8 @@ final class PeerLoad implements AutoCloseable, OpenConnections.Listener<Shopper>
     }
   }
 
-  private Window run(long nanos) throws IOException {
+  private Window run(long nanos) throws IOException, InterruptedException {
+    EntryCost.Meter entries = new EntryCost.Meter(peer);
     long startNanos = System.nanoTime();
     ask(startNanos, startNanos + RAMP_NANOS);
     // Begins to count while all are under way.
@@ -99,12 +101,14 @@ final class PeerLoad implements AutoCloseable, OpenConnections.Listener<Shopper>
     if (requests == 0) {
       throw new IOException("no request was answered");
     }
+    double serverMicros = serverNanos / 1000 / requests;
     return new Window(
         requests / took * 1e9,
         micros.getValueAtPercentile(50) / 1000.0,
         micros.getValueAtPercentile(99) / 1000.0,
-        serverNanos / 1000 / requests,
-        loadNanos / 1000.0 / requests);
+        serverMicros,
+        loadNanos / 1000.0 / requests,
+        entries.read(serverMicros));
   }
 
   private void ask(long startNanos, long endNanos) throws IOException {

@@ -16,6 +16,13 @@ import java.util.function.Consumer;
  */
 public final class PeersBench {
   private static final long FIRST_NUMBER = 1;
+  private static final long ROUND_SECONDS = 6;
+
+  /** How much of a core the compilers of a system that is warm may take. */
+  private static final long CALM_PERCENT = 10;
+
+  /** How many times the wanted warming may last, while a system compiles. */
+  private static final long LONGEST_WARM = 10;
 
   private final Options options;
   private final Consumer<String> progress;
@@ -27,10 +34,10 @@ public final class PeersBench {
    * @param clients how many at once; each number is a measurement of its own
    * @param seconds how long a window lasts
    * @param windows of each system, for each work and number of clients
-   * @param warmSeconds how long each system works before, all kinds of work together
+   * @param warmSeconds how long each system works before at least, all kinds of work together
    * @param onSchedule whether each system is also measured at half of what it did at most, with
    *     requests that come whatever it does
-   * @param earlier what {@link PeerKind#EARLIER} runs
+   * @param earlier what {@link PeerKind#EARLIER} and {@link PeerKind#EARLIER3} run
    */
   public record Options(
       List<Work> works,
@@ -72,13 +79,9 @@ public final class PeersBench {
       peers.add(end.add(start(kind)));
     }
     int most = options.clients().stream().mapToInt(Integer::intValue).max().orElseThrow();
-    long warmSeconds = Math.ceilDiv(options.warmSeconds(), options.works().size());
-    if (warmSeconds > 0) {
-      progress.accept("Warming up, " + options.warmSeconds() + " s each ...");
+    if (options.warmSeconds() > 0) {
       for (Peer peer : peers) {
-        for (Work work : options.works()) {
-          run(peer, work, most, warmSeconds, 0);
-        }
+        warm(peer, most);
       }
     }
     PeersReport report = new PeersReport();
@@ -99,8 +102,33 @@ public final class PeersBench {
     return report;
   }
 
+  /** A JVM that still compiles would be measured with its compilers. */
+  private void warm(Peer peer, int clients) throws IOException, InterruptedException {
+    progress.accept("Warming up " + peer.kind() + " ...");
+    long roundSeconds = Math.min(ROUND_SECONDS, options.warmSeconds());
+    long eachSeconds = Math.ceilDiv(roundSeconds, options.works().size());
+    long seconds = 0;
+    long compilingPercent;
+    do {
+      ThreadFigures before = new ThreadFigures(peer.processes());
+      long beforeNanos = System.nanoTime();
+      for (Work work : options.works()) {
+        run(peer, work, clients, eachSeconds, 0);
+        seconds += eachSeconds;
+      }
+      long compilingNanos = new ThreadFigures(peer.processes()).compilingSince(before).toNanos();
+      compilingPercent = 100 * compilingNanos / (System.nanoTime() - beforeNanos);
+    } while (seconds < options.warmSeconds()
+        || (compilingPercent > CALM_PERCENT && seconds < LONGEST_WARM * options.warmSeconds()));
+    if (compilingPercent > CALM_PERCENT) {
+      progress.accept(
+          "After %d s %s still compiles with %d %% of a core: a longer --warm is fairer."
+              .formatted(seconds, peer.kind(), compilingPercent));
+    }
+  }
+
   private void measureOnSchedule(List<Peer> peers, Work work, int clients, PeersReport report)
-      throws IOException {
+      throws IOException, InterruptedException {
     progress.accept(work + ", on schedule at half of the most ...");
     for (int window = 0; window < options.windows(); window++) {
       for (Peer peer : peers) {
@@ -112,7 +140,7 @@ public final class PeersBench {
   }
 
   private Window run(Peer peer, Work work, int clients, long seconds, double perSecond)
-      throws IOException {
+      throws IOException, InterruptedException {
     long firstNumber = nextNumber;
     nextNumber += clients;
     try {
@@ -125,12 +153,14 @@ public final class PeersBench {
 
   private Peer start(PeerKind kind) throws IOException, OnSaleException, InterruptedException {
     return switch (kind) {
-      case POSTGRES -> PostgresServer.start(FreePort.any());
+      case POSTGRES -> PostgresServer.start(kind, 0);
+      case POSTGRES3 -> PostgresServer.start(kind, 2);
       case REDIS -> RedisServer.start(FreePort.any());
       case SEATKEEPER1 -> SeatkeeperPeer.start(kind, 1, ProgramBuild.STARTERS);
       case SEATKEEPER3 -> SeatkeeperPeer.start(kind, 3, ProgramBuild.STARTERS);
       case BARE -> BareServer.startProcess(FreePort.any());
       case EARLIER -> SeatkeeperPeer.start(kind, 1, options.earlier());
+      case EARLIER3 -> SeatkeeperPeer.start(kind, 3, options.earlier());
     };
   }
 }

@@ -57,14 +57,15 @@ public final class PeersReport {
         text.append(
             String.format(
                 Locale.ROOT,
-                "  %-12s %10s %12s %9s %9s %12s %10s%n",
+                "  %-12s %10s %12s %9s %9s %12s %10s  %s%n",
                 "",
                 "a second",
-                "seatkeeper1",
+                "seatkeeper",
                 "p50 ms",
                 "p99 ms",
                 "server µs",
-                "load µs"));
+                "load µs",
+                "a log entry"));
       }
       text.append(line(run));
     }
@@ -82,20 +83,38 @@ public final class PeersReport {
   }
 
   private String line(Run run) {
-    Run own = new Run(run.work(), PeerKind.SEATKEEPER1, run.clients(), run.onSchedulePerSecond());
+    Run own =
+        new Run(run.work(), run.system().counterpart(), run.clients(), run.onSchedulePerSecond());
     double ratio = median(own, Window::perSecond) / median(run, Window::perSecond);
     return String.format(
         Locale.ROOT,
-        "  %-12s %,10.0f %12s %9.2f %9.2f %12.1f %10.1f%n",
+        "  %-12s %,10.0f %12s %9.2f %9.2f %12.1f %10.1f%s%n",
         run.system(),
         median(run, Window::perSecond),
-        ratio > 0 && run.system() != PeerKind.SEATKEEPER1
-            ? String.format(Locale.ROOT, "× %.2f", ratio)
-            : "",
+        ratio > 0 && !run.equals(own) ? String.format(Locale.ROOT, "× %.2f", ratio) : "",
         median(run, Window::p50Millis),
         median(run, Window::p99Millis),
         median(run, Window::serverMicros),
-        median(run, Window::loadMicros));
+        median(run, Window::loadMicros),
+        entryWords(entry(run)));
+  }
+
+  private EntryCost entry(Run run) {
+    return new EntryCost(
+        median(run, window -> window.entry().millis()),
+        median(run, window -> window.entry().requests()),
+        median(run, window -> window.entry().switches()));
+  }
+
+  private static String entryWords(EntryCost entry) {
+    return entry.equals(EntryCost.NONE)
+        ? ""
+        : String.format(
+            Locale.ROOT,
+            "  %.2f ms, %.1f requests, %.0f thread switches",
+            entry.millis(),
+            entry.requests(),
+            entry.switches());
   }
 
   /** One JSON object. */
@@ -111,15 +130,24 @@ public final class PeersReport {
   }
 
   private JsonObject json(Run run) {
-    return new JsonObject()
-        .put("work", run.work().toString())
-        .put("system", run.system().toString())
-        .put("clients", run.clients())
-        .put("perSecond", rounded(median(run, Window::perSecond), 1))
-        .put("p50Ms", rounded(median(run, Window::p50Millis), 3))
-        .put("p99Ms", rounded(median(run, Window::p99Millis), 3))
-        .put("cpuMicros", rounded(median(run, Window::serverMicros), 1))
-        .put("loadCpuMicros", rounded(median(run, Window::loadMicros), 1));
+    JsonObject figures =
+        new JsonObject()
+            .put("work", run.work().toString())
+            .put("system", run.system().toString())
+            .put("clients", run.clients())
+            .put("perSecond", rounded(median(run, Window::perSecond), 1))
+            .put("p50Ms", rounded(median(run, Window::p50Millis), 3))
+            .put("p99Ms", rounded(median(run, Window::p99Millis), 3))
+            .put("cpuMicros", rounded(median(run, Window::serverMicros), 1))
+            .put("loadCpuMicros", rounded(median(run, Window::loadMicros), 1));
+    EntryCost entry = entry(run);
+    if (!entry.equals(EntryCost.NONE)) {
+      figures
+          .put("entryCpuMs", rounded(entry.millis(), 3))
+          .put("entryRequests", rounded(entry.requests(), 1))
+          .put("entrySwitches", rounded(entry.switches(), 1));
+    }
+    return figures;
   }
 
   private static double rounded(double value, int digits) {

@@ -2,6 +2,7 @@ package io.seatkeeper.testbed.peers;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.seatkeeper.server.cli.FreePort;
 import io.seatkeeper.testbed.cluster.AttachedProcess;
 import io.seatkeeper.testbed.cluster.InstalledProgram;
 import io.seatkeeper.testbed.cluster.TemporaryFolder;
@@ -27,16 +28,23 @@ final class PostgresServer {
   /** PostgreSQL refuses to run as root; then it runs as the user that its package makes. */
   private static final String USER = "postgres";
 
+  private static final String LOG = ".log";
+
+  /** What the first server says of each standby whose answer counts. */
+  private static final String JOINED = "is now a candidate for quorum synchronous standby";
+
   private PostgresServer() {}
 
   /**
    * Starts it on a folder of its own.
    *
+   * @param standbys how many more servers keep a copy; one of them must have each change on disk
    * @throws IOException when it is not installed or does not start
    */
-  static Peer start(int port) throws IOException, InterruptedException {
+  static Peer start(PeerKind kind, int standbys) throws IOException, InterruptedException {
     Path programs = programs();
     TemporaryFolder folder = TemporaryFolder.create("seatkeeper-postgres-");
+    List<AttachedProcess> servers = new ArrayList<>();
     try {
       List<String> user = user(folder.path());
       String data = folder.path().resolve("data").toString();
@@ -53,18 +61,49 @@ final class PostgresServer {
               "--encoding=UTF8",
               "--locale=C"));
       run(folder.path(), tables(), user, List.of(postgres, "--single", "-D", data, "postgres"));
-      List<String> command = new ArrayList<>(user);
-      command.addAll(List.of(postgres, "-D", data, "-p", String.valueOf(port)));
-      for (String setting : settings(folder.path())) {
-        command.addAll(List.of("-c", setting));
+      for (int standby = 1; standby <= standbys; standby++) {
+        run(folder.path(), "", user, List.of("cp", "-a", data, data + standby));
+        run(folder.path(), "", user, List.of("touch", data + standby + "/standby.signal"));
       }
-      AttachedProcess server = AttachedProcess.start(command, folder.path().resolve("log"));
-      InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
-      Listening.await("PostgreSQL", server, address, new PostgresDialect()::greet);
-      return new ServerPeer(PeerKind.POSTGRES, folder, server, address, PostgresDialect::new, POOL);
+      List<String> server = new ArrayList<>(user);
+      server.add(postgres);
+      settings(folder.path()).forEach(setting -> server.addAll(List.of("-c", setting)));
+      int port = FreePort.any();
+      String quorum = standbys == 0 ? "" : "ANY 1 (*)";
+      servers.add(serve(server, data, port, "synchronous_standby_names=" + quorum));
+      String primary = "host=127.0.0.1 port=%d user=%s".formatted(port, PostgresDialect.USER);
+      for (int standby = 1; standby <= standbys; standby++) {
+        servers.add(serve(server, data + standby, FreePort.any(), "primary_conninfo=" + primary));
+      }
+      Path log = Path.of(data + LOG);
+      Listening.await(
+          "PostgreSQL", servers.getFirst(), local(port), _ -> requireStandbys(log, standbys));
+      return new ServerPeer(kind, folder, servers, local(port), PostgresDialect::new, POOL);
     } catch (IOException | InterruptedException | RuntimeException e) {
+      servers.forEach(AttachedProcess::close);
       folder.close();
       throw e;
+    }
+  }
+
+  private static AttachedProcess serve(List<String> server, String data, int port, String setting)
+      throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(server);
+    command.addAll(List.of("-D", data, "-p", String.valueOf(port), "-c", setting));
+    AttachedProcess process = AttachedProcess.start(command, Path.of(data + LOG));
+    Listening.await("PostgreSQL", process, local(port), new PostgresDialect()::greet);
+    return process;
+  }
+
+  private static InetSocketAddress local(int port) {
+    return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+  }
+
+  /** With one standby it would answer, too, and do less work. */
+  private static void requireStandbys(Path log, int standbys) throws IOException {
+    if (Files.readAllLines(log, UTF_8).stream().filter(line -> line.contains(JOINED)).count()
+        < standbys) {
+      throw new IOException("A standby does not follow");
     }
   }
 

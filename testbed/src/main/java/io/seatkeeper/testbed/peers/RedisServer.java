@@ -43,7 +43,7 @@ final class RedisServer {
       return new ServerPeer(
           PeerKind.REDIS,
           folder,
-          server,
+          List.of(server),
           address,
           () -> new RedisDialect(scripts),
           Integer.MAX_VALUE);

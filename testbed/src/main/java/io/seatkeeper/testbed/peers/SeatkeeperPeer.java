@@ -2,6 +2,7 @@ package io.seatkeeper.testbed.peers;
 
 import io.seatkeeper.server.cli.FreePort;
 import io.seatkeeper.server.cli.NodeProcess;
+import io.seatkeeper.server.cli.NodeReadiness;
 import io.seatkeeper.server.cli.ProgramBuild;
 import io.seatkeeper.testbed.cluster.ClusterProgram;
 import io.seatkeeper.testbed.cluster.LocalCluster;
@@ -11,10 +12,11 @@ import io.seatkeeper.testbed.load.OnSaleException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.http.HttpClient;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One node as {@code serve} starts it, or several as {@code cluster} does. */
+/** Nodes as {@code serve} starts them: with both of the JVM's compilers, however many they are. */
 final class SeatkeeperPeer implements Peer {
   private static final int MOST_OBJECTS = 100;
 
@@ -22,6 +24,7 @@ final class SeatkeeperPeer implements Peer {
   private final TemporaryFolder folder;
   private final LocalCluster cluster;
   private final String secretKey;
+  private final HttpClient health = NodeReadiness.client();
 
   private SeatkeeperPeer(
       PeerKind kind, TemporaryFolder folder, LocalCluster cluster, String secretKey) {
@@ -44,9 +47,7 @@ final class SeatkeeperPeer implements Peer {
     LocalCluster cluster =
         LocalCluster.in(
             new LocalCluster.Options(nodes, 1, false, FreePort.any(), folder.path()),
-            nodes == 1
-                ? ClusterProgram.processes(NodeProcess.Surroundings.NONE)
-                : ClusterProgram.PROCESSES,
+            ClusterProgram.processes(NodeProcess.Surroundings.NONE),
             _ -> {});
     try {
       cluster.runs(build);
@@ -111,7 +112,15 @@ final class SeatkeeperPeer implements Peer {
   }
 
   @Override
+  public long entries() throws InterruptedException {
+    return NodeReadiness.ask(health, cluster.urls().getFirst()).shards().stream()
+        .mapToLong(NodeReadiness.ShardHealth::index)
+        .sum();
+  }
+
+  @Override
   public void close() {
+    health.close();
     cluster.close();
     folder.close();
   }

@@ -7,15 +7,16 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * A system that is one server on a folder of its own.
+ * A system on a folder of its own, whose clients ask one server.
  *
+ * @param servers that one, and those that keep its copies
  * @param dialects makes what talks to it
  * @param mostConnections that its clients share
  */
 record ServerPeer(
     PeerKind kind,
     TemporaryFolder folder,
-    AttachedProcess server,
+    List<AttachedProcess> servers,
     InetSocketAddress address,
     Supplier<Dialect> dialects,
     int mostConnections)
@@ -38,12 +39,12 @@ record ServerPeer(
 
   @Override
   public List<Long> processes() {
-    return List.of(server.pid());
+    return servers.stream().map(AttachedProcess::pid).toList();
   }
 
   @Override
   public void close() {
-    server.close();
+    servers.forEach(AttachedProcess::close);
     folder.close();
   }
 }
