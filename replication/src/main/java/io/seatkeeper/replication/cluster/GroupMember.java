@@ -62,7 +62,7 @@ public final class GroupMember implements CommandBatcher.EntryLog {
     this.groupId = node.groupId(group);
   }
 
-  String group() {
+  public String group() {
     return group;
   }
 
@@ -247,7 +247,7 @@ public final class GroupMember implements CommandBatcher.EntryLog {
   }
 
   /** Whether this node leaves the lead to others as long as somebody leads. */
-  boolean letsOthersLead() {
+  public boolean letsOthersLead() {
     return othersLead;
   }
 
@@ -331,7 +331,7 @@ public final class GroupMember implements CommandBatcher.EntryLog {
   }
 
   /** The head of a message to this node in another one's name. */
-  private RaftRpcRequestProto toItself(RaftPeerId from) {
+  public RaftRpcRequestProto toItself(RaftPeerId from) {
     return RaftRpcRequestProto.newBuilder()
         .setRequestorId(from.toByteString())
         .setReplyId(node.server().getId().toByteString())

@@ -21,6 +21,7 @@ import io.seatkeeper.replication.cluster.ProgressWatch;
 import io.seatkeeper.replication.cluster.Replica;
 import io.seatkeeper.replication.cluster.Standings;
 import io.seatkeeper.replication.cluster.Successors;
+import io.seatkeeper.replication.election.EarlyElection;
 import io.seatkeeper.replication.peer.PeerChannels;
 import io.seatkeeper.replication.peer.PeerService;
 import io.seatkeeper.replication.people.PeopleFounding;
@@ -139,7 +140,11 @@ public final class Node implements AutoCloseable {
     new NodeCalls(directory, health).answerAt(service);
     this.standings = new Standings(replicas, link == null ? id -> id : link::nameOf);
     this.raftMeters = logs.meters();
-    this.candidacy = new Candidacy(replicas.stream().map(Replica::member).toList());
+    List<GroupMember> members = replicas.stream().map(Replica::member).toList();
+    this.candidacy = new Candidacy(members);
+    if (peers != null) {
+      raft.onBrokenStream(new EarlyElection(members, peers, service)::lookForLeaders);
+    }
     BooleanSupplier member = link == null ? () -> true : link::isMember;
     this.progress = new ProgressWatch(replicas, member, config.patience(), health);
     this.people =

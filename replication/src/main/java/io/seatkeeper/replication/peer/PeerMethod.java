@@ -43,7 +43,9 @@ public enum PeerMethod {
   /** Which lost cluster does yours go on for. */
   REPLACES,
   /** Are you there. Builds that do not know the question answer it too, by saying so. */
-  ALIVE;
+  ALIVE,
+  /** Is the process of a log's leader gone for you, too, and how far is your log. */
+  LEADER_GONE;
 
   /** The service that all methods belong to. */
   static final String SERVICE = "seatkeeper.Peers";

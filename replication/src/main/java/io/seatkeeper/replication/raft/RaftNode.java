@@ -43,6 +43,7 @@ public final class RaftNode implements AutoCloseable {
   private final ClientId clientId;
   private final Path logs;
   private final VoteSteps votes;
+  private final BrokenStreams streams;
   private final RaftServer server;
   private final AtomicLong callIds = new AtomicLong();
 
@@ -52,12 +53,14 @@ public final class RaftNode implements AutoCloseable {
       ClientId clientId,
       Path logs,
       VoteSteps votes,
+      BrokenStreams streams,
       RaftServer server) {
     this.identity = identity;
     this.cluster = cluster;
     this.clientId = clientId;
     this.logs = logs;
     this.votes = votes;
+    this.streams = streams;
     this.server = server;
   }
 
@@ -85,6 +88,7 @@ public final class RaftNode implements AutoCloseable {
     AtomicReference<@Nullable RaftServer> made = new AtomicReference<>();
     RaftProperties properties;
     VoteSteps votes = new VoteSteps(new VoteFlush(directory.raft(), health), voteSteps);
+    BrokenStreams streams = new BrokenStreams();
     if (cluster == null) {
       properties = RaftSettings.ofLoneNode(directory.raft());
     } else {
@@ -95,6 +99,7 @@ public final class RaftNode implements AutoCloseable {
           (builder, _) ->
               service
                   .addTo(builder)
+                  .intercept(streams)
                   .intercept(new VoteAnswers(votes))
                   .intercept(new LogAnswers((group, index) -> wanted(made.get(), group, index)))
                   .intercept(new NewVoter(made::get))
@@ -121,7 +126,7 @@ public final class RaftNode implements AutoCloseable {
             .setParameters(parameters)
             .build();
     made.set(server);
-    return new RaftNode(identity, cluster, clientId, directory.raft(), votes, server);
+    return new RaftNode(identity, cluster, clientId, directory.raft(), votes, streams, server);
   }
 
   /**
@@ -185,6 +190,11 @@ public final class RaftNode implements AutoCloseable {
     } catch (ListenException e) {
       throw new NodeStartException(String.valueOf(e.getMessage()), e);
     }
+  }
+
+  /** Tells whenever a leader's stream of entries breaks off. The listener must not wait. */
+  public void onBrokenStream(Runnable listener) {
+    streams.tell(listener);
   }
 
   /** How often this node has asked others for their votes in a log. */
