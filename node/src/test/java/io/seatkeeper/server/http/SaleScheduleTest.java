@@ -221,9 +221,8 @@ class SaleScheduleTest {
 
     Response changed = server.patch("/v1/events/extended", "{\"settings\":{\"maxExtensions\":4}}");
 
-    assertThat(changed.json("settings"))
-        .asInstanceOf(InstanceOfAssertFactories.MAP)
-        .containsAllEntriesOf(
+    assertThat((Map<?, ?>) changed.json("settings"))
+        .isEqualTo(
             Map.of(
                 "purchaseLimit", 0L,
                 "objectsPerToken", 100L,

@@ -36,7 +36,7 @@ import picocli.CommandLine.Option;
       "postgres3 has two standbys, and answers when one of them has the change on disk. It is"
           + " compared with three nodes, the others with one.",
       "Needs PostgreSQL and Redis (Debian: apt install postgresql redis-server), and a machine with"
-          + " nothing else to do. With the defaults it takes twenty minutes."
+          + " nothing else to do. It takes a quarter of an hour or more."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {"0:measured", "2:the command was not called right, or a system did not work"})
