@@ -65,7 +65,7 @@ class ClusterPageTest {
     haproxy = Haproxy.start(folder.resolve("haproxy.log"), cluster.urls(), Map.of());
     chromium = new Chromium();
     browser = chromium.launch();
-    Until.holds("HAProxy listens", PATIENCE, haproxy::listens);
+    haproxy.awaitNodes();
     Until.holds("Alertmanager is ready", PATIENCE, alertmanager::isReady);
   }
 

@@ -59,7 +59,7 @@ class ClusterPurchaseTest {
     cluster = RunningCluster.start(folder, "", places);
     haproxy = Haproxy.start(folder.resolve("haproxy.log"), cluster.urls(), Map.of());
     front = URI.create("http://127.0.0.1:" + haproxy.port());
-    Until.holds("HAProxy listens", PATIENCE, haproxy::listens);
+    haproxy.awaitNodes();
     shop = new Buyers(cluster.secretKey());
   }
 

@@ -51,7 +51,7 @@ class GatewaySaleTest {
                 Map.of());
         ClusterClient direct = new ClusterClient(List.of(), cluster.secretKey(), ANSWER)) {
       URI front = URI.create("http://127.0.0.1:" + haproxy.port());
-      Until.holds("HAProxy listens", PATIENCE, haproxy::listens);
+      haproxy.awaitNodes();
       cluster.putOnSale("night", HOUSE);
       try (ClusterClient people = new ClusterClient(List.of(front), cluster.secretKey(), ANSWER);
           SteadyBuyers buyers = SteadyBuyers.start(people, "night", HOUSE.seatLabels())) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.server.page.files.ShippedFiles;
 import io.seatkeeper.systemtests.lab.Haproxy;
-import io.seatkeeper.testsupport.Until;
 import io.vertx.core.Vertx;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -34,7 +33,7 @@ class HaproxyPagesTest {
                 List.of(ofAnotherRelease(), URI.create(house.url("")), ofAnotherRelease()),
                 Map.of());
         HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
-      Until.holds("HAProxy has the node", () -> haproxy.listens() && haproxy.isNode("n2", "UP"));
+      haproxy.awaitNodes();
       URI file =
           URI.create("http://127.0.0.1:" + haproxy.port() + ShippedFiles.OURS.folder() + "main.js");
 

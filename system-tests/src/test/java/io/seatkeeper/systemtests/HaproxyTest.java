@@ -92,7 +92,7 @@ class HaproxyTest {
                 urls,
                 Map.of("SEATKEEPER_LB_ANSWER", ANSWER.toSeconds() + "s"));
         HttpClient direct = HttpClient.newHttpClient()) {
-      Until.holds("HAProxy listens", PATIENCE, haproxy::listens);
+      haproxy.awaitNodes();
       try (Stream stream = new Stream(haproxy.port())) {
         Until.holds("the map comes", PATIENCE, () -> stream.has("event: snapshot"));
         List<String> others = nodesWithoutWatcher(direct);

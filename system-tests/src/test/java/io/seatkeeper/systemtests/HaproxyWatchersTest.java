@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.systemtests.lab.Haproxy;
 import io.seatkeeper.testsupport.RequiredProgram;
-import io.seatkeeper.testsupport.Until;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -14,7 +13,6 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -29,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(180)
 @Tag("slow")
 class HaproxyWatchersTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final int CONNECTIONS = 40;
   private static final int WATCHERS = 30;
   private static final int SOCKET_MILLIS = 5_000;
@@ -55,8 +52,7 @@ class HaproxyWatchersTest {
               folder.resolve("haproxy.log"),
               List.of(node, node, node),
               Map.of("SEATKEEPER_LB_CONNECTIONS", String.valueOf(CONNECTIONS)))) {
-        Until.holds("HAProxy listens", PATIENCE, haproxy::listens);
-        Until.holds("the node is in", PATIENCE, () -> haproxy.isNode("n1", "UP"));
+        haproxy.awaitNodes();
 
         int watching = 0;
         List<String> turnedAway = new ArrayList<>();
@@ -69,7 +65,7 @@ class HaproxyWatchersTest {
           }
         }
 
-        assertThat(watching).isEqualTo(WATCHERS);
+        assertThat(watching).as(haproxy::said).isEqualTo(WATCHERS);
         assertThat(turnedAway)
             .allSatisfy(
                 head ->

@@ -2,6 +2,7 @@ package io.seatkeeper.systemtests.lab;
 
 import io.seatkeeper.server.cli.FreePort;
 import io.seatkeeper.testsupport.RequiredProgram;
+import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -12,11 +13,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The real HAProxy in front of three nodes, with the configuration that operators get. */
 public final class Haproxy implements AutoCloseable {
   private static final Path CONFIGURATION = Path.of("..", "deploy", "haproxy", "haproxy.cfg");
   private static final String HOST = "127.0.0.1";
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   private final HttpClient client = HttpClient.newHttpClient();
   private final int port = FreePort.any();
@@ -68,12 +71,31 @@ public final class Haproxy implements AutoCloseable {
     return !figures().isEmpty();
   }
 
+  /**
+   * Waits until every node has passed a check. Before its first one a node counts as up, and one
+   * slow answer then takes it out.
+   */
+  public void awaitNodes() {
+    Until.holds("HAProxy has checked all nodes", PATIENCE, () -> listens() && hasCheckedAll());
+  }
+
+  private boolean hasCheckedAll() {
+    String figures = figures();
+    return Stream.of("n1", "n2", "n3")
+        .allMatch(
+            name ->
+                figures.contains(series("status", name, "UP"))
+                    && figures.contains(series("check_status", name, "L7OK")));
+  }
+
   /** Whether a node is in this state, such as {@code UP} or {@code DOWN}. */
   public boolean isNode(String name, String state) {
-    String series =
-        "haproxy_server_status{proxy=\"nodes\",server=\"%s\",state=\"%s\"} 1"
-            .formatted(name, state);
-    return figures().lines().anyMatch(series::equals);
+    return figures().contains(series("status", name, state));
+  }
+
+  private static String series(String kind, String name, String state) {
+    return "haproxy_server_%s{proxy=\"nodes\",server=\"%s\",state=\"%s\"} 1"
+        .formatted(kind, name, state);
   }
 
   /** What it has said. */
