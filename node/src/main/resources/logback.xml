@@ -8,8 +8,8 @@
     </encoder>
   </appender>
   <logger name="io.seatkeeper" level="${SEATKEEPER_LOG_LEVEL:-INFO}" />
-  <!-- It tells of every call to a node that is down; who is down is told by the nodes themselves. -->
-  <logger name="org.apache.ratis.grpc" level="ERROR" />
+  <!-- It warns of bytes that were on their way when a node of an older build hung up. -->
+  <logger name="org.apache.ratis.thirdparty.io.netty.channel.local" level="ERROR" />
   <root level="WARN">
     <appender-ref ref="stderr" />
   </root>

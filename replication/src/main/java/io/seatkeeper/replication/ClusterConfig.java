@@ -64,6 +64,11 @@ public record ClusterConfig(
 
   /** The host of {@link #address}, of IPv6 without brackets. */
   public String host() {
+    return host(address);
+  }
+
+  /** The host of an address, of IPv6 without brackets. */
+  public static String host(String address) {
     String host = address.substring(0, address.lastIndexOf(':'));
     return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
   }

@@ -111,6 +111,11 @@ public interface Shard {
   /** Has an observer hear how long things take from now on, in place of the one before. */
   void observe(ShardObserver observer);
 
+  /** Whether this node leads the shard at the moment. */
+  default boolean isLedHere() {
+    return status().leader();
+  }
+
   /** How the shard is; cheap. */
   ShardStatus status();
 

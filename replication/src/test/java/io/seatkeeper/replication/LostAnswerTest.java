@@ -4,8 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.seatkeeper.replication.node.Node;
-import io.seatkeeper.replication.raft.MemberConnections;
-import io.seatkeeper.replication.raft.MemberRpc;
+import io.seatkeeper.replication.raft.Transports;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -116,10 +115,8 @@ final class LostAnswerTest {
   }
 
   private void replaceConnections() throws IOException {
-    MemberConnections connections =
-        new MemberConnections(MemberRpc.library(division(leader).getRaftServer().getServerRpc()));
     for (RaftPeer peer : leader.member("main").members().getCurrentPeers(RaftPeerRole.FOLLOWER)) {
-      connections.reach(peer, true);
+      Transports.callsOf(division(leader).getRaftServer()).reach(peer, true);
     }
   }
 

@@ -11,8 +11,7 @@ import io.seatkeeper.replication.peer.PeerMethod;
 import io.seatkeeper.replication.peer.PeerReader;
 import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.peer.PeerService;
-import io.seatkeeper.replication.raft.MemberConnections;
-import io.seatkeeper.replication.raft.MemberRpc;
+import io.seatkeeper.replication.raft.MemberCalls;
 import io.seatkeeper.replication.raft.RaftNode;
 import io.seatkeeper.replication.state.AppliedShard;
 import io.seatkeeper.replication.storage.NodeIdentity;
@@ -47,7 +46,7 @@ public final class ClusterLink implements AutoCloseable {
   private final Membership membership;
   private final Removal removal;
   private final DiskWatch disk;
-  private final MemberConnections connections;
+  private final MemberCalls calls;
   private final MembershipUpkeep admission;
   private final AgeCheck ages;
   private final Map<String, String> callers = new ConcurrentHashMap<>();
@@ -76,7 +75,7 @@ public final class ClusterLink implements AutoCloseable {
             identity.cluster().toString(), identity.node().toString(), cluster.address());
     this.neighbours = new Neighbours(peers, self, this::others, this::heard);
     this.votes = new VoteCount(identity, cluster, replicas, neighbours, ages::nameOf);
-    this.connections = new MemberConnections(MemberRpc.library(raft.server().getServerRpc()));
+    this.calls = raft.members();
     this.admission =
         new MembershipUpkeep(identity, cluster, replicas, peers, neighbours, this::others);
     List<GroupMember> groups = replicas.stream().map(Replica::member).toList();
@@ -270,9 +269,7 @@ public final class ClusterLink implements AutoCloseable {
       return;
     }
     ages.heard(hello);
-    boolean answers =
-        replicas.stream().anyMatch(replica -> replica.member().isAnsweredBy(hello.node()));
-    connections.reach(RaftNode.peer(hello.node(), hello.address()), again && !answers);
+    calls.reach(RaftNode.peer(hello.node(), hello.address()), again);
     admission.ask();
     followClocks();
     for (Hello.Log log : hello.groups()) {

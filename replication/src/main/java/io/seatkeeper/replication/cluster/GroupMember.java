@@ -360,7 +360,12 @@ public final class GroupMember implements CommandBatcher.EntryLog {
         return CompletableFuture.completedFuture(Fate.NOT_APPENDED);
       }
       RaftClientRequest request =
-          request(callId, RaftClientRequest.writeRequestType())
+          RaftClientRequest.newBuilder()
+              .setClientId(node.clientId())
+              .setServerId(node.server().getId())
+              .setGroupId(groupId)
+              .setCallId(callId)
+              .setType(RaftClientRequest.writeRequestType())
               .setMessage(Message.valueOf(UnsafeByteOperations.unsafeWrap(entry)))
               .setRepliedCallIds(takeReplied())
               .build();
@@ -377,15 +382,9 @@ public final class GroupMember implements CommandBatcher.EntryLog {
     }
   }
 
-  /**
-   * Has the library confirm, where this node leads, that it does: with heartbeats, unless it has
-   * done so at the same index before.
-   */
-  CompletableFuture<RaftClientReply> confirmLeadership() throws IOException {
-    return submit(
-        request(node.nextCallId(), RaftClientRequest.readRequestType())
-            .setMessage(Message.EMPTY)
-            .build());
+  /** Tells followers that an entry is committed, where this node leads and no other follows. */
+  void tellCommitted(long index) {
+    node.tellCommitted(groupId, index);
   }
 
   /**
@@ -423,15 +422,6 @@ public final class GroupMember implements CommandBatcher.EntryLog {
                 node.nextCallId(),
                 target,
                 timeoutMillis));
-  }
-
-  private RaftClientRequest.Builder request(long callId, RaftClientRequest.Type type) {
-    return RaftClientRequest.newBuilder()
-        .setClientId(node.clientId())
-        .setServerId(node.server().getId())
-        .setGroupId(groupId)
-        .setCallId(callId)
-        .setType(type);
   }
 
   /** Straight to the division where it allows that: the server would hop to another thread. */

@@ -34,6 +34,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -64,7 +65,7 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
   private final AtomicLong leaderChanges = new AtomicLong();
   private volatile boolean closed;
   private volatile @Nullable LatestIndex latest;
-  private volatile @Nullable CommitHerald herald;
+  private volatile LongConsumer tellFollowers = _ -> {};
   private volatile BooleanSupplier onlyVoter = () -> false;
   private volatile boolean caughtUp;
 
@@ -232,6 +233,11 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
   }
 
   @Override
+  public boolean isLedHere() {
+    return batcher.isLeading();
+  }
+
+  @Override
   public ShardStatus status() {
     boolean leader = batcher.isLeading();
     SnapshotId snapshot = snapshots.store().newest();
@@ -279,9 +285,8 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
     waiters.reached(entry.index());
     if (ownCallId != null) {
       batcher.applied(ownCallId, entry, tokenAt(entry.index()));
-      CommitHerald teller = herald;
-      if (teller != null && batcher.isIdle() && !isTick(entry)) {
-        teller.applied(entry.index());
+      if (batcher.isIdle() && !isTick(entry)) {
+        tellFollowers.accept(entry.index());
       }
     }
   }
@@ -296,12 +301,12 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
    * Ties the shard to its log.
    *
    * @param source says how far the log is acknowledged; null where this node is alone for good
-   * @param teller tells followers; null where there are none
+   * @param teller tells followers that the entry at an index is committed
    * @param alone whether this node has the log's only vote
    */
-  void join(@Nullable LatestIndex source, @Nullable CommitHerald teller, BooleanSupplier alone) {
+  void join(@Nullable LatestIndex source, LongConsumer teller, BooleanSupplier alone) {
     this.latest = source;
-    this.herald = teller;
+    this.tellFollowers = teller;
     this.onlyVoter = alone;
   }
 

@@ -129,7 +129,6 @@ final class Neighbours implements AutoCloseable {
                   if (cause instanceof PeerUnreachableException) {
                     LOGGER.debug("{}", cause.getMessage());
                     failures.put(address, String.valueOf(cause.getMessage()));
-                    peers.reconnect(address);
                   } else {
                     LOGGER.warn("{} does not get on with this node: {}", address, cause.toString());
                   }

@@ -144,10 +144,9 @@ public final class Replica implements ShardStateMachine.Restorer {
   public void join(GroupMember itsMember) {
     this.member = itsMember;
     if (peers == null) {
-      shard.join(null, null, () -> true);
+      shard.join(null, _ -> {}, () -> true);
     } else {
-      CommitHerald herald = new CommitHerald(itsMember, () -> batcher.submit(tick()));
-      shard.join(leaderCalls::acknowledgedIndex, herald, itsMember::isOnlyVoter);
+      shard.join(leaderCalls::acknowledgedIndex, itsMember::tellCommitted, itsMember::isOnlyVoter);
     }
   }
 

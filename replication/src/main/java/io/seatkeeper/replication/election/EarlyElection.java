@@ -100,12 +100,9 @@ public final class EarlyElection {
   }
 
   private Port portOf(RaftPeer leader) {
-    if (ask(leader) == Port.ANSWERS) {
-      return Port.ANSWERS;
-    }
-    // A connection that has failed gives its old answer until it is made anew.
-    peers.reconnect(leader.getAddress());
-    return ask(leader);
+    // The first question may have gone over a connection that was just ending.
+    Port first = ask(leader);
+    return first == Port.UNKNOWN ? ask(leader) : first;
   }
 
   private Port ask(RaftPeer leader) {

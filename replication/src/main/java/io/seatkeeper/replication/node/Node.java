@@ -26,6 +26,7 @@ import io.seatkeeper.replication.peer.PeerChannels;
 import io.seatkeeper.replication.peer.PeerService;
 import io.seatkeeper.replication.people.PeopleFounding;
 import io.seatkeeper.replication.people.PeopleLog;
+import io.seatkeeper.replication.raft.MemberNetwork;
 import io.seatkeeper.replication.raft.PeerTls;
 import io.seatkeeper.replication.raft.RaftMeter;
 import io.seatkeeper.replication.raft.RaftMeters;
@@ -122,11 +123,11 @@ public final class Node implements AutoCloseable {
     this.raft =
         RaftNode.create(
             directory,
-            cluster,
+            peers == null || cluster == null
+                ? null
+                : new MemberNetwork(cluster, peers, service, tls),
             clientId,
             stateMachines,
-            service,
-            tls,
             health,
             ages,
             CopiedDirectory.outdating(directory));
@@ -143,7 +144,7 @@ public final class Node implements AutoCloseable {
     List<GroupMember> members = replicas.stream().map(Replica::member).toList();
     this.candidacy = new Candidacy(members);
     if (peers != null) {
-      raft.onBrokenStream(new EarlyElection(members, peers, service)::lookForLeaders);
+      service.onLostLeader(new EarlyElection(members, peers, service)::lookForLeaders);
     }
     BooleanSupplier member = link == null ? () -> true : link::isMember;
     this.progress = new ProgressWatch(replicas, member, config.patience(), health);

@@ -1,89 +1,101 @@
 package io.seatkeeper.replication.peer;
 
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** What one node can ask of another. */
 public enum PeerMethod {
   /** Who are you, how are your logs, what time is it. */
-  HELLO,
+  HELLO(1, Lane.SHORT),
   /** Take me into your logs. */
-  ADMIT,
+  ADMIT(2, Lane.OTHER),
   /** Carry these commands out, as the leader. */
-  FORWARD,
+  FORWARD(3, Lane.SALES),
   /** How far must a read be that sees everything acknowledged by now. */
-  READ_INDEX,
+  READ_INDEX(4, Lane.SALES),
   /** Hand the leadership of a log over. */
-  TRANSFER,
+  TRANSFER(5, Lane.OTHER),
   /** Hand your work over, or take work again. */
-  DRAIN,
+  DRAIN(6, Lane.OTHER),
   /** Move a placement group to another shard, as the catalogue's leader. */
-  MOVE,
+  MOVE(7, Lane.OTHER),
   /** Which placement group is where. */
-  GROUPS,
+  GROUPS(8, Lane.OTHER),
   /** Take a snapshot now, as the leader. */
-  SNAPSHOT,
+  SNAPSHOT(9, Lane.OTHER),
   /** Switch a shard to a behaviour version, as its leader. */
-  BEHAVIOUR,
+  BEHAVIOUR(10, Lane.OTHER),
   /** What files make up your newest snapshot. */
-  LIST_SNAPSHOT,
+  LIST_SNAPSHOT(11, Lane.OTHER),
   /** A piece of one of them. */
-  FETCH,
+  FETCH(12, Lane.OTHER),
   /** A backup of the cluster is whole: note when. */
-  BACKED_UP,
+  BACKED_UP(13, Lane.OTHER),
   /** What do you tell an operator. */
-  REPORT,
+  REPORT(14, Lane.OTHER),
   /** Let a node go for good from a log, as its leader. */
-  REMOVE,
+  REMOVE(15, Lane.OTHER),
   /** You were removed: end. */
-  LEAVE,
+  LEAVE(16, Lane.OTHER),
   /** Which lost cluster does yours go on for. */
-  REPLACES,
+  REPLACES(17, Lane.OTHER),
   /** Are you there. Builds that do not know the question answer it too, by saying so. */
-  ALIVE,
+  ALIVE(18, Lane.SHORT),
   /** Is the process of a log's leader gone for you, too, and how far is your log. */
-  LEADER_GONE;
+  LEADER_GONE(19, Lane.SHORT),
+  /** Take these entries, from the log's leader. */
+  ENTRIES(20, Lane.LOG),
+  /** The log's leader lives, and so far the log is committed. */
+  HEARTBEAT(21, Lane.SHORT),
+  /** Fetch a snapshot: the leader no longer has the entries that you lack. */
+  SNAPSHOT_OFFER(22, Lane.SHORT),
+  /** Do I get your vote. */
+  VOTE(23, Lane.SHORT),
+  /** Ask to be elected now: the leader hands over. */
+  STAND(24, Lane.SHORT);
 
-  /** The service that all methods belong to. */
-  static final String SERVICE = "seatkeeper.Peers";
+  private static final Map<Byte, PeerMethod> BY_NUMBER =
+      Stream.of(values()).collect(Collectors.toUnmodifiableMap(PeerMethod::number, each -> each));
 
-  /** The library's descriptions are immutable without saying so. */
-  @SuppressWarnings("ImmutableEnumChecker")
-  private final MethodDescriptor<byte[], byte[]> descriptor;
+  private final byte number;
+  private final Lane lane;
 
-  PeerMethod() {
-    descriptor =
-        MethodDescriptor.<byte[], byte[]>newBuilder()
-            .setType(MethodDescriptor.MethodType.UNARY)
-            .setFullMethodName(MethodDescriptor.generateFullMethodName("seatkeeper.Peers", name()))
-            .setRequestMarshaller(Bytes.INSTANCE)
-            .setResponseMarshaller(Bytes.INSTANCE)
-            .build();
+  /** Calls that share a connection: nothing small waits behind something large. */
+  enum Lane {
+    SHORT,
+    LOG,
+    SALES,
+    OTHER
   }
 
-  MethodDescriptor<byte[], byte[]> descriptor() {
-    return descriptor;
+  PeerMethod(int number, Lane lane) {
+    this.number = (byte) number;
+    this.lane = lane;
   }
 
-  /** Messages travel as the bytes they are. */
-  private enum Bytes implements MethodDescriptor.Marshaller<byte[]> {
-    INSTANCE;
+  /** The method with a number; null for one of a later build. */
+  static @Nullable PeerMethod of(byte number) {
+    return BY_NUMBER.get(number);
+  }
 
-    @Override
-    public InputStream stream(byte[] value) {
-      return new ByteArrayInputStream(value);
-    }
+  /** What stands for it on a connection, in every release. */
+  byte number() {
+    return number;
+  }
 
-    @Override
-    public byte[] parse(InputStream stream) {
-      try {
-        return stream.readAllBytes();
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
-    }
+  Lane lane() {
+    return lane;
+  }
+
+  /** Whether a leader sends it all the time. Its answer is taken on the connection's thread. */
+  boolean isOfLeader() {
+    return this == ENTRIES || this == HEARTBEAT;
+  }
+
+  /** Whether its handler never waits, and so runs on the connection's thread. */
+  boolean isHandledAtOnce() {
+    return isOfLeader() || this == FORWARD || this == ALIVE;
   }
 }

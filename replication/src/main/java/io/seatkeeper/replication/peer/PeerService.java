@@ -1,24 +1,15 @@
 package io.seatkeeper.replication.peer;
 
-import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
-import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
-import org.apache.ratis.thirdparty.io.grpc.Status;
-import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
-import org.apache.ratis.thirdparty.io.grpc.stub.ServerCalls;
-import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /** The node's answers to its peers; methods nobody handles are refused. */
 public final class PeerService {
-  /**
-   * Builds that ask for no sign of life ping every ten seconds, which a server forbids by itself.
-   */
-  private static final long LEAST_PING_SECONDS = 1;
-
-  private final Map<PeerMethod, Handler> handlers = new EnumMap<>(PeerMethod.class);
+  private final Map<PeerMethod, Handler> handlers = new ConcurrentHashMap<>();
+  private volatile Runnable leaderLost = () -> {};
 
   /** Answers one method. */
   @FunctionalInterface
@@ -65,23 +56,13 @@ public final class PeerService {
                 Thread::startVirtualThread));
   }
 
-  /** Adds the service to the server that listens for peers, which then lets them ping it. */
-  public NettyServerBuilder addTo(NettyServerBuilder server) {
-    return server
-        .addService(definition())
-        .permitKeepAliveTime(LEAST_PING_SECONDS, TimeUnit.SECONDS)
-        .permitKeepAliveWithoutCalls(true);
+  /** Tells whenever a leader's connection to this node ends. The listener must not wait. */
+  public void onLostLeader(Runnable listener) {
+    leaderLost = listener;
   }
 
-  /** The service alone. */
-  public ServerServiceDefinition definition() {
-    ServerServiceDefinition.Builder service = ServerServiceDefinition.builder(PeerMethod.SERVICE);
-    for (PeerMethod method : PeerMethod.values()) {
-      service.addMethod(
-          method.descriptor(),
-          ServerCalls.asyncUnaryCall((request, answer) -> answer(method, request, answer)));
-    }
-    return service.build();
+  void lostLeader() {
+    leaderLost.run();
   }
 
   /** Asks this node itself, as a peer would. */
@@ -98,34 +79,26 @@ public final class PeerService {
     }
   }
 
-  private void answer(PeerMethod method, byte[] request, StreamObserver<byte[]> answer) {
-    Handler handler = handlers.get(method);
-    if (handler == null) {
-      answer.onError(Status.UNIMPLEMENTED.asRuntimeException());
-      return;
+  /**
+   * Answers a peer's call, also where its handler fails.
+   *
+   * @param method null for one that this build does not know
+   */
+  CompletableFuture<Frame> answer(int id, @Nullable PeerMethod method, byte[] request) {
+    if (method == null || !handlers.containsKey(method)) {
+      return CompletableFuture.completedFuture(
+          Frame.saying(id, Frame.FAILED, "it is starting, or does not know the question"));
     }
-    CompletableFuture<byte[]> reply;
-    try {
-      reply = handler.handle(request);
-    } catch (RuntimeException e) {
-      reply = CompletableFuture.failedFuture(e);
-    }
-    var _ =
-        reply.whenComplete(
-            (bytes, failure) -> {
-              if (failure == null) {
-                answer.onNext(bytes);
-                answer.onCompleted();
-              } else {
-                Throwable cause = failure.getCause() == null ? failure : failure.getCause();
-                answer.onError(statusOf(cause).asRuntimeException());
-              }
-            });
+    return ask(method, request)
+        .handle(
+            (bytes, failure) ->
+                failure == null ? new Frame(id, Frame.ANSWERED, bytes) : frameOf(id, failure));
   }
 
-  private static Status statusOf(Throwable cause) {
+  private static Frame frameOf(int id, Throwable failure) {
+    Throwable cause = failure.getCause() == null ? failure : failure.getCause();
     return cause instanceof PeerRefusedException
-        ? Status.FAILED_PRECONDITION.withDescription(cause.getMessage())
-        : Status.INTERNAL.withDescription(String.valueOf(cause));
+        ? Frame.saying(id, Frame.REFUSED, String.valueOf(cause.getMessage()))
+        : Frame.saying(id, Frame.FAILED, cause.toString());
   }
 }

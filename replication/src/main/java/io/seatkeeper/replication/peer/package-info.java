@@ -1,4 +1,4 @@
-/** What nodes say to each other beside the log: calls over the Raft library's own connections. */
+/** The connections between nodes, and the calls that they carry. */
 @NullMarked
 package io.seatkeeper.replication.peer;
 

@@ -1,8 +1,6 @@
 package io.seatkeeper.replication.raft;
 
 import java.io.IOException;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -37,30 +35,20 @@ final class EntryIntake {
     }
   }
 
-  private EntryIntake(RaftServer server) {
+  EntryIntake(RaftServer server) {
     this.server = server;
   }
 
-  /** The same server to its side of the network, but for a leader's entries. */
-  static RaftServer before(RaftServer server) {
-    EntryIntake intake = new EntryIntake(server);
-    return (RaftServer)
-        Proxy.newProxyInstance(
-            RaftServer.class.getClassLoader(),
-            new Class<?>[] {RaftServer.class},
-            (_, method, arguments) -> {
-              if (method.getName().equals("appendEntriesAsync")) {
-                return intake.take((AppendEntriesRequestProto) arguments[0]);
-              }
-              try {
-                return method.invoke(server, arguments);
-              } catch (InvocationTargetException e) {
-                throw e.getCause();
-              }
-            });
+  /** Takes entries or a heartbeat. */
+  CompletableFuture<AppendEntriesReplyProto> take(AppendEntriesRequestProto request) {
+    try {
+      return takeInTurn(request);
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(e);
+    }
   }
 
-  private CompletableFuture<AppendEntriesReplyProto> take(AppendEntriesRequestProto request)
+  private CompletableFuture<AppendEntriesReplyProto> takeInTurn(AppendEntriesRequestProto request)
       throws IOException {
     List<LogEntryProto> entries = request.getEntriesList();
     if (entries.isEmpty()) {

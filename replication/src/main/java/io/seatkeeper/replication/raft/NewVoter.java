@@ -1,7 +1,6 @@
 package io.seatkeeper.replication.raft;
 
 import java.io.IOException;
-import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
@@ -11,13 +10,7 @@ import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
-import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
-import org.apache.ratis.thirdparty.io.grpc.Metadata;
-import org.apache.ratis.thirdparty.io.grpc.ServerCall;
-import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
-import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.util.LifeCycle;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,41 +25,13 @@ import org.slf4j.LoggerFactory;
  * <p>Whoever asks for a vote has this node among the voters, which says as much as that message.
  * Whether the asker gets the vote is decided as always.
  */
-final class NewVoter implements ServerInterceptor {
+final class NewVoter {
   private static final Logger LOGGER = LoggerFactory.getLogger(NewVoter.class);
 
-  private final Supplier<@Nullable RaftServer> server;
+  private NewVoter() {}
 
-  /**
-   * Looks at questions for votes.
-   *
-   * @param server null until it is made
-   */
-  NewVoter(Supplier<@Nullable RaftServer> server) {
-    this.server = server;
-  }
-
-  @Override
-  public <Q, A> ServerCall.Listener<Q> interceptCall(
-      ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-    return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
-      @Override
-      public void onMessage(Q message) {
-        RaftServer made = server.get();
-        if (made != null && message instanceof RequestVoteRequestProto question) {
-          try {
-            begin(made, question);
-          } catch (IOException e) {
-            LOGGER.debug("The log is not open; its answer says so", e);
-          }
-        }
-        super.onMessage(message);
-      }
-    };
-  }
-
-  private static void begin(RaftServer server, RequestVoteRequestProto question)
-      throws IOException {
+  /** To be called before a question for a vote is answered. */
+  static void begin(RaftServer server, RequestVoteRequestProto question) throws IOException {
     RaftRpcRequestProto head = question.getServerRequest();
     RaftPeerId asker = RaftPeerId.valueOf(head.getRequestorId());
     RaftServer.Division log =

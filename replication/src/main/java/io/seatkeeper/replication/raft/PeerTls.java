@@ -41,12 +41,12 @@ public final class PeerTls implements AutoCloseable {
     }
   }
 
-  /** For the node's server, and the connections the Raft library makes. */
-  GrpcTlsConfig configuration() {
-    return configuration;
+  /** For the connections that others make. */
+  public SslContext server() {
+    return GrpcUtil.buildSslContextForServer(configuration);
   }
 
-  /** For connections of our own. */
+  /** For the connections that this node makes. */
   public SslContext client() {
     return GrpcUtil.buildSslContextForClient(configuration);
   }

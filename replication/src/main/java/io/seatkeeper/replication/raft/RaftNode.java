@@ -3,20 +3,19 @@ package io.seatkeeper.replication.raft;
 import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.NodeHealth;
 import io.seatkeeper.replication.NodeStartException;
-import io.seatkeeper.replication.peer.PeerService;
 import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
-import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.GroupManagementRequest;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -25,7 +24,6 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.StateMachine;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +41,7 @@ public final class RaftNode implements AutoCloseable {
   private final ClientId clientId;
   private final Path logs;
   private final VoteSteps votes;
-  private final BrokenStreams streams;
+  private final @Nullable MemberTransport transport;
   private final RaftServer server;
   private final AtomicLong callIds = new AtomicLong();
 
@@ -53,14 +51,14 @@ public final class RaftNode implements AutoCloseable {
       ClientId clientId,
       Path logs,
       VoteSteps votes,
-      BrokenStreams streams,
+      @Nullable MemberTransport transport,
       RaftServer server) {
     this.identity = identity;
     this.cluster = cluster;
     this.clientId = clientId;
     this.logs = logs;
     this.votes = votes;
-    this.streams = streams;
+    this.transport = transport;
     this.server = server;
   }
 
@@ -68,45 +66,31 @@ public final class RaftNode implements AutoCloseable {
    * Makes the server; {@link #start} opens its logs.
    *
    * @param directory whose node it is, and where its logs are
-   * @param cluster null for a node that is alone for good
+   * @param network null for a node that is alone for good
    * @param stateMachines by group name
-   * @param tls null for plain text
    * @param voteSteps what else must be done before a vote leaves, after it is on the disk
    */
   public static RaftNode create(
       DataDirectory directory,
-      @Nullable ClusterConfig cluster,
+      @Nullable MemberNetwork network,
       ClientId clientId,
       Map<String, StateMachine> stateMachines,
-      PeerService service,
-      @Nullable PeerTls tls,
       NodeHealth health,
       VoteSteps.Step... voteSteps)
       throws IOException {
     NodeIdentity identity = directory.identity();
+    Map<RaftGroupId, String> logs = new HashMap<>();
+    identity.logs().forEach(name -> logs.put(groupId(identity, name), name));
     Parameters parameters = new Parameters();
-    AtomicReference<@Nullable RaftServer> made = new AtomicReference<>();
     RaftProperties properties;
     VoteSteps votes = new VoteSteps(new VoteFlush(directory.raft(), health), voteSteps);
-    BrokenStreams streams = new BrokenStreams();
-    if (cluster == null) {
+    MemberTransport transport = null;
+    if (network == null) {
       properties = RaftSettings.ofLoneNode(directory.raft());
     } else {
-      properties = RaftSettings.ofMember(directory.raft(), cluster);
-      MemberRpc.use(properties, parameters, votes);
-      GrpcConfigKeys.Server.setServicesCustomizer(
-          parameters,
-          (builder, _) ->
-              service
-                  .addTo(builder)
-                  .intercept(streams)
-                  .intercept(new VoteAnswers(votes))
-                  .intercept(new LogAnswers((group, index) -> wanted(made.get(), group, index)))
-                  .intercept(new NewVoter(made::get))
-                  .intercept(new OwnMessages(peerId(identity))));
-      if (tls != null) {
-        GrpcConfigKeys.TLS.setConf(parameters, tls.configuration());
-      }
+      properties = RaftSettings.ofMember(directory.raft());
+      transport = new MemberTransport(network, votes, logs);
+      MemberRpc.use(properties, parameters, transport);
     }
     RaftServer server =
         RaftServer.newBuilder()
@@ -114,37 +98,17 @@ public final class RaftNode implements AutoCloseable {
             .setOption(RaftStorage.StartupOption.RECOVER)
             .setStateMachineRegistry(
                 group -> {
-                  for (String name : identity.logs()) {
-                    if (groupId(identity, name).equals(group)) {
-                      return stateMachines.get(name);
-                    }
+                  if (!logs.containsKey(group)) {
+                    throw new IllegalStateException(
+                        "The data directory has a log of nobody: " + group);
                   }
-                  throw new IllegalStateException(
-                      "The data directory has a log of nobody: " + group);
+                  return stateMachines.get(logs.get(group));
                 })
             .setProperties(properties)
             .setParameters(parameters)
             .build();
-    made.set(server);
-    return new RaftNode(identity, cluster, clientId, directory.raft(), votes, streams, server);
-  }
-
-  /**
-   * Where a log that lacks an entry goes on: after the snapshot that it was opened with, if that
-   * shows the entry. One that was fetched since does not count before the library has put it in the
-   * log's place: its leader would take it to be there, and not tell of it again.
-   */
-  private static long wanted(@Nullable RaftServer server, RaftGroupId group, long index) {
-    if (server == null) {
-      return index;
-    }
-    try {
-      RaftLog log = server.getDivision(group).getRaftLog();
-      long covered = log.getSnapshotIndex();
-      return covered < index || log.getTermIndex(index) != null ? index : covered + 1;
-    } catch (IOException e) {
-      return index;
-    }
+    ClusterConfig cluster = network == null ? null : network.cluster();
+    return new RaftNode(identity, cluster, clientId, directory.raft(), votes, transport, server);
   }
 
   /**
@@ -183,7 +147,7 @@ public final class RaftNode implements AutoCloseable {
     }
   }
 
-  /** The library would end the process, with a stack trace and a code that means another start. */
+  /** Before the logs are opened, and in an operator's words. */
   private static void requirePort(ClusterConfig cluster) {
     try (ListenCheck check = new ListenCheck()) {
       check.take(cluster.listenHost(), cluster.port(), "'cluster.address' or 'cluster.listen'");
@@ -192,9 +156,19 @@ public final class RaftNode implements AutoCloseable {
     }
   }
 
-  /** Tells whenever a leader's stream of entries breaks off. The listener must not wait. */
-  public void onBrokenStream(Runnable listener) {
-    streams.tell(listener);
+  /** The way to the other members, for a cluster's node. */
+  public MemberCalls members() {
+    return Objects.requireNonNull(transport).calls();
+  }
+
+  /**
+   * Tells followers at once how far a log is committed, where no entry follows that would. The next
+   * heartbeat may be a quarter of a second away.
+   */
+  public void tellCommitted(RaftGroupId log, long index) {
+    if (transport != null) {
+      transport.tellCommitted(log, index);
+    }
   }
 
   /** How often this node has asked others for their votes in a log. */

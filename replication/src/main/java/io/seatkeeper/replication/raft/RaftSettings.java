@@ -1,12 +1,10 @@
 package io.seatkeeper.replication.raft;
 
-import io.seatkeeper.replication.ClusterConfig;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.RaftProperties;
-import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
@@ -35,17 +33,9 @@ public final class RaftSettings {
     return properties;
   }
 
-  static RaftProperties ofMember(Path directory, ClusterConfig cluster) {
+  static RaftProperties ofMember(Path directory) {
     RaftProperties properties = common(directory);
-    GrpcConfigKeys.Server.setHost(properties, cluster.listenHost());
-    GrpcConfigKeys.Server.setPort(properties, cluster.port());
-    GrpcConfigKeys.setMessageSizeMax(properties, SizeInBytes.valueOf("32MB"));
-    GrpcConfigKeys.Server.setHeartbeatChannel(properties, true);
     election(properties);
-    reads(properties);
-    // After thirty errors the library would pause for five seconds each time, also once a follower
-    // is back, which takes several messages to catch up.
-    RaftServerConfigKeys.Log.Appender.setRetryPolicy(properties, "1ms,10, 200ms,1000000000");
     // EntryIntake keeps them in order.
     RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
     // Snapshots come with audit trails: the state machine fetches both by itself.
@@ -107,9 +97,5 @@ public final class RaftSettings {
     // A paused process goes on as a follower; it must not close its log because it slept.
     RaftServerConfigKeys.setCloseThreshold(properties, NEVER);
     RaftServerConfigKeys.setStagingTimeout(properties, TimeDuration.valueOf(3, TimeUnit.SECONDS));
-  }
-
-  private static void reads(RaftProperties properties) {
-    RaftServerConfigKeys.Read.setOption(properties, RaftServerConfigKeys.Read.Option.LINEARIZABLE);
   }
 }

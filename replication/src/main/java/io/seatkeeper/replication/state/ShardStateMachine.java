@@ -225,12 +225,6 @@ public final class ShardStateMachine extends BaseStateMachine {
     closedByItself();
   }
 
-  /** A read index was confirmed; what is read is the caller's matter. */
-  @Override
-  public CompletableFuture<Message> query(Message request) {
-    return CompletableFuture.completedFuture(NOTHING);
-  }
-
   @Override
   public void notifyLeaderChanged(RaftGroupMemberId member, @Nullable RaftPeerId leader) {
     follower.leaderChanged(leader != null);

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.NodeHealth;
+import io.seatkeeper.replication.peer.PeerChannels;
 import io.seatkeeper.replication.peer.PeerService;
+import io.seatkeeper.replication.raft.MemberNetwork;
 import io.seatkeeper.replication.raft.RaftNode;
 import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
@@ -22,6 +24,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(30)
 final class GroupMemberTest {
   @TempDir private Path root;
+  @AutoClose private final PeerChannels peers = new PeerChannels(null);
 
   /** Other nodes are heard while a log begins, as that of personal data does on an open node. */
   @Test
@@ -51,11 +55,13 @@ final class GroupMemberTest {
       RaftNode node =
           RaftNode.create(
               directory,
-              ClusterConfig.of("n1", "127.0.0.1:" + UnusedPort.any(), List.of()),
+              new MemberNetwork(
+                  ClusterConfig.of("n1", "127.0.0.1:" + UnusedPort.any(), List.of()),
+                  peers,
+                  new PeerService(),
+                  null),
               ClientId.randomId(),
               Map.of("main", asking),
-              new PeerService(),
-              null,
               new NodeHealth((_, _) -> {}));
       member.set(new GroupMember(node, "main"));
 

@@ -45,6 +45,7 @@ final class LongCallTest {
 
   private static final List<AutoCloseable> OPENED = new CopyOnWriteArrayList<>();
   private static CompletableFuture<byte[]> toOlderBuild;
+  private static CompletableFuture<byte[]> toSameBuild;
   private static CompletableFuture<byte[]> fromOlderBuild;
   private static CompletableFuture<Duration> toDeadNeighbour;
 
@@ -54,11 +55,14 @@ final class LongCallTest {
     OPENED.add(peers);
     PeerService service = new PeerService();
     service.handle(PeerMethod.SNAPSHOT, _ -> work());
-    Server own = start(service.addTo(onAnyPort()));
+    PeerPort own =
+        new PeerPort(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), null, service);
+    OPENED.add(own);
 
     toOlderBuild = call(peers, start(onAnyPort().addService(olderService())).getPort());
-    fromOlderBuild = callAsOlderBuild(own.getPort());
-    toDeadNeighbour = callAndSilence(peers, own.getPort());
+    toSameBuild = call(peers, own.port());
+    fromOlderBuild = callAsOlderBuild(own.port());
+    toDeadNeighbour = callAndSilence(peers, own.port());
   }
 
   @AfterAll
@@ -71,6 +75,11 @@ final class LongCallTest {
   @Test
   void shouldWaitForANeighbourThatForbidsPings() {
     assertThat(toOlderBuild).succeedsWithin(Duration.ofSeconds(60)).isEqualTo(DONE);
+  }
+
+  @Test
+  void shouldWaitForANeighbourThatGivesSignsOfLife() {
+    assertThat(toSameBuild).succeedsWithin(Duration.ofSeconds(60)).isEqualTo(DONE);
   }
 
   @Test
@@ -108,9 +117,9 @@ final class LongCallTest {
 
   /** What the build before has: no question whether it is there, and no word about pings. */
   private static ServerServiceDefinition olderService() {
-    return ServerServiceDefinition.builder(PeerMethod.SERVICE)
+    return ServerServiceDefinition.builder("seatkeeper.Peers")
         .addMethod(
-            PeerMethod.SNAPSHOT.descriptor(),
+            GrpcMethods.of(PeerMethod.SNAPSHOT),
             ServerCalls.asyncUnaryCall(
                 (byte[] _, StreamObserver<byte[]> answer) -> {
                   var _ =
@@ -136,7 +145,7 @@ final class LongCallTest {
     CompletableFuture<byte[]> answer = new CompletableFuture<>();
     ClientCalls.asyncUnaryCall(
         channel.newCall(
-            PeerMethod.SNAPSHOT.descriptor(),
+            GrpcMethods.of(PeerMethod.SNAPSHOT),
             CallOptions.DEFAULT.withDeadlineAfter(DEADLINE_MILLIS, TimeUnit.MILLISECONDS)),
         new byte[0],
         new StreamObserver<>() {

@@ -13,13 +13,13 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(180)
 final class PeerChannelsTest {
-  /** By itself the library tries six or seven times in this while, and less and less often. */
+  /** With growing pauses there would be six or seven attempts in this while. */
   private static final Duration WHILE = Duration.ofSeconds(20);
 
   private static final int ATTEMPTS = 10;
 
   @Test
-  void shouldTryAPeerAgainAsOftenAsItIsTold() throws IOException {
+  void shouldTryAPeerAgainWithEachCall() throws IOException {
     AtomicInteger attempts = new AtomicInteger();
     try (ServerSocket peer = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
         PeerChannels peers = new PeerChannels(null)) {
@@ -27,7 +27,6 @@ final class PeerChannelsTest {
       String address = "127.0.0.1:" + peer.getLocalPort();
       long startNanos = System.nanoTime();
       while (attempts.get() < ATTEMPTS && System.nanoTime() - startNanos < WHILE.toNanos()) {
-        peers.reconnect(address);
         var _ = peers.call(address, PeerMethod.HELLO, new byte[0], WHILE.toMillis());
         LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
       }

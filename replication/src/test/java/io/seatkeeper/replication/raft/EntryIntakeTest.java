@@ -35,14 +35,14 @@ final class EntryIntakeTest {
   private final RaftServer.Division division =
       played(RaftServer.Division.class, argument -> argument == null ? log : true);
 
-  private final RaftServer server =
-      EntryIntake.before(
+  private final EntryIntake intake =
+      new EntryIntake(
           played(
               RaftServer.class,
               argument -> argument instanceof RaftGroupId ? division : write(argument)));
 
   @Test
-  void shouldWriteOneRequestAfterTheOther() throws IOException {
+  void shouldWriteOneRequestAfterTheOther() {
     var first = send(1, 2);
     var second = send(3);
     assertThat(came).containsExactly(List.of(1L, 2L));
@@ -55,7 +55,7 @@ final class EntryIntakeTest {
   }
 
   @Test
-  void shouldNotTakeForWrittenWhatComesAgain() throws IOException {
+  void shouldNotTakeForWrittenWhatComesAgain() {
     var _ = send(1);
 
     var again = send(1, 2);
@@ -66,7 +66,7 @@ final class EntryIntakeTest {
   }
 
   @Test
-  void shouldWriteWhatComesAgainLater() throws IOException {
+  void shouldWriteWhatComesAgainLater() {
     var _ = send(1);
     written(0);
 
@@ -76,7 +76,7 @@ final class EntryIntakeTest {
   }
 
   @Test
-  void shouldGoOnAfterARequestThatFailed() throws IOException {
+  void shouldGoOnAfterARequestThatFailed() {
     var first = send(1);
     writing.getFirst().completeExceptionally(new IOException("in the way"));
 
@@ -87,7 +87,7 @@ final class EntryIntakeTest {
   }
 
   @Test
-  void shouldLetALeaderSayThatItLivesWhileTheDiskHangs() throws IOException {
+  void shouldLetALeaderSayThatItLivesWhileTheDiskHangs() {
     var _ = send(1);
 
     var _ = send();
@@ -96,7 +96,7 @@ final class EntryIntakeTest {
   }
 
   @Test
-  void shouldAgreeOnWhatComesAgainWhenItIsCommitted() throws IOException {
+  void shouldAgreeOnWhatComesAgainWhenItIsCommitted() {
     committed = 2;
 
     var again = send(1, 2);
@@ -108,7 +108,7 @@ final class EntryIntakeTest {
   }
 
   @Test
-  void shouldNotAgreeOnWhatIsNotCommitted() throws IOException {
+  void shouldNotAgreeOnWhatIsNotCommitted() {
     committed = 1;
 
     var again = send(1, 2);
@@ -124,8 +124,8 @@ final class EntryIntakeTest {
         .build();
   }
 
-  private CompletableFuture<AppendEntriesReplyProto> send(long... indices) throws IOException {
-    return server.appendEntriesAsync(
+  private CompletableFuture<AppendEntriesReplyProto> send(long... indices) {
+    return intake.take(
         AppendEntriesRequestProto.newBuilder()
             .setServerRequest(
                 RaftRpcRequestProto.newBuilder()

@@ -3,7 +3,6 @@ package io.seatkeeper.replication.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.NodeHealth;
-import io.seatkeeper.replication.peer.PeerService;
 import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.testsupport.Until;
@@ -79,8 +78,6 @@ final class FirstMembersTest {
             null,
             ClientId.randomId(),
             Map.of("main", new BaseStateMachine(), "people", new BaseStateMachine()),
-            new PeerService(),
-            null,
             new NodeHealth((_, _) -> {}));
     node.start();
     return node;

@@ -8,6 +8,7 @@ import io.seatkeeper.replication.Nodes;
 import io.seatkeeper.replication.cluster.Candidacy;
 import io.seatkeeper.replication.cluster.GroupMember;
 import io.seatkeeper.replication.cluster.Hello;
+import io.seatkeeper.replication.peer.PeerChannels;
 import io.seatkeeper.replication.peer.PeerService;
 import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
@@ -26,6 +27,7 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.util.LifeCycle;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -43,6 +45,7 @@ final class NewVoterTest {
   private static final TermIndex CHANGE = TermIndex.valueOf(1, 1);
 
   @TempDir private Path root;
+  @AutoClose private final PeerChannels peers = new PeerChannels(null);
   private ClusterConfig cluster;
   private DataDirectory directory;
   private RaftNode node;
@@ -69,11 +72,9 @@ final class NewVoterTest {
     node =
         RaftNode.create(
             directory,
-            cluster,
+            new MemberNetwork(cluster, peers, new PeerService(), null),
             ClientId.randomId(),
             Map.of("main", new BaseStateMachine()),
-            new PeerService(),
-            null,
             new NodeHealth((_, _) -> {}));
     node.start();
     // As a node does before it asks to be taken in: from here on the directory keeps its log.

@@ -7,6 +7,7 @@ import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.NodeHealth;
 import io.seatkeeper.replication.Nodes;
 import io.seatkeeper.replication.PowerCutDisk;
+import io.seatkeeper.replication.peer.PeerChannels;
 import io.seatkeeper.replication.peer.PeerService;
 import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
@@ -36,6 +37,7 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +48,7 @@ final class VoteTest {
   private static final long TERM = 100;
 
   @TempDir private Path temporary;
+  @AutoClose private final PeerChannels peers = new PeerChannels(null);
   private final AtomicInteger cuts = new AtomicInteger();
   private AutoCloseable[] opened = {};
 
@@ -184,11 +187,9 @@ final class VoteTest {
     RaftNode node =
         RaftNode.create(
             directory,
-            cluster,
+            new MemberNetwork(cluster, peers, new PeerService(), null),
             client,
             Map.of("main", new BaseStateMachine()),
-            new PeerService(),
-            null,
             new NodeHealth((_, _) -> {}),
             steps);
     PlayedPeer peer =

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.peer.PeerChannels;
 import io.seatkeeper.replication.peer.PeerMethod;
+import io.seatkeeper.replication.peer.PeerPort;
 import io.seatkeeper.replication.peer.PeerService;
 import io.seatkeeper.replication.snapshot.SnapshotId;
 import io.seatkeeper.replication.snapshot.SnapshotStore;
@@ -18,8 +19,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import org.apache.ratis.thirdparty.io.grpc.Server;
-import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,26 +53,19 @@ final class SnapshotCourierTest {
                     }
                     return piece;
                   }));
-      Server server =
-          NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-              .addService(service.definition())
-              .build()
-              .start();
-      try {
+      try (PeerPort port =
+          new PeerPort(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), null, service)) {
         GroupDirectory target = to.group(DataDirectory.MAIN);
         SnapshotStore taken = SnapshotStore.open(target.snapshots());
 
         SnapshotId fetched =
-            new SnapshotCourier(target, taken)
-                .fetch(peers, "127.0.0.1:" + server.getPort(), _ -> false);
+            new SnapshotCourier(target, taken).fetch(peers, "127.0.0.1:" + port.port(), _ -> false);
 
         assertThat(fetched).isEqualTo(new SnapshotId(1, 30));
         assertThat(taken.incoming()).hasSameBinaryContentAs(store.file(new SnapshotId(1, 30)));
         Path arrived = target.incomingAudit(30).resolve("7");
         assertThat(arrived.resolve("1")).hasContent("until 10, until 30");
         assertThat(arrived.resolve("2")).hasContent("another one");
-      } finally {
-        server.shutdownNow();
       }
     }
   }

@@ -1,0 +1,164 @@
+package io.seatkeeper.replication.peer;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.thirdparty.io.netty.bootstrap.ServerBootstrap;
+import org.apache.ratis.thirdparty.io.netty.buffer.ByteBuf;
+import org.apache.ratis.thirdparty.io.netty.buffer.Unpooled;
+import org.apache.ratis.thirdparty.io.netty.channel.Channel;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelFuture;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelFutureListener;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelInitializer;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelOption;
+import org.apache.ratis.thirdparty.io.netty.channel.SimpleChannelInboundHandler;
+import org.apache.ratis.thirdparty.io.netty.channel.socket.nio.NioServerSocketChannel;
+import org.apache.ratis.thirdparty.io.netty.handler.codec.ByteToMessageDecoder;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Where a node listens for its peers. */
+public final class PeerPort implements AutoCloseable {
+  private static final Logger LOGGER = LoggerFactory.getLogger(PeerPort.class);
+  private static final long GREETING_SECONDS = 30;
+  private static final String TO_STRANGERS = "This port is for Seatkeeper's nodes, not its API.\n";
+
+  private final PeerThreads threads = new PeerThreads("peer-port");
+  private final PeerService service;
+  private final GrpcCallers older;
+  private final Channel listening;
+
+  /**
+   * Listens.
+   *
+   * @param tls null for plain text
+   */
+  public PeerPort(InetSocketAddress address, @Nullable SslContext tls, PeerService service)
+      throws IOException {
+    this.service = service;
+    this.older = new GrpcCallers(service, threads.aside());
+    ChannelFuture bound =
+        new ServerBootstrap()
+            .group(threads.loop())
+            .channel(NioServerSocketChannel.class)
+            .childOption(ChannelOption.SO_KEEPALIVE, true)
+            .childHandler(
+                new ChannelInitializer<>() {
+                  @Override
+                  protected void initChannel(Channel caller) {
+                    if (tls != null) {
+                      caller.pipeline().addLast(tls.newHandler(caller.alloc()));
+                    }
+                    caller.pipeline().addLast(new Welcome(caller));
+                  }
+                })
+            .bind(address)
+            .awaitUninterruptibly();
+    if (!bound.isSuccess()) {
+      threads.close();
+      throw new IOException("Cannot listen on " + address, bound.cause());
+    }
+    this.listening = bound.channel();
+  }
+
+  public int port() {
+    return ((InetSocketAddress) listening.localAddress()).getPort();
+  }
+
+  /** Frees the port and ends all connections. */
+  @Override
+  public void close() {
+    threads.close();
+    older.close();
+  }
+
+  /** Refused certificates are told of where they are checked. */
+  static void hangUp(ChannelHandlerContext context, Throwable why) {
+    LOGGER.debug("The connection of {} has failed", context.channel().remoteAddress(), why);
+    var _ = context.close();
+  }
+
+  /** Reads a caller's greeting. */
+  private final class Welcome extends ByteToMessageDecoder {
+    private final Future<?> late;
+
+    Welcome(Channel caller) {
+      Runnable hangUp =
+          () -> {
+            var _ = caller.close();
+          };
+      this.late = caller.eventLoop().schedule(hangUp, GREETING_SECONDS, TimeUnit.SECONDS);
+    }
+
+    @Override
+    protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
+      switch (Greeting.ofCaller(in)) {
+        case NOT_KNOWN_YET -> {}
+        case FRAMES -> {
+          var _ = context.writeAndFlush(Greeting.answer());
+          context.pipeline().addLast(new Frame.Reader(), new Answers()).remove(this);
+        }
+        case GRPC -> context.pipeline().addLast(older.relay()).remove(this);
+        case OTHER -> {
+          in.skipBytes(in.readableBytes());
+          var _ =
+              context
+                  .writeAndFlush(Unpooled.copiedBuffer(TO_STRANGERS, US_ASCII))
+                  .addListener(ChannelFutureListener.CLOSE);
+        }
+      }
+    }
+
+    @Override
+    protected void handlerRemoved0(ChannelHandlerContext context) {
+      late.cancel(false);
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
+      hangUp(context, failure);
+    }
+  }
+
+  /** Answers the calls of one connection, each as soon as it can. */
+  private final class Answers extends SimpleChannelInboundHandler<Frame> {
+    private boolean ofLeader;
+
+    @Override
+    protected void channelRead0(ChannelHandlerContext context, Frame call) {
+      PeerMethod method = PeerMethod.of(call.kind());
+      ofLeader |= method != null && method.isOfLeader();
+      Runnable answer =
+          () -> {
+            var _ =
+                service
+                    .answer(call.id(), method, call.bytes())
+                    .thenAccept(frame -> frame.writeTo(context.channel()));
+          };
+      if (method == null || method.isHandledAtOnce()) {
+        answer.run();
+      } else {
+        threads.aside().execute(answer);
+      }
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+      if (ofLeader) {
+        service.lostLeader();
+      }
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
+      hangUp(context, failure);
+    }
+  }
+}

@@ -1,0 +1,168 @@
+package io.seatkeeper.replication.raft;
+
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.raftlog.RaftLog;
+
+/**
+ * What a leader has under way to one follower, and whether it may send more. Not safe for
+ * concurrent use.
+ *
+ * <p>Several requests are under way only while the follower's log is known to fit. When one is lost
+ * or does not fit, a new round begins, after a pause that grows with each such failure.
+ */
+final class FollowerProgress {
+  static final int MOST_UNDER_WAY = 8;
+  static final long LONGEST_PAUSE_MILLIS = 200;
+
+  /** Who has failed and was silent for so long gets nothing but heartbeats until it answers. */
+  private static final long GONE_MILLIS = 3_000;
+
+  private final FollowerInfo follower;
+  private final LongSupplier nanoTime;
+  private long round;
+  private int underWay;
+  private boolean fits;
+  private boolean offering;
+  private long nextPauseMillis = 1;
+  private long pausedUntilNanos;
+  private boolean pausedAnew;
+
+  /**
+   * A request that has left.
+   *
+   * @param first the index of its first entry, as {@code last} of its last; -1 for a heartbeat
+   */
+  record Sent(long round, long first, long last) {
+    boolean hasEntries() {
+      return first != RaftLog.INVALID_LOG_INDEX;
+    }
+  }
+
+  FollowerProgress(FollowerInfo follower, LongSupplier nanoTime) {
+    this.follower = follower;
+    this.nanoTime = nanoTime;
+    this.pausedUntilNanos = nanoTime.getAsLong();
+  }
+
+  /** Whether entries or the offer of a snapshot may leave now. */
+  boolean mayGoOn() {
+    boolean gone =
+        nextPauseMillis > 1 && follower.getLastRpcResponseTime().elapsedTimeMs() > GONE_MILLIS;
+    return !offering && underWay < (fits ? MOST_UNDER_WAY : 1) && !isPaused() && !gone;
+  }
+
+  boolean hasEntriesUnderWay() {
+    return underWay > 0;
+  }
+
+  /** Whether the follower has taken all that was sent. */
+  boolean isAtRest() {
+    return fits && underWay == 0;
+  }
+
+  /** How long the pause still lasts; for ever where there is none. */
+  long pauseMillis() {
+    long leftNanos = pausedUntilNanos - nanoTime.getAsLong();
+    return leftNanos > 0 ? 1 + TimeUnit.NANOSECONDS.toMillis(leftNanos) : Long.MAX_VALUE;
+  }
+
+  /** Whether a pause has begun since this was asked last: somebody must wake up at its end. */
+  boolean isPausedAnew() {
+    boolean anew = pausedAnew;
+    pausedAnew = false;
+    return anew;
+  }
+
+  private boolean isPaused() {
+    return pausedUntilNanos - nanoTime.getAsLong() > 0;
+  }
+
+  Sent sent(AppendEntriesRequestProto request) {
+    if (request.getEntriesCount() == 0) {
+      return new Sent(round, RaftLog.INVALID_LOG_INDEX, RaftLog.INVALID_LOG_INDEX);
+    }
+    Sent sent =
+        new Sent(
+            round, request.getEntries(0).getIndex(), request.getEntriesList().getLast().getIndex());
+    underWay++;
+    follower.increaseNextIndex(sent.last() + 1);
+    return sent;
+  }
+
+  /**
+   * The follower has agreed, and has the log on its disk up to an index.
+   *
+   * @return whether that is more than was known
+   */
+  boolean taken(Sent sent, long matchIndex) {
+    if (matchIndex < sent.last()) {
+      // They came again while their first copy was on its way to the disk.
+      lost(sent);
+    } else if (sent.hasEntries() && sent.round() == round) {
+      underWay--;
+      fits = true;
+      nextPauseMillis = 1;
+    }
+    boolean more = follower.updateMatchIndex(matchIndex);
+    if (more) {
+      follower.updateNextIndex(matchIndex + 1);
+    }
+    return more;
+  }
+
+  /** Nobody knows what became of a request: its entries are sent again. */
+  void lost(Sent sent) {
+    if (sent.hasEntries() && sent.round() == round) {
+      beginRound(Math.max(sent.first(), follower.getMatchIndex() + 1));
+      pause();
+    }
+  }
+
+  /** The follower's log does not end where the request took it to. */
+  void doesNotFit(Sent sent, long nextIndex) {
+    if (sent.round() == round) {
+      beginRound(nextIndex);
+      if (sent.hasEntries()) {
+        pause();
+      }
+    }
+  }
+
+  void offered() {
+    offering = true;
+  }
+
+  /** The follower has no snapshot yet. */
+  void offerNotTaken() {
+    offering = false;
+    pause();
+  }
+
+  /** The follower has a snapshot up to an index. */
+  void hasSnapshot(long index) {
+    offering = false;
+    long before = follower.getNextIndex();
+    follower.setSnapshotIndex(index);
+    beginRound(index + 1);
+    if (index + 1 == before) {
+      // If that is too old, it is offered another one.
+      pause();
+    }
+  }
+
+  private void beginRound(long nextIndex) {
+    round++;
+    underWay = 0;
+    fits = false;
+    follower.setNextIndex(nextIndex);
+  }
+
+  void pause() {
+    pausedUntilNanos = nanoTime.getAsLong() + TimeUnit.MILLISECONDS.toNanos(nextPauseMillis);
+    pausedAnew = true;
+    nextPauseMillis = Math.min(2 * nextPauseMillis, LONGEST_PAUSE_MILLIS);
+  }
+}

@@ -1,0 +1,142 @@
+package io.seatkeeper.replication.raft;
+
+import io.seatkeeper.replication.peer.PeerMethod;
+import io.seatkeeper.replication.peer.PeerPort;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.rpc.RpcType;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerRpc;
+import org.apache.ratis.server.ServerFactory;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.leader.LogAppender;
+import org.jspecify.annotations.Nullable;
+
+/** The Raft library's side of the network, over this node's own connections. */
+final class MemberTransport implements ServerFactory, RaftServerRpc {
+  private final MemberNetwork network;
+  private final VoteSteps steps;
+  private final Map<RaftGroupId, String> logs;
+  private final MemberCalls calls;
+  private final Map<RaftGroupId, Set<EntrySender>> senders = new HashMap<>();
+  private volatile @Nullable MemberAnswers answers;
+  private volatile @Nullable PeerPort port;
+
+  /**
+   * @param logs the names of all that this node may have
+   */
+  MemberTransport(MemberNetwork network, VoteSteps steps, Map<RaftGroupId, String> logs) {
+    this.network = network;
+    this.steps = steps;
+    this.logs = Map.copyOf(logs);
+    this.calls = new MemberCalls(network.peers());
+    logs.keySet().forEach(log -> senders.put(log, ConcurrentHashMap.newKeySet()));
+  }
+
+  MemberCalls calls() {
+    return calls;
+  }
+
+  /** Tells the followers of a log that this node leads that it is committed up to an index. */
+  void tellCommitted(RaftGroupId log, long index) {
+    sendersOf(log).forEach(sender -> sender.tellCommitted(index));
+  }
+
+  private Set<EntrySender> sendersOf(RaftGroupId log) {
+    return Objects.requireNonNull(senders.get(log));
+  }
+
+  @Override
+  public RaftServerRpc newRaftServerRpc(RaftServer server) {
+    MemberAnswers made = new MemberAnswers(server, steps, logs);
+    made.answerAt(network.service());
+    answers = made;
+    return this;
+  }
+
+  @Override
+  public LogAppender newLogAppender(
+      RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
+    Set<EntrySender> running = sendersOf(division.getMemberId().getGroupId());
+    return new EntrySender(division, leader, follower, calls, steps, running);
+  }
+
+  @Override
+  public RpcType getRpcType() {
+    return new MemberRpc();
+  }
+
+  @Override
+  public void start() throws IOException {
+    port = network.listen();
+  }
+
+  @Override
+  public InetSocketAddress getInetSocketAddress() {
+    return new InetSocketAddress(network.cluster().port());
+  }
+
+  @Override
+  public void addRaftPeers(Collection<RaftPeer> peers) {
+    calls.know(peers);
+  }
+
+  @Override
+  public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
+    RaftRpcRequestProto head = request.getServerRequest();
+    steps.beforeQuestion(
+        RaftGroupId.valueOf(head.getRaftGroupId().getId()), request.getCandidateTerm());
+    return calls.ask(PeerMethod.VOTE, head, request, RequestVoteReplyProto.parser());
+  }
+
+  @Override
+  public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request)
+      throws IOException {
+    return calls.ask(
+        PeerMethod.STAND,
+        request.getServerRequest(),
+        request,
+        StartLeaderElectionReplyProto.parser());
+  }
+
+  @Override
+  public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto request) {
+    throw new UnsupportedOperationException("EntrySender sends entries");
+  }
+
+  @Override
+  public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request) {
+    throw new UnsupportedOperationException("EntrySender offers snapshots");
+  }
+
+  @Override
+  public void handleException(RaftPeerId peer, Exception failure, boolean reconnect) {
+    // Connections are made anew by themselves.
+  }
+
+  @Override
+  public void close() {
+    Optional.ofNullable(port).ifPresent(PeerPort::close);
+    Optional.ofNullable(answers).ifPresent(MemberAnswers::close);
+  }
+}

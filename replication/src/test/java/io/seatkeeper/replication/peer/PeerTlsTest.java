@@ -1,0 +1,151 @@
+package io.seatkeeper.replication.peer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.seatkeeper.replication.ClusterConfig;
+import io.seatkeeper.replication.raft.PeerTls;
+import io.seatkeeper.replication.tls.Certificates;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.thirdparty.io.grpc.CallOptions;
+import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
+import org.apache.ratis.thirdparty.io.grpc.Server;
+import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
+import org.apache.ratis.thirdparty.io.grpc.netty.GrpcSslContexts;
+import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
+import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
+import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
+import org.apache.ratis.thirdparty.io.grpc.stub.ServerCalls;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Calls over TLS, between nodes of this build and with older ones, which speak gRPC. */
+@Timeout(180)
+final class PeerTlsTest {
+  private static final byte[] WORD = {1, 2, 3};
+  private static final InetSocketAddress ANY_PORT =
+      new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+
+  private static PeerTls ours;
+  private static PeerTls strange;
+
+  @AutoClose private PeerPort port;
+
+  @BeforeAll
+  static void sign(@TempDir Path root) {
+    ours = signed(root, "ours");
+    strange = signed(root, "strange");
+  }
+
+  @AfterAll
+  static void close() {
+    ours.close();
+    strange.close();
+  }
+
+  @BeforeEach
+  void listen() throws IOException {
+    PeerService service = new PeerService();
+    service.handle(PeerMethod.FETCH, CompletableFuture::completedFuture);
+    port = new PeerPort(ANY_PORT, ours.server(), service);
+  }
+
+  @Test
+  void shouldAnswerANodeOfTheSameAuthority() {
+    assertThat(call(ours, "localhost:" + port.port())).isEqualTo(WORD);
+  }
+
+  @Test
+  void shouldRefuseAServerWhoseCertificateIsForAnotherHost() {
+    assertThatThrownBy(() -> call(ours, "127.0.0.1:" + port.port()))
+        .hasCauseInstanceOf(PeerUnreachableException.class)
+        .hasMessageContaining("127.0.0.1 found");
+  }
+
+  @Test
+  void shouldRefuseACallerWithoutACertificate() throws Exception {
+    SslContext trustsAnybody =
+        GrpcSslContexts.forClient().trustManager(InsecureTrustManagerFactory.INSTANCE).build();
+
+    assertThatThrownBy(() -> call(trustsAnybody, "localhost:" + port.port()))
+        .hasCauseInstanceOf(PeerUnreachableException.class);
+  }
+
+  @Test
+  void shouldRefuseANodeOfAnotherAuthority() {
+    assertThatThrownBy(() -> call(strange, "localhost:" + port.port()))
+        .hasCauseInstanceOf(PeerUnreachableException.class);
+  }
+
+  @Test
+  void shouldAnswerAnOlderBuild() {
+    ManagedChannel older =
+        NettyChannelBuilder.forTarget("localhost:" + port.port()).sslContext(ours.client()).build();
+    try {
+      assertThat(
+              ClientCalls.blockingUnaryCall(
+                  older, GrpcMethods.of(PeerMethod.FETCH), CallOptions.DEFAULT, WORD))
+          .isEqualTo(WORD);
+    } finally {
+      older.shutdownNow();
+    }
+  }
+
+  @Test
+  void shouldCallAnOlderBuild() throws IOException {
+    ServerServiceDefinition saysBack =
+        ServerServiceDefinition.builder("seatkeeper.Peers")
+            .addMethod(
+                GrpcMethods.of(PeerMethod.FETCH),
+                ServerCalls.asyncUnaryCall(
+                    (request, answer) -> {
+                      answer.onNext(request);
+                      answer.onCompleted();
+                    }))
+            .build();
+    Server older =
+        NettyServerBuilder.forAddress(ANY_PORT)
+            .sslContext(ours.server())
+            .addService(saysBack)
+            .build()
+            .start();
+    try {
+      assertThat(call(ours, "localhost:" + older.getPort())).isEqualTo(WORD);
+    } finally {
+      older.shutdownNow();
+    }
+  }
+
+  private static byte[] call(PeerTls tls, String address) {
+    return call(tls.client(), address);
+  }
+
+  private static byte[] call(SslContext tls, String address) {
+    try (PeerChannels peers = new PeerChannels(tls)) {
+      return peers.call(address, PeerMethod.FETCH, WORD, 60_000).join();
+    }
+  }
+
+  private static PeerTls signed(Path root, String authority) {
+    return Objects.requireNonNull(
+        PeerTls.open(
+            ClusterConfig.of("n1", "localhost:7101", List.of())
+                .withTls(
+                    Certificates.authority(root, authority)
+                        .node("node", "-ext", "san=dns:localhost", "-keyalg", "EC")
+                        .files(root.resolve(authority + "-files"), "node"))));
+  }
+}
