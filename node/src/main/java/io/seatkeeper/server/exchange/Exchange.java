@@ -48,6 +48,7 @@ public final class Exchange {
   private @Nullable String requestId;
   private @Nullable RequestTrace trace;
   private @Nullable String shard;
+  private boolean decidedHere;
   private @Nullable Entry entry;
   private boolean askedToWait;
   private boolean answeredLate;
@@ -315,9 +316,14 @@ public final class Exchange {
     return trace == null ? CommandTrace.NONE : trace.commands();
   }
 
-  /** Notes the shard that carries the request out. */
-  public void sentTo(String toShard) {
+  /** Notes the shard that carries the request out, and whether this node leads it. */
+  public void sentTo(String toShard, boolean ledHere) {
     shard = toShard;
+    decidedHere = ledHere;
+  }
+
+  boolean isDecidedHere() {
+    return decidedHere;
   }
 
   /**

@@ -22,6 +22,11 @@ import org.jspecify.annotations.Nullable;
 /** Puts answers and problems on the wire, with the headers that all of them carry. */
 public final class Writer {
   private static final String PROBLEM = "application/problem+json";
+
+  /** Says that this node has decided a change itself: load balancers send the next ones here. */
+  public static final CharSequence LEADER = HttpHeaders.createOptimized("seatkeeper-leader");
+
+  private static final CharSequence TRUE = HttpHeaders.createOptimized("true");
   private static final CharSequence NOSNIFF = HttpHeaders.createOptimized("nosniff");
   private static final CharSequence CONTENT_TYPE_OPTIONS =
       HttpHeaders.createOptimized("x-content-type-options");
@@ -183,6 +188,9 @@ public final class Writer {
     Route route = exchange.routeOrNull();
     boolean forBrowsers = route == null || route.access() != Access.SECRET;
     usualHeaders(exchange.request(), exchange.requestId(), forBrowsers);
+    if (exchange.isDecidedHere()) {
+      exchange.request().response().headers().set(LEADER, TRUE);
+    }
   }
 
   private void usualHeaders(HttpServerRequest request, String requestId, boolean forBrowsers) {

@@ -25,6 +25,7 @@ final class DataNodes {
   private static final int NO = 503;
 
   private final List<DataNode> all;
+  private final Leaders leaders = new Leaders(System::nanoTime);
 
   DataNodes(List<String> addresses) {
     all = addresses.stream().map(DataNode::new).toList();
@@ -34,10 +35,15 @@ final class DataNodes {
     return all;
   }
 
+  Leaders leaders() {
+    return leaders;
+  }
+
   /** Begins to ask. */
   void watch(Vertx vertx, HttpClient client, boolean tls) {
     all.forEach(node -> ask(client, tls, node));
     vertx.setPeriodic(EVERY_MILLIS, _ -> all.forEach(node -> ask(client, tls, node)));
+    vertx.setPeriodic(EVERY_MILLIS, _ -> leaders.tidy());
   }
 
   private static void ask(HttpClient client, boolean tls, DataNode node) {

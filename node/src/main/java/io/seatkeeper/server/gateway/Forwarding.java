@@ -3,6 +3,7 @@ package io.seatkeeper.server.gateway;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.server.exchange.EarlyEnd;
+import io.seatkeeper.server.exchange.Writer;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
@@ -41,6 +42,7 @@ final class Forwarding {
   private final Feeds feeds;
   private final HttpServerRequest request;
   private final Traffic traffic;
+  private final @Nullable String changedEvent;
   private final @Nullable Buffer body;
   private final Ending ending;
   private final long beganNanos = System.nanoTime();
@@ -67,6 +69,7 @@ final class Forwarding {
     this.feeds = feeds;
     this.request = request;
     this.traffic = Traffic.of(request);
+    this.changedEvent = Leaders.changedEvent(request.method(), request.path());
     this.body = body;
     this.ending = ending;
   }
@@ -136,9 +139,25 @@ final class Forwarding {
     return SAFE.contains(request.method());
   }
 
+  private @Nullable DataNode choose() {
+    DataNode leader =
+        changedEvent == null || !tried.isEmpty() ? null : edge.nodes().leaders().of(changedEvent);
+    return leader != null ? leader : edge.nodes().choose(traffic, tried);
+  }
+
+  private void learnWhoLeads(DataNode by, HttpClientResponse answer) {
+    if (changedEvent == null) {
+      return;
+    }
+    if (answer.statusCode() == UNAVAILABLE) {
+      edge.nodes().leaders().turnedAway(changedEvent, by);
+    } else if (answer.headers().contains(Writer.LEADER)) {
+      edge.nodes().leaders().leads(changedEvent, by);
+    }
+  }
+
   private void attempt() {
-    DataNode next =
-        tried.size() < MOST_ATTEMPTS && !isLate() ? edge.nodes().choose(traffic, tried) : null;
+    DataNode next = tried.size() < MOST_ATTEMPTS && !isLate() ? choose() : null;
     if (left) {
       end();
       return;
@@ -200,6 +219,7 @@ final class Forwarding {
         .onSuccess(
             answer -> {
               edge.vertx().cancelTimer(timer);
+              learnWhoLeads(to, answer);
               step(() -> answered(answer));
             })
         .onFailure(

@@ -1,6 +1,7 @@
 package io.seatkeeper.server.gateway;
 
 import io.seatkeeper.server.exchange.TrustedProxies;
+import io.seatkeeper.server.exchange.Writer;
 import io.vertx.core.MultiMap;
 import java.util.Locale;
 import java.util.Map;
@@ -8,7 +9,10 @@ import java.util.Set;
 
 /** Which headers a gateway passes on. */
 final class Headers {
-  /** Those that are about one connection (RFC 9110, 7.6.1), and those a gateway sets itself. */
+  /**
+   * Those that are about one connection (RFC 9110, 7.6.1) or one data node, and those a gateway
+   * sets itself.
+   */
   private static final Set<String> OWN =
       Set.of(
           "connection",
@@ -25,6 +29,7 @@ final class Headers {
           "x-forwarded-for",
           TrustedProxies.CLIENT_PORT,
           "x-forwarded-proto",
+          Writer.LEADER.toString(),
           "content-length");
 
   private Headers() {}

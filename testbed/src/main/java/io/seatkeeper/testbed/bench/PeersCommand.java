@@ -96,6 +96,13 @@ public final class PeersCommand implements Callable<Integer> {
   private boolean onSchedule;
 
   @Option(
+      names = "--ask-leader",
+      description =
+          "Clients ask only the leader of three nodes, as they ask only PostgreSQL's primary."
+              + " Without it they ask all three.")
+  private boolean askLeader;
+
+  @Option(
       names = "--earlier",
       paramLabel = "JAR",
       description =
@@ -127,6 +134,7 @@ public final class PeersCommand implements Callable<Integer> {
             windows,
             warmSeconds,
             onSchedule,
+            askLeader,
             earlier == null ? ProgramBuild.STARTERS : ProgramBuild.at(earlier));
     try (OrderlyEnd end = OrderlyEnd.atExit()) {
       TemporaryFolder folder = end.add(TemporaryFolder.create("seatkeeper-disk-"));

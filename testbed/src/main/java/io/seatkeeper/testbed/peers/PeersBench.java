@@ -37,6 +37,7 @@ public final class PeersBench {
    * @param warmSeconds how long each system works before at least, all kinds of work together
    * @param onSchedule whether each system is also measured at half of what it did at most, with
    *     requests that come whatever it does
+   * @param askLeader whether clients ask only the node that leads
    * @param earlier what {@link PeerKind#EARLIER} and {@link PeerKind#EARLIER3} run
    */
   public record Options(
@@ -47,6 +48,7 @@ public final class PeersBench {
       int windows,
       long warmSeconds,
       boolean onSchedule,
+      boolean askLeader,
       ProgramBuild earlier) {
     public Options {
       works = List.copyOf(works);
@@ -156,11 +158,11 @@ public final class PeersBench {
       case POSTGRES -> PostgresServer.start(kind, 0);
       case POSTGRES3 -> PostgresServer.start(kind, 2);
       case REDIS -> RedisServer.start(FreePort.any());
-      case SEATKEEPER1 -> SeatkeeperPeer.start(kind, 1, ProgramBuild.STARTERS);
-      case SEATKEEPER3 -> SeatkeeperPeer.start(kind, 3, ProgramBuild.STARTERS);
+      case SEATKEEPER1 -> SeatkeeperPeer.start(kind, 1, ProgramBuild.STARTERS, false);
+      case SEATKEEPER3 -> SeatkeeperPeer.start(kind, 3, ProgramBuild.STARTERS, options.askLeader());
       case BARE -> BareServer.startProcess(FreePort.any());
-      case EARLIER -> SeatkeeperPeer.start(kind, 1, options.earlier());
-      case EARLIER3 -> SeatkeeperPeer.start(kind, 3, options.earlier());
+      case EARLIER -> SeatkeeperPeer.start(kind, 1, options.earlier(), false);
+      case EARLIER3 -> SeatkeeperPeer.start(kind, 3, options.earlier(), options.askLeader());
     };
   }
 }

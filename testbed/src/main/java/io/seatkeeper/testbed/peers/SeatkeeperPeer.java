@@ -24,24 +24,31 @@ final class SeatkeeperPeer implements Peer {
   private final TemporaryFolder folder;
   private final LocalCluster cluster;
   private final String secretKey;
+  private final boolean askLeader;
   private final HttpClient health = NodeReadiness.client();
 
   private SeatkeeperPeer(
-      PeerKind kind, TemporaryFolder folder, LocalCluster cluster, String secretKey) {
+      PeerKind kind,
+      TemporaryFolder folder,
+      LocalCluster cluster,
+      String secretKey,
+      boolean askLeader) {
     this.kind = kind;
     this.folder = folder;
     this.cluster = cluster;
     this.secretKey = secretKey;
+    this.askLeader = askLeader;
   }
 
   /**
    * Starts so many nodes on a folder of their own.
    *
    * @param build what they run
+   * @param askLeader whether clients ask only the node that leads
    * @throws IOException when they do not start
    * @throws OnSaleException when the houses cannot be put on sale
    */
-  static SeatkeeperPeer start(PeerKind kind, int nodes, ProgramBuild build)
+  static SeatkeeperPeer start(PeerKind kind, int nodes, ProgramBuild build, boolean askLeader)
       throws IOException, OnSaleException, InterruptedException {
     TemporaryFolder folder = TemporaryFolder.create("seatkeeper-nodes-");
     LocalCluster cluster =
@@ -63,7 +70,7 @@ final class SeatkeeperPeer implements Peer {
           setup.awaitEverywhere(house.key());
         }
       }
-      return new SeatkeeperPeer(kind, folder, cluster, secretKey);
+      return new SeatkeeperPeer(kind, folder, cluster, secretKey, askLeader);
     } catch (IOException | OnSaleException | InterruptedException | RuntimeException e) {
       cluster.close();
       folder.close();
@@ -89,7 +96,20 @@ final class SeatkeeperPeer implements Peer {
 
   @Override
   public List<InetSocketAddress> addresses() {
-    return cluster.urls().stream().map(SeatkeeperPeer::address).toList();
+    List<URI> leaders =
+        askLeader ? cluster.urls().stream().filter(this::leads).toList() : List.of();
+    return (leaders.isEmpty() ? cluster.urls() : leaders)
+        .stream().map(SeatkeeperPeer::address).toList();
+  }
+
+  private boolean leads(URI node) {
+    try {
+      return NodeReadiness.ask(health, node).shards().stream()
+          .anyMatch(NodeReadiness.ShardHealth::leader);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
   }
 
   private static InetSocketAddress address(URI url) {

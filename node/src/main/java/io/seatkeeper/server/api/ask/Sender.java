@@ -93,7 +93,7 @@ public final class Sender {
     Shard shard = ask.about().getFirst().shard();
     String key = ActingKey.nameOf(ask.exchange().credentialOrNull());
     Request request = behaviours.fitting(shard, ask.asking().apply(shard).by(key));
-    ask.exchange().sentTo(shard.name());
+    ask.exchange().sentTo(shard.name(), shard.isLedHere());
     long sentNanos = System.nanoTime();
     var _ =
         shard

@@ -1,0 +1,130 @@
+package io.seatkeeper.systemtests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.systemtests.lab.Haproxy;
+import io.seatkeeper.testsupport.Until;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerRequest;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Where HAProxy, as it is configured for operators, sends changes. The nodes are played: each
+ * answers with its name.
+ */
+@Timeout(180)
+class HaproxyLeaderTest {
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final String HOLDS = "/v1/events/gala/holds";
+  private static final int IN_A_ROW = 12;
+
+  @TempDir private Path folder;
+  @AutoClose private final Vertx vertx = Vertx.vertx();
+
+  @AutoClose
+  private final HttpClient client =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+  @AutoClose private Haproxy haproxy;
+  private final Map<String, HttpServer> nodes = new HashMap<>();
+  private volatile String leader = "n2";
+  private volatile boolean refuses;
+
+  @BeforeEach
+  void learnTheLeader() throws IOException {
+    List<URI> urls = Stream.of("n1", "n2", "n3").map(this::play).toList();
+    haproxy = Haproxy.start(folder.resolve("log"), urls, Map.of());
+    haproxy.awaitNodes();
+    awaitChangesAt("n2");
+  }
+
+  @Test
+  void shouldFollowTheNextLeader() {
+    leader = "n3";
+
+    awaitChangesAt("n3");
+  }
+
+  @Test
+  void shouldSpreadReadsAndJoins() {
+    assertThat(afterEachChange("GET", "/v1/events/gala/objects")).containsAnyOf("n1", "n3");
+    assertThat(afterEachChange("POST", "/v1/events/gala/line")).containsAnyOf("n1", "n3");
+  }
+
+  @Test
+  void shouldSpreadWhileTheLeaderTurnsPeopleAway() {
+    refuses = true;
+
+    assertThat(afterEachChange("POST", HOLDS)).containsAnyOf("n1", "n3");
+  }
+
+  @Test
+  void shouldLoseNoChangeWithTheLeader() {
+    Objects.requireNonNull(nodes.get("n2")).close().await();
+
+    assertThat(afterEachChange("POST", HOLDS)).isSubsetOf("n1", "n3");
+  }
+
+  private void awaitChangesAt(String node) {
+    Until.holds(
+        "all changes go to " + node,
+        PATIENCE,
+        () -> IntStream.range(0, IN_A_ROW).allMatch(_ -> ask("POST", HOLDS).equals(node)));
+  }
+
+  /** Who answers a request, while changes keep coming. */
+  private List<String> afterEachChange(String method, String path) {
+    List<String> answers = new ArrayList<>();
+    for (int time = 0; time < IN_A_ROW; time++) {
+      ask("POST", HOLDS);
+      answers.add(ask(method, path));
+    }
+    return answers;
+  }
+
+  private String ask(String method, String path) {
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + haproxy.port() + path))
+            .method(method, BodyPublishers.noBody())
+            .build();
+    return client.sendAsync(request, BodyHandlers.ofString()).join().body();
+  }
+
+  private URI play(String name) {
+    HttpServer server =
+        vertx
+            .createHttpServer()
+            .requestHandler(request -> answer(name, request))
+            .listen(0, "127.0.0.1")
+            .await();
+    nodes.put(name, server);
+    return URI.create("http://127.0.0.1:" + server.actualPort());
+  }
+
+  private void answer(String name, HttpServerRequest request) {
+    if (name.equals(leader) && request.path().equals(HOLDS)) {
+      request.response().putHeader("seatkeeper-leader", "true").setStatusCode(refuses ? 503 : 200);
+    }
+    request.response().end(name);
+  }
+}
