@@ -31,11 +31,30 @@ public final class PictureReader {
     // Without it the library guesses, and asks for an encoding that browsers' Java lacks.
     hints.put(DecodeHintType.CHARACTER_SET, "UTF-8");
     hints.put(DecodeHintType.TRY_HARDER, true);
-    PlanarYUVLuminanceSource picture =
-        new PlanarYUVLuminanceSource(luminance, width, height, 0, 0, width, height, false);
+    PlanarYUVLuminanceSource picture = picture(luminance, width, height);
     // The first copes with shadows, the second with codes that fill the picture.
     String text = read(new HybridBinarizer(picture), hints);
-    return text.isEmpty() ? read(new GlobalHistogramBinarizer(picture), hints) : text;
+    if (text.isEmpty()) {
+      text = read(new GlobalHistogramBinarizer(picture), hints);
+    }
+    // In one code of a hundred the library takes some dots for a corner, unless it begins below.
+    return text.isEmpty()
+        ? read(
+            new HybridBinarizer(picture(upsideDown(luminance, width * height), width, height)),
+            hints)
+        : text;
+  }
+
+  private static PlanarYUVLuminanceSource picture(byte[] luminance, int width, int height) {
+    return new PlanarYUVLuminanceSource(luminance, width, height, 0, 0, width, height, false);
+  }
+
+  private static byte[] upsideDown(byte[] luminance, int points) {
+    byte[] turned = new byte[points];
+    for (int point = 0; point < points; point++) {
+      turned[point] = luminance[points - 1 - point];
+    }
+    return turned;
   }
 
   private static String read(Binarizer picture, Map<DecodeHintType, Object> hints) {

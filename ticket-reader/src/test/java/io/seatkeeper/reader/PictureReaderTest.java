@@ -14,11 +14,14 @@ import java.awt.RenderingHints;
 import java.awt.image.BufferedImage;
 import java.awt.image.DataBufferByte;
 import java.util.Map;
+import java.util.Random;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class PictureReaderTest {
   private static final String CODE = "1" + "0123456789".repeat(20);
   private static final int SIDE = 480;
+  private static final long SEED = 1;
 
   @Test
   void shouldReadATicketsCode() throws WriterException {
@@ -36,6 +39,22 @@ class PictureReaderTest {
   }
 
   @Test
+  void shouldReadCodesWhoseDotsLookLikeACorner() throws WriterException {
+    Random random = new Random(SEED);
+    for (int ticket = 0; ticket < 400; ticket++) {
+      String digits =
+          random
+              .ints(CODE.length(), 0, 10)
+              .mapToObj(Integer::toString)
+              .collect(Collectors.joining());
+
+      assertThat(read(picture(digits, 0, 0.5, Color.WHITE)))
+          .as("ticket %d, seed %d", ticket, SEED)
+          .isEqualTo(digits);
+    }
+  }
+
+  @Test
   void shouldFindNothingWhereNothingIs() {
     assertThat(PictureReader.read(new byte[SIDE * SIDE], SIDE, SIDE)).isEmpty();
   }
@@ -48,10 +67,15 @@ class PictureReaderTest {
   /** A ticket before a camera: turned by an angle, scaled, on paper of a colour. */
   private static BufferedImage picture(double angle, double scale, Color paper)
       throws WriterException {
+    return picture(CODE, angle, scale, paper);
+  }
+
+  private static BufferedImage picture(String digits, double angle, double scale, Color paper)
+      throws WriterException {
     BitMatrix code =
         new QRCodeWriter()
             .encode(
-                CODE,
+                digits,
                 BarcodeFormat.QR_CODE,
                 0,
                 0,

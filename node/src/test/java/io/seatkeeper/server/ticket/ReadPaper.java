@@ -4,7 +4,6 @@ import com.google.zxing.BinaryBitmap;
 import com.google.zxing.NotFoundException;
 import com.google.zxing.RGBLuminanceSource;
 import com.google.zxing.ReaderException;
-import com.google.zxing.Result;
 import com.google.zxing.common.HybridBinarizer;
 import com.google.zxing.qrcode.QRCodeReader;
 import java.awt.image.BufferedImage;
@@ -25,6 +24,7 @@ import org.apache.pdfbox.text.PDFTextStripper;
  */
 public record ReadPaper(String text, List<String> codes, List<BufferedImage> sheets) {
   private static final int ON_A_SHEET = 3;
+  private static final int SIDES = 4;
 
   /** A screen's resolution: paper has more. */
   private static final int DOTS_PER_INCH = 96;
@@ -47,19 +47,46 @@ public record ReadPaper(String text, List<String> codes, List<BufferedImage> she
     }
   }
 
-  /** What the QR code in a picture says; none when a scanner finds none. */
+  /**
+   * What the QR code in a picture says; none when a scanner finds none. In one code of a hundred
+   * the library takes some dots for a corner: then the ticket is turned, as a person would do.
+   */
   public static List<String> codes(BufferedImage ticket) {
+    BufferedImage held = ticket;
+    ReaderException unread = null;
+    for (int side = 0; side < SIDES; side++) {
+      try {
+        return List.of(read(held));
+      } catch (NotFoundException _) {
+        held = turned(held);
+      } catch (ReaderException e) {
+        unread = e;
+        held = turned(held);
+      }
+    }
+    if (unread != null) {
+      throw new AssertionError("a code cannot be read", unread);
+    }
+    return List.of();
+  }
+
+  private static String read(BufferedImage ticket) throws ReaderException {
     int width = ticket.getWidth();
     int height = ticket.getHeight();
     int[] pixels = ticket.getRGB(0, 0, width, height, null, 0, width);
     RGBLuminanceSource seen = new RGBLuminanceSource(width, height, pixels);
-    try {
-      Result read = new QRCodeReader().decode(new BinaryBitmap(new HybridBinarizer(seen)));
-      return List.of(read.getText());
-    } catch (NotFoundException _) {
-      return List.of();
-    } catch (ReaderException e) {
-      throw new AssertionError("a code cannot be read", e);
+    return new QRCodeReader().decode(new BinaryBitmap(new HybridBinarizer(seen))).getText();
+  }
+
+  private static BufferedImage turned(BufferedImage picture) {
+    int height = picture.getHeight();
+    BufferedImage turned =
+        new BufferedImage(height, picture.getWidth(), BufferedImage.TYPE_INT_RGB);
+    for (int y = 0; y < height; y++) {
+      for (int x = 0; x < picture.getWidth(); x++) {
+        turned.setRGB(height - 1 - y, x, picture.getRGB(x, y));
+      }
     }
+    return turned;
   }
 }
