@@ -67,6 +67,11 @@ class MonitoringDocumentTest {
         }
         Until.holds("clocks are compared", () -> scrape(leader).contains("clock_offset_millis{"));
 
+        // Only who leads shows it, and on a busy machine nobody may lead for a moment.
+        Until.holds(
+            "one of them leads",
+            () -> (scrape(leader) + scrape(follower)).contains("raft_pending_entries{"));
+
         String shown = scrape(leader) + scrape(follower);
 
         assertThat(families(shown)).isEqualTo(documented());

@@ -87,7 +87,7 @@ class PaymentsTest {
     TestShop shop = TestShop.open(server, "slow");
     Opened order = shop.order("Stalls-A-1");
 
-    Response underWay = shop.pay(order, TestCard.SLOW);
+    Response underWay = provider.holdingBack(() -> shop.pay(order, TestCard.SLOW));
 
     assertThat(underWay.status()).isEqualTo(202);
     assertThat(underWay.header("Retry-After")).isEqualTo("1");
@@ -204,7 +204,8 @@ class PaymentsTest {
       Opened order = shop.order("Stalls-A-2");
       CompletableFuture<Response> first =
           CompletableFuture.supplyAsync(
-              () -> shop.pay(slow, TestCard.SLOW), Thread::startVirtualThread);
+              () -> provider.holdingBack(() -> shop.pay(slow, TestCard.SLOW)),
+              Thread::startVirtualThread);
       Until.holds(
           "the payment is there",
           () -> busy.get("/metrics").body().contains("payments_under_way 1"));

@@ -18,10 +18,12 @@ import io.seatkeeper.testsupport.UnusedPort;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,12 +74,13 @@ class TracesTest {
   void shouldTellAHoldAtAFollowerAsOneTreeOverBothNodes() throws IOException {
     try (Collector collector = new Collector();
         ThreeNodes nodes = new ThreeNodes(directory, collector.endpoint())) {
-      nodes.leader().createEvent("show");
-      Until.holds(
-          "the follower has the event",
-          () -> nodes.follower().get("/v1/events/show").status() == 200);
+      nodes.get("n1").createEvent("show");
+      Until.holds("all have the event", () -> nodes.allHave("/v1/events/show"));
+      // On a busy machine the founder may have lost the lead by now.
+      String leader = nodes.awaitLeader();
+      String follower = leader.equals("n3") ? "n2" : "n3";
 
-      Response held = hold(nodes.follower(), "Stalls-A-1", traceparent("01"));
+      Response held = hold(nodes.get(follower), "Stalls-A-1", traceparent("01"));
 
       assertThat(held.status()).isEqualTo(201);
       Until.holds("the tree is told", () -> collector.trace(TRACE).size() == 5);
@@ -85,14 +88,14 @@ class TracesTest {
       Told request = tree.get(HOLDS);
       Told forward = tree.get("forward");
       assertThat(request.parent()).isEqualTo(CALLER);
-      assertThat(request.node()).isEqualTo("n3");
+      assertThat(request.node()).isEqualTo(follower);
       assertThat(forward.parent()).isEqualTo(request.id());
-      assertThat(forward.node()).isEqualTo("n3");
+      assertThat(forward.node()).isEqualTo(follower);
       assertThat(List.of(tree.get("queue"), tree.get("commit"), tree.get("apply")))
           .allSatisfy(
               step -> {
                 assertThat(step.parent()).isEqualTo(forward.id());
-                assertThat(step.node()).isEqualTo("n1");
+                assertThat(step.node()).isEqualTo(leader);
               });
     }
   }
@@ -209,9 +212,8 @@ class TracesTest {
 
   /** A cluster whose first node leads. */
   private static final class ThreeNodes implements AutoCloseable {
-    private final TestServer leader;
-    private final TestServer second;
-    private final TestServer follower;
+    private final TestServer founder;
+    private final Map<String, TestServer> byName;
 
     ThreeNodes(Path directory, String endpoint) throws IOException {
       String address = "127.0.0.1:" + UnusedPort.any();
@@ -219,9 +221,9 @@ class TracesTest {
       try (ClusterSetup setup = new ClusterSetup(first)) {
         setup.init(1);
       }
-      leader = TestServer.start(traced(first.dataDirectory(), "n1", endpoint, 0).withNode(first));
-      second = join(directory, "n2", address, endpoint);
-      follower = join(directory, "n3", address, endpoint);
+      founder = TestServer.start(traced(first.dataDirectory(), "n1", endpoint, 0).withNode(first));
+      TestServer second = join(directory, "n2", address, endpoint);
+      byName = Map.of("n1", founder, "n2", second, "n3", join(directory, "n3", address, endpoint));
     }
 
     private TestServer join(Path directory, String name, String seed, String endpoint)
@@ -230,7 +232,7 @@ class TracesTest {
       try (ClusterSetup setup = new ClusterSetup(node)) {
         setup.join();
       }
-      return leader.joinedBy(traced(node.dataDirectory(), name, endpoint, 0).withNode(node));
+      return founder.joinedBy(traced(node.dataDirectory(), name, endpoint, 0).withNode(node));
     }
 
     private static NodeConfig node(Path directory, String name, String address, String seed) {
@@ -238,19 +240,29 @@ class TracesTest {
           .inCluster(ClusterConfig.of(name, address, List.of(seed)));
     }
 
-    TestServer leader() {
-      return leader;
+    TestServer get(String name) {
+      return Objects.requireNonNull(byName.get(name));
     }
 
-    TestServer follower() {
-      return follower;
+    boolean allHave(String path) {
+      return byName.values().stream().allMatch(node -> node.get(path).status() == 200);
+    }
+
+    String awaitLeader() {
+      List<String> leaders = new ArrayList<>();
+      Until.holds(
+          "somebody leads",
+          () -> leaders.addAll(byName.keySet().stream().filter(this::leads).toList()));
+      return leaders.getFirst();
+    }
+
+    private boolean leads(String name) {
+      return get(name).shard().isLedHere();
     }
 
     @Override
     public void close() {
-      follower.close();
-      second.close();
-      leader.close();
+      Stream.of("n3", "n2", "n1").map(this::get).forEach(TestServer::close);
     }
   }
 }

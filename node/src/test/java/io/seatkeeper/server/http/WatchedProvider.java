@@ -11,6 +11,7 @@ import io.seatkeeper.server.payment.UnansweredException;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,7 @@ final class WatchedProvider implements PaymentProvider {
   private volatile @Nullable Call silentBefore;
   private volatile @Nullable Call silentAfter;
   private volatile boolean silent;
+  private volatile CountDownLatch letGo = new CountDownLatch(0);
 
   /** What it is asked. */
   enum Call {
@@ -48,6 +50,16 @@ final class WatchedProvider implements PaymentProvider {
   /** Answers nothing any more once it has done this. */
   void silentAfter(Call call) {
     silentAfter = call;
+  }
+
+  /** Does something while no card's answer comes back, however long that takes. */
+  <T> T holdingBack(Supplier<T> work) {
+    letGo = new CountDownLatch(1);
+    try {
+      return work.get();
+    } finally {
+      letGo.countDown();
+    }
   }
 
   /** Answers again. */
@@ -97,7 +109,9 @@ final class WatchedProvider implements PaymentProvider {
         Call.AUTHORISE,
         () -> {
           try {
-            return provider.authorise(charge, card);
+            Standing standing = provider.authorise(charge, card);
+            letGo.await();
+            return standing;
           } catch (InterruptedException e) {
             throw new UnansweredException("It took too long.", e);
           }

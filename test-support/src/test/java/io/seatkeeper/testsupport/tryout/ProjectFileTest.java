@@ -15,11 +15,11 @@ class ProjectFileTest {
     ProjectFile parent = new ProjectFile(ROOT);
 
     assertThat(module("node").jvmOptions(parent))
-        .contains("-XX:+UseSerialGC", "--enable-native-access=ALL-UNNAMED")
+        .contains("-XX:+UseG1GC", "--enable-native-access=ALL-UNNAMED")
         .allMatch(option -> option.startsWith("-"));
     assertThat(module("simulation").jvmOptions(parent))
         .contains("-XX:+UseParallelGC")
-        .doesNotContain("-XX:+UseSerialGC");
+        .doesNotContain("-XX:+UseG1GC");
     assertThat(module("core").jvmOptions(parent)).allMatch(option -> option.startsWith("-"));
   }
 
