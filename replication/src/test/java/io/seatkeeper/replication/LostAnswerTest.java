@@ -116,7 +116,7 @@ final class LostAnswerTest {
 
   private void replaceConnections() throws IOException {
     for (RaftPeer peer : leader.member("main").members().getCurrentPeers(RaftPeerRole.FOLLOWER)) {
-      Transports.callsOf(division(leader).getRaftServer()).reach(peer, true);
+      Transports.peersOf(division(leader).getRaftServer()).hangUpOnEntries(peer.getAddress(), 0);
     }
   }
 

@@ -157,15 +157,21 @@ final class Connection implements Carrier.Listener {
     }
   }
 
+  /** For how long somebody has waited and nothing has come. */
+  long silentMillis() {
+    long now = System.nanoTime();
+    long unheardNanos = carrier == null ? Long.MAX_VALUE : now - heardNanos;
+    return waiting.isEmpty()
+        ? 0
+        : TimeUnit.NANOSECONDS.toMillis(Math.min(now - busySinceNanos, unheardNanos));
+  }
+
   private void look() {
     watched = !waiting.isEmpty();
     if (!watched) {
       return;
     }
-    long now = System.nanoTime();
-    long silentNanos =
-        Math.min(now - busySinceNanos, carrier == null ? Long.MAX_VALUE : now - heardNanos);
-    long silentMillis = TimeUnit.NANOSECONDS.toMillis(silentNanos);
+    long silentMillis = silentMillis();
     if (silentMillis >= SILENCE_MILLIS) {
       ended(new TimeoutException());
       return;

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.jspecify.annotations.Nullable;
@@ -72,10 +73,15 @@ public final class PeerChannels implements AutoCloseable {
         });
   }
 
-  /** Gives up the entries that are under way to a peer: their connection may be dead. */
-  public void hangUpOnEntries(String address) {
+  /** Gives up the entries that are under way to a peer, where nothing has come for so long. */
+  public void hangUpOnEntries(String address, long silentMillis) {
     Route entries = new Route(address, Lane.LOG);
-    PeerThreads.offer(threads.loop(), () -> end(entries::equals, "the connection was given up"));
+    PeerThreads.offer(
+        threads.loop(),
+        () ->
+            on(entries::equals).stream()
+                .filter(connection -> connection.silentMillis() >= silentMillis)
+                .forEach(connection -> connection.ended(new TimeoutException())));
   }
 
   private Connection connection(Route route) {
@@ -99,10 +105,6 @@ public final class PeerChannels implements AutoCloseable {
         .forEach(connection -> connection.retireIfSilentSince(silentSinceNanos));
   }
 
-  private void end(Predicate<Route> which, String why) {
-    on(which).forEach(connection -> connection.ended(new IOException(why)));
-  }
-
   private List<Connection> on(Predicate<Route> which) {
     return all.entrySet().stream()
         .filter(each -> which.test(each.getValue()))
@@ -116,7 +118,7 @@ public final class PeerChannels implements AutoCloseable {
         threads.loop(),
         () -> {
           closed = true;
-          end(_ -> true, "this node is stopping");
+          on(_ -> true).forEach(each -> each.ended(new IOException("this node is stopping")));
         });
     threads.close();
   }

@@ -11,6 +11,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
 
 /**
  * Gives a leader's entries to the log one request after the other, each when the one before is on
@@ -69,7 +70,7 @@ final class EntryIntake {
     return comesAgain
         ? withoutEntries(request)
         : before
-            .thenCompose(_ -> append(request))
+            .thenCompose(_ -> append(withPrevious(request, log.division)))
             .thenApply(reply -> agreed(reply, entries.getLast().getIndex(), log.division))
             .whenComplete((_, _) -> written.complete(null));
   }
@@ -89,6 +90,23 @@ final class EntryIntake {
             .setNextIndex(last + 1)
             .build()
         : reply;
+  }
+
+  /**
+   * A leader names no entry before those that follow this node's snapshot. If they come again after
+   * a later snapshot, the library fails on them, each time. Given any entry before, it says that it
+   * has them, and does not look at that one.
+   */
+  private static AppendEntriesRequestProto withPrevious(
+      AppendEntriesRequestProto request, RaftServer.Division division) {
+    long first = request.getEntries(0).getIndex();
+    return request.hasPreviousLog()
+            || first == 0
+            || first > division.getRaftLog().getLastCommittedIndex()
+        ? request
+        : request.toBuilder()
+            .setPreviousLog(TermIndex.valueOf(request.getLeaderTerm(), first - 1).toProto())
+            .build();
   }
 
   private Log log(RaftGroupId group) throws IOException {

@@ -28,6 +28,7 @@ final class FollowerProgress {
   private boolean offering;
   private long nextPauseMillis = 1;
   private long pausedUntilNanos;
+  private boolean paused;
   private boolean pausedAnew;
 
   /**
@@ -44,14 +45,14 @@ final class FollowerProgress {
   FollowerProgress(FollowerInfo follower, LongSupplier nanoTime) {
     this.follower = follower;
     this.nanoTime = nanoTime;
-    this.pausedUntilNanos = nanoTime.getAsLong();
   }
 
   /** Whether entries or the offer of a snapshot may leave now. */
   boolean mayGoOn() {
+    paused &= pausedUntilNanos - nanoTime.getAsLong() > 0;
     boolean gone =
         nextPauseMillis > 1 && follower.getLastRpcResponseTime().elapsedTimeMs() > GONE_MILLIS;
-    return !offering && underWay < (fits ? MOST_UNDER_WAY : 1) && !isPaused() && !gone;
+    return !offering && underWay < (fits ? MOST_UNDER_WAY : 1) && !paused && !gone;
   }
 
   boolean hasEntriesUnderWay() {
@@ -63,10 +64,10 @@ final class FollowerProgress {
     return fits && underWay == 0;
   }
 
-  /** How long the pause still lasts; for ever where there is none. */
+  /** When to ask again whether it may go on; never where no pause has kept it from that. */
   long pauseMillis() {
     long leftNanos = pausedUntilNanos - nanoTime.getAsLong();
-    return leftNanos > 0 ? 1 + TimeUnit.NANOSECONDS.toMillis(leftNanos) : Long.MAX_VALUE;
+    return paused ? 1 + TimeUnit.NANOSECONDS.toMillis(Math.max(0, leftNanos)) : Long.MAX_VALUE;
   }
 
   /** Whether a pause has begun since this was asked last: somebody must wake up at its end. */
@@ -74,10 +75,6 @@ final class FollowerProgress {
     boolean anew = pausedAnew;
     pausedAnew = false;
     return anew;
-  }
-
-  private boolean isPaused() {
-    return pausedUntilNanos - nanoTime.getAsLong() > 0;
   }
 
   Sent sent(AppendEntriesRequestProto request) {
@@ -162,6 +159,7 @@ final class FollowerProgress {
 
   void pause() {
     pausedUntilNanos = nanoTime.getAsLong() + TimeUnit.MILLISECONDS.toNanos(nextPauseMillis);
+    paused = true;
     pausedAnew = true;
     nextPauseMillis = Math.min(2 * nextPauseMillis, LONGEST_PAUSE_MILLIS);
   }

@@ -28,6 +28,9 @@ public final class MemberCalls {
   /** Entries wait for the follower's disk, and may be megabytes on a slow line. */
   private static final long ENTRIES_MILLIS = 30_000;
 
+  /** Entries that wait so long for a member who is back were sent while it was away. */
+  private static final long DEAD_MILLIS = 1_000;
+
   private final PeerChannels peers;
   private final Map<RaftPeerId, String> addresses = new ConcurrentHashMap<>();
 
@@ -43,16 +46,16 @@ public final class MemberCalls {
   /**
    * A member has said where it is now.
    *
-   * @param wasSilent whether nothing had come from it for a while: entries that are under way to it
+   * @param wasSilent whether nothing had come from it for a while: entries that were sent meanwhile
    *     are sent again, over a new connection
    */
   public void reach(RaftPeer member, boolean wasSilent) {
     String before = addresses.put(member.getId(), member.getAddress());
     if (before != null && !before.equals(member.getAddress())) {
       LOGGER.info("Node {} is reached at {} from now on", member.getId(), member.getAddress());
-      peers.hangUpOnEntries(before);
+      peers.hangUpOnEntries(before, 0);
     } else if (wasSilent) {
-      peers.hangUpOnEntries(member.getAddress());
+      peers.hangUpOnEntries(member.getAddress(), DEAD_MILLIS);
     }
     peers.prepare(member.getAddress());
   }

@@ -53,6 +53,10 @@ final class MemberTransport implements ServerFactory, RaftServerRpc {
     logs.keySet().forEach(log -> senders.put(log, ConcurrentHashMap.newKeySet()));
   }
 
+  MemberNetwork network() {
+    return network;
+  }
+
   MemberCalls calls() {
     return calls;
   }

@@ -5,13 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.replication.Cluster;
 import io.seatkeeper.replication.Nodes;
 import io.seatkeeper.replication.node.Node;
+import io.seatkeeper.replication.peer.PeerChannels;
+import io.seatkeeper.replication.peer.PeerMethod;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Objects;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.NotificationProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -82,6 +88,35 @@ final class InstalledSnapshotTest {
 
       assertThat(cluster.settled("main")).containsOnlyKeys("before", "after");
       assertThat(cluster.broken()).isEmpty();
+    }
+  }
+
+  /** As after a lost answer to the entries that followed its earlier snapshot. */
+  @Test
+  void shouldSayThatItHasEntriesThatComeAgainWithoutTheOneBefore() throws IOException {
+    try (Cluster cluster = Cluster.ofLedgers(root, 3, SNAPSHOT_ENTRIES);
+        PeerChannels peers = new PeerChannels(null)) {
+      for (int order = 0; order < 3 * SNAPSHOT_ENTRIES; order++) {
+        Nodes.get(cluster.node(0).shard().submit(Cluster.book("order " + order)));
+      }
+      cluster.settled("main");
+      Node leader = cluster.node(cluster.leader("main"));
+      int follower = cluster.aFollowingVoter("main");
+      RaftServer.Division leading = leader.member("main").division();
+      long term = leading.getInfo().getCurrentTerm();
+      AppendEntriesRequestProto again =
+          AppendEntriesRequestProto.newBuilder()
+              .setServerRequest(cluster.node(follower).member("main").toItself(leading.getId()))
+              .setLeaderTerm(term)
+              .addEntries(LogEntryProto.newBuilder().setTerm(term).setIndex(5))
+              .build();
+      String address = Objects.requireNonNull(cluster.config(follower).cluster()).address();
+
+      byte[] answer =
+          Nodes.get(peers.call(address, PeerMethod.ENTRIES, again.toByteArray(), 60_000));
+
+      assertThat(AppendEntriesReplyProto.parseFrom(answer).getMatchIndex()).isEqualTo(5);
+      assertThat(cluster.settled("main")).hasSize(3 * SNAPSHOT_ENTRIES);
     }
   }
 

@@ -1,0 +1,139 @@
+package io.seatkeeper.replication.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.replication.raft.FollowerProgress.Sent;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.util.Timestamp;
+import org.junit.jupiter.api.Test;
+
+/** A leader's view of a follower whose answers the test plays. */
+final class FollowerProgressTest {
+  private long nextIndex = 1;
+  private long matchIndex = -1;
+  private long nowNanos;
+  private final FollowerProgress progress = new FollowerProgress(follower(), () -> nowNanos);
+
+  @Test
+  void shouldSendOneRequestUntilTheLogIsKnownToFit() {
+    Sent first = send();
+    assertThat(progress.mayGoOn()).isFalse();
+
+    assertThat(progress.taken(first, first.last())).isTrue();
+
+    assertThat(sendAll()).hasSize(FollowerProgress.MOST_UNDER_WAY);
+  }
+
+  @Test
+  void shouldSendAgainFromTheFirstRequestThatWasLost() {
+    List<Sent> underWay = fitAndSendAll();
+
+    underWay.forEach(progress::lost);
+
+    assertThat(progress.mayGoOn()).isFalse();
+    pass(1);
+    assertThat(sendAll()).extracting(Sent::first).containsExactly(underWay.getFirst().first());
+  }
+
+  @Test
+  void shouldNotCountEntriesThatTheFollowerHasNotWrittenYet() {
+    Sent first = send();
+
+    assertThat(progress.taken(first, -1)).isFalse();
+
+    assertThat(matchIndex).isEqualTo(-1);
+    assertThat(nextIndex).isEqualTo(first.first());
+  }
+
+  @Test
+  void shouldCountALateAnswerButNotGoBackForOne() {
+    List<Sent> underWay = fitAndSendAll();
+    progress.lost(underWay.getFirst());
+
+    assertThat(progress.taken(underWay.get(2), underWay.get(2).last())).isTrue();
+    progress.doesNotFit(underWay.getLast(), 0);
+
+    assertThat(nextIndex).isEqualTo(underWay.get(2).last() + 1);
+  }
+
+  @Test
+  void shouldPauseEverLongerUpToABound() {
+    List<Long> pauses = new ArrayList<>();
+    for (int failure = 0; failure < 10; failure++) {
+      progress.lost(send());
+      long millis = 0;
+      for (; !progress.mayGoOn(); millis++) {
+        pass(1);
+      }
+      pauses.add(millis);
+    }
+
+    assertThat(pauses).containsExactly(1L, 2L, 4L, 8L, 16L, 32L, 64L, 128L, 200L, 200L);
+  }
+
+  @Test
+  void shouldAskToBeWokenForAPauseThatHasJustEnded() {
+    progress.lost(send());
+    assertThat(progress.mayGoOn()).isFalse();
+
+    pass(5);
+
+    assertThat(progress.pauseMillis()).isOne();
+  }
+
+  private List<Sent> fitAndSendAll() {
+    Sent first = send();
+    progress.taken(first, first.last());
+    return sendAll();
+  }
+
+  private List<Sent> sendAll() {
+    List<Sent> sent = new ArrayList<>();
+    while (progress.mayGoOn()) {
+      sent.add(send());
+    }
+    return sent;
+  }
+
+  private Sent send() {
+    return progress.sent(
+        AppendEntriesRequestProto.newBuilder()
+            .addEntries(LogEntryProto.newBuilder().setIndex(nextIndex))
+            .build());
+  }
+
+  private void pass(long millis) {
+    nowNanos += TimeUnit.MILLISECONDS.toNanos(millis);
+  }
+
+  /** The library's own is not public. */
+  private FollowerInfo follower() {
+    return (FollowerInfo)
+        Proxy.newProxyInstance(
+            FollowerInfo.class.getClassLoader(),
+            new Class<?>[] {FollowerInfo.class},
+            (_, method, arguments) ->
+                answer(method.getName(), arguments == null ? 0 : (long) arguments[0]));
+  }
+
+  private Object answer(String question, long index) {
+    return switch (question) {
+      case "getMatchIndex" -> matchIndex;
+      case "getLastRpcResponseTime" -> Timestamp.currentTime();
+      case "setNextIndex", "increaseNextIndex" -> nextIndex = index;
+      case "updateNextIndex" -> nextIndex = Math.max(nextIndex, index);
+      case "updateMatchIndex" -> {
+        boolean more = index > matchIndex;
+        matchIndex = Math.max(matchIndex, index);
+        yield more;
+      }
+      default -> throw new AssertionError(question);
+    };
+  }
+}
