@@ -40,7 +40,7 @@ class SourceRulesTest {
           Map.entry("core.engine", 56),
           Map.entry("core.state", 86),
           Map.entry("replication", 29),
-          Map.entry("replication.cluster", 40),
+          Map.entry("replication.cluster", 39),
           Map.entry("server.charts", 59),
           Map.entry("server.cli", 46),
           Map.entry("server.exchange", 42),
