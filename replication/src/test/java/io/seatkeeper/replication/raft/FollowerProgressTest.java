@@ -122,12 +122,17 @@ final class FollowerProgressTest {
                 answer(method.getName(), arguments == null ? 0 : (long) arguments[0]));
   }
 
+  private long goOnAt(long index) {
+    nextIndex = index;
+    return index;
+  }
+
   private Object answer(String question, long index) {
     return switch (question) {
       case "getMatchIndex" -> matchIndex;
       case "getLastRpcResponseTime" -> Timestamp.currentTime();
-      case "setNextIndex", "increaseNextIndex" -> nextIndex = index;
-      case "updateNextIndex" -> nextIndex = Math.max(nextIndex, index);
+      case "setNextIndex", "increaseNextIndex" -> goOnAt(index);
+      case "updateNextIndex" -> goOnAt(Math.max(nextIndex, index));
       case "updateMatchIndex" -> {
         boolean more = index > matchIndex;
         matchIndex = Math.max(matchIndex, index);
