@@ -35,9 +35,6 @@ import org.jspecify.annotations.Nullable;
  * answers that come again under the same idempotency key, and moods that a test chooses.
  */
 public final class StandInStripe implements AutoCloseable {
-  /** With the JDK's 50, connections are dropped in a rush, and time out. */
-  private static final int BACKLOG = 4096;
-
   private static final String INTENTS = "/v1/payment_intents";
   private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(4);
 
@@ -96,8 +93,7 @@ public final class StandInStripe implements AutoCloseable {
     this.secretKey = secretKey;
     this.account = new StandInAccount(secretKey.contains("_live_"));
     this.browser = new StandInBrowser(account);
-    this.server =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), BACKLOG);
+    this.server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
     server.createContext("/", this::handle);
     server.start();
