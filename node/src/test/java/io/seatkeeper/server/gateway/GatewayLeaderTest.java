@@ -35,6 +35,21 @@ class GatewayLeaderTest extends GatewayCase {
   }
 
   @Test
+  void shouldSpreadChangesWhileTheLeaderTurnsThemAway() {
+    await("all go to the leader", this::allGoToTheLeader);
+
+    second.treating(
+        request ->
+            request
+                .response()
+                .setStatusCode(503)
+                .putHeader("seatkeeper-leader", "true")
+                .end("leader"));
+
+    assertThat(allGoToTheLeader()).isFalse();
+  }
+
+  @Test
   void shouldNotPassItselfOffAsTheLeader() {
     first.dying();
 

@@ -15,9 +15,9 @@ import org.apache.ratis.server.raftlog.RaftLog;
  */
 final class FollowerProgress {
   static final int MOST_UNDER_WAY = 8;
-  static final long LONGEST_PAUSE_MILLIS = 200;
+  private static final long LONGEST_PAUSE_MILLIS = 200;
 
-  /** Who has failed and was silent for so long gets nothing but heartbeats until it answers. */
+  /** After a failure, a follower that is silent for so long gets only heartbeats. */
   private static final long GONE_MILLIS = 3_000;
 
   private final FollowerInfo follower;

@@ -96,10 +96,12 @@ final class SeatkeeperPeer implements Peer {
 
   @Override
   public List<InetSocketAddress> addresses() {
-    List<URI> leaders =
-        askLeader ? cluster.urls().stream().filter(this::leads).toList() : List.of();
-    return (leaders.isEmpty() ? cluster.urls() : leaders)
-        .stream().map(SeatkeeperPeer::address).toList();
+    List<URI> asked = cluster.urls().stream().filter(node -> !askLeader || leads(node)).toList();
+    if (asked.isEmpty()) {
+      throw new IllegalStateException(
+          "No node says that it leads, so --ask-leader measures nothing.");
+    }
+    return asked.stream().map(SeatkeeperPeer::address).toList();
   }
 
   private boolean leads(URI node) {
