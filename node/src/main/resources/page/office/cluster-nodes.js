@@ -74,13 +74,17 @@ export class ClusterNodes extends OfficePart {
       <div class="bar ${used > 95 ? 'little' : ''}" aria-hidden="true"><i .style=${`width:${used.toFixed(1)}%`}></i></div></dd>`;
   }
 
-  /** One button for both ways, so that whoever goes by keyboard stays on it when the node's state changes. */
+  /**
+   * One button for both ways, and never `disabled`, which takes the focus away: whoever goes by
+   * keyboard stays on it when the node's state changes, and when the page hears nothing for a while.
+   */
   renderActions({ name, alive, draining }) {
     if (this.cluster.alone && !draining) {
       return nothing;
     }
-    return html`<div class="line"><button class="small ${draining ? '' : 'plain'}" id="drain-${name}" ?disabled=${!alive || this.locked}
-      @click=${() => this.tell('wish', { kind: draining ? 'end' : 'drain', node: name })}>${text(draining ? 'nodes.endDraining' : 'nodes.drain')}</button></div>`;
+    const usable = alive && !this.locked;
+    return html`<div class="line"><button class="small ${draining ? '' : 'plain'}" id="drain-${name}" aria-disabled=${!usable}
+      @click=${() => usable && this.tell('wish', { kind: draining ? 'end' : 'drain', node: name })}>${text(draining ? 'nodes.endDraining' : 'nodes.drain')}</button></div>`;
   }
 }
 

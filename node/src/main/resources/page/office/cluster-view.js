@@ -44,6 +44,9 @@ export class ClusterView extends OfficePart {
     this.alerts = null;
     this.failure = '';
     this.heardAt = 0;
+    /** Looks are counted: an answer that was overtaken would show what is over. */
+    this.looks = 0;
+    this.shownLook = 0;
     /** The state that was told last, and what would be told if the next look agrees. */
     this.told = null;
     this.pending = '';
@@ -62,8 +65,13 @@ export class ClusterView extends OfficePart {
   }
 
   async load() {
+    const look = ++this.looks;
     try {
       const cluster = await this.desk.look('/v1/cluster', PATIENCE_MILLIS);
+      if (look < this.shownLook) {
+        return;
+      }
+      this.shownLook = look;
       this.tellChanges(cluster);
       this.noteWhoAnswers(cluster);
       this.cluster = cluster;

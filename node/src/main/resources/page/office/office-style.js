@@ -39,7 +39,7 @@ export const office = css`
   button.stop { background: var(--warn); color: var(--page); }
   button.plain { background: none; box-shadow: inset 0 0 0 1px color-mix(in srgb, var(--muted) 45%, transparent); }
   button.small, .button.small { min-height: 34px; padding: 0 12px; font-size: 13.5px; border-radius: 9px; }
-  button:disabled { opacity: .5; cursor: default; filter: none; }
+  button:disabled, button[aria-disabled='true'] { opacity: .5; cursor: default; filter: none; }
 
   .pill { display: inline-flex; align-items: center; gap: 7px; padding: 3px 11px 3px 9px; border-radius: 99px; font-size: 13px; font-weight: 600;
     white-space: nowrap; color: var(--text); background: var(--raised); box-shadow: inset 0 0 0 1px var(--line); }

@@ -200,6 +200,24 @@ class ClusterPageTest {
   }
 
   @Test
+  void shouldKeepTheKeyboardsPlaceWhileThePageHearsNothing() throws Exception {
+    try (BoxOfficeClerk operator = operator(Look.DARK, cluster.url("n1").toString())) {
+      awaitNode(operator, "n1", "Ready");
+      operator.find("#drain-n1").focus();
+
+      operator.page().route("**/v1/cluster", route -> route.abort());
+      operator.find("#stale").waitFor(patiently());
+      operator.page().keyboard().press("Enter");
+      assertThat(operator.find("#wish-title").count()).isZero();
+      operator.page().unroute("**/v1/cluster");
+      operator.find("#stale").waitFor(patiently().setState(WaitForSelectorState.DETACHED));
+
+      operator.page().keyboard().press("Enter");
+      awaitText(operator.find("#wish-title"), "Drain n1?");
+    }
+  }
+
+  @Test
   void shouldShowWhatFiresByWordOfAlertmanager() throws Exception {
     try (BoxOfficeClerk operator = operator(Look.DARK, front())) {
       awaitText(operator.find("#firing"), "Nothing fires.");
