@@ -35,6 +35,9 @@ import org.jspecify.annotations.Nullable;
  * answers that come again under the same idempotency key, and moods that a test chooses.
  */
 public final class StandInStripe implements AutoCloseable {
+  /** With the JDK's 50, connections are dropped in a rush, and time out. */
+  private static final int BACKLOG = 4096;
+
   private static final String INTENTS = "/v1/payment_intents";
   private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(4);
 
@@ -93,7 +96,8 @@ public final class StandInStripe implements AutoCloseable {
     this.secretKey = secretKey;
     this.account = new StandInAccount(secretKey.contains("_live_"));
     this.browser = new StandInBrowser(account);
-    this.server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    this.server =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), BACKLOG);
     server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
     server.createContext("/", this::handle);
     server.start();

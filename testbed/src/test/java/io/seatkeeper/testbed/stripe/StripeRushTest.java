@@ -19,13 +19,29 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** More buyers pay at once than the account may make calls, on two nodes that share it. */
 class StripeRushTest {
   private static final int BUYERS = 1_000;
+  private static final int EARLY_BUYERS = 20;
   private static final int CALLS_PER_SECOND = 250;
   private static final StripeKeys KEYS = new StripeKeys("sk_live_a", "pk_live_b");
+
+  /**
+   * The first payments of a JVM take seconds to load their classes. All whose turn came meanwhile
+   * would arrive in the same moment, whatever their pace was.
+   */
+  @BeforeAll
+  static void warmUp() throws Exception {
+    try (StandInStripe stripe = new StandInStripe(KEYS.secret())) {
+      StripeProvider node = node(stripe);
+      for (int buyer = 0; buyer < EARLY_BUYERS; buyer++) {
+        buy(stripe, node, "early-" + buyer);
+      }
+    }
+  }
 
   @Test
   void shouldServeEverybodyInARush() throws Exception {
