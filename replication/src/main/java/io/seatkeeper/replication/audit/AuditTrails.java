@@ -11,6 +11,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 
@@ -20,6 +21,7 @@ import java.util.function.IntPredicate;
  */
 public final class AuditTrails implements AutoCloseable {
   private static final int MOST_WAITING_CHANGES = 200_000;
+  private static final long GATHER_MILLIS = 20;
 
   private final Path root;
   private final long lastIndexBefore;
@@ -27,6 +29,10 @@ public final class AuditTrails implements AutoCloseable {
   private final Consumer<IOException> broken;
   private final BlockingQueue<Work> queue = new LinkedBlockingQueue<>();
   private final Semaphore room = new Semaphore(MOST_WAITING_CHANGES);
+
+  /** Released by whoever waits for the writer. */
+  private final Semaphore awaited = new Semaphore(0);
+
   private final Thread thread;
   private final Object writtenLock = new Object();
   private volatile long enqueuedIndex;
@@ -103,6 +109,7 @@ public final class AuditTrails implements AutoCloseable {
   public CompletableFuture<List<AuditHead>> barrier() {
     CompletableFuture<List<AuditHead>> heads = new CompletableFuture<>();
     queue.add(new Barrier(heads));
+    awaited.release();
     if (ended) {
       heads.completeExceptionally(new IOException("the audit trails are closed"));
     }
@@ -144,6 +151,7 @@ public final class AuditTrails implements AutoCloseable {
         if (left <= 0 || ended) {
           return false;
         }
+        awaited.release();
         writtenLock.wait(Math.max(1, left / 1_000_000));
       }
     }
@@ -154,7 +162,10 @@ public final class AuditTrails implements AutoCloseable {
     try {
       while (!ended) {
         switch (queue.take()) {
-          case Entry entry -> write(entry);
+          case Entry entry -> {
+            write(entry);
+            gather();
+          }
           case Deletion deletion -> new KeptEvents(root, this).keep(deletion.event());
           case Barrier barrier -> pass(barrier);
           case End end -> {
@@ -172,6 +183,13 @@ public final class AuditTrails implements AutoCloseable {
       Thread.currentThread().interrupt();
     } finally {
       giveUp();
+    }
+  }
+
+  /** Lets entries gather: to be woken for each one costs more than to write it. */
+  private void gather() throws InterruptedException {
+    if (queue.isEmpty() && awaited.tryAcquire(GATHER_MILLIS, TimeUnit.MILLISECONDS)) {
+      awaited.drainPermits();
     }
   }
 
@@ -219,6 +237,7 @@ public final class AuditTrails implements AutoCloseable {
   @Override
   public void close() {
     queue.add(new End());
+    awaited.release();
     boolean interrupted = false;
     try {
       thread.join(java.time.Duration.ofSeconds(30));

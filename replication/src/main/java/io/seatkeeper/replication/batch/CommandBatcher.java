@@ -43,6 +43,7 @@ public final class CommandBatcher implements AutoCloseable {
   private final String shard;
   private final Batching bounds;
   private final CommandQueue queue;
+  private final ReturnWindow window;
   private final LogClock clock;
   private final OwnCommands ownCommands;
   private final EntryLog log;
@@ -98,6 +99,7 @@ public final class CommandBatcher implements AutoCloseable {
     this.shard = shard;
     this.bounds = bounds;
     this.queue = new CommandQueue(bounds);
+    this.window = new ReturnWindow(queue::commands);
     this.clock = clock;
     this.ownCommands = ownCommands;
     this.log = log;
@@ -224,13 +226,28 @@ public final class CommandBatcher implements AutoCloseable {
 
   /** The commands of an entry were applied: frees its place and has its callers answered. */
   public void applied(long callId, AppliedShard.Entry entry, CausalToken token) {
-    Batch batch = inFlight.remove(callId);
-    if (!submitNext()) {
-      wake();
+    Batch batch = inFlight.get(callId);
+    long tookNanos = batch == null ? 0 : System.nanoTime() - batch.submittedNanos();
+    // While other entries are in flight, this thread has them to apply.
+    boolean waits =
+        batch != null && inFlight.size() == 1 && window.open(batch.callers(), tookNanos);
+    inFlight.remove(callId);
+    if (!waits) {
+      submitOrWake();
     }
     if (batch != null) {
-      observer.entryCommitted(System.nanoTime() - batch.submittedNanos());
+      observer.entryCommitted(tookNanos);
       callers.complete(batch, entry, token);
+    }
+    if (waits) {
+      window.await();
+      submitOrWake();
+    }
+  }
+
+  private void submitOrWake() {
+    if (!submitNext()) {
+      wake();
     }
   }
 
@@ -308,7 +325,11 @@ public final class CommandBatcher implements AutoCloseable {
   }
 
   private boolean hasRoom() {
-    return leading && !leadershipIsNew && !abandoned && inFlight.size() < bounds.entriesInFlight();
+    return leading
+        && !leadershipIsNew
+        && !abandoned
+        && !window.isOpen()
+        && inFlight.size() < bounds.entriesInFlight();
   }
 
   private @Nullable Batch nextBatch(long now) {
@@ -433,7 +454,7 @@ public final class CommandBatcher implements AutoCloseable {
 
   /** While the log is full nobody has to wake it for a request: an entry that is applied does. */
   private void wakeForRoom() {
-    if (inFlight.size() < bounds.entriesInFlight()) {
+    if (inFlight.size() < bounds.entriesInFlight() && !window.takes()) {
       wake();
     }
   }

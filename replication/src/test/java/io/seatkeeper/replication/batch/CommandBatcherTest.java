@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.core.codec.CommandCodec;
 import io.seatkeeper.core.command.Command.Tick;
 import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.Outcome.Ticked;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.CausalToken;
 import io.seatkeeper.replication.CommandTrace;
 import io.seatkeeper.replication.LapsedException;
 import io.seatkeeper.replication.LedgerState;
@@ -15,11 +18,14 @@ import io.seatkeeper.replication.Nodes;
 import io.seatkeeper.replication.OutcomeUnknownException;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.ShardUnavailableException;
+import io.seatkeeper.replication.Wanted;
 import io.seatkeeper.replication.batch.CommandBatcher.EntryLog;
 import io.seatkeeper.replication.batch.CommandBatcher.Fate;
 import io.seatkeeper.replication.entry.LogClock;
 import io.seatkeeper.replication.entry.OwnCommands;
+import io.seatkeeper.replication.state.AppliedShard;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -129,6 +135,39 @@ class CommandBatcherTest {
         LapsedException.class);
 
     assertThat(batcher.commandsSubmitted()).isZero();
+  }
+
+  @Test
+  void shouldPutWhoAsksAgainAtOnceIntoOneEntryWithWhoWaited() {
+    start((callId, entry) -> new CompletableFuture<>());
+    var _ = batcher.submit(TICK);
+    Nodes.await("it is in flight", () -> batcher.entriesSubmitted() == 1);
+    for (int caller = 0; caller < 2; caller++) {
+      var _ = askInPlace().thenCompose(_ -> askInPlace());
+    }
+    apply(1, 1);
+    Nodes.await("both are in flight", () -> batcher.commandsSubmitted() == 3);
+    var _ = askInPlace();
+
+    apply(2, 2);
+
+    Nodes.await("the next is in flight", () -> batcher.commandsSubmitted() > 3);
+    assertThat(batcher.commandsSubmitted()).isEqualTo(6);
+    batcher.abandon();
+  }
+
+  private CompletableFuture<Reply> askInPlace() {
+    return batcher.submit(TICK, CommandTrace.NONE, Wanted.ALWAYS, Runnable::run);
+  }
+
+  /** There may be a command of the node itself before those of the callers. */
+  private void apply(long callId, int callers) {
+    List<Applied> outcomes =
+        Collections.nCopies(callers + 1, new Applied(new Ticked(), false, List.of()));
+    batcher.applied(
+        callId,
+        new AppliedShard.Entry(callId, 0, 0, outcomes, List.of(), List.of()),
+        new CausalToken(1, "test", 1, callId));
   }
 
   @Test
