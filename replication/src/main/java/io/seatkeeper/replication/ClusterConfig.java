@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param votes whether it may vote; a node without a vote follows the logs and answers reads
  * @param voters how many nodes of those that may vote do, at most; 1 to 7
  * @param repairAfterMillis how long a voter must be gone before another node takes its place
+ * @param electionTimeoutMillis how long a leader must be silent before another one is elected
  * @param tls the files it speaks TLS with; null for plain text
  */
 public record ClusterConfig(
@@ -26,12 +27,16 @@ public record ClusterConfig(
     boolean votes,
     int voters,
     long repairAfterMillis,
+    long electionTimeoutMillis,
     @Nullable TlsFiles tls) {
   /** How many voters there are where nothing else is said. */
   public static final int VOTERS = 3;
 
   /** When a lost voter is replaced where nothing else is said. */
   public static final long REPAIR_AFTER_MILLIS = 300_000;
+
+  /** When a silent leader is replaced where nothing else is said. */
+  public static final long ELECTION_TIMEOUT_MILLIS = 700;
 
   public ClusterConfig {
     seeds = List.copyOf(seeds);
@@ -42,24 +47,61 @@ public record ClusterConfig(
   public static ClusterConfig of(String name, String address, List<String> seeds) {
     String host = address.substring(0, address.lastIndexOf(':'));
     return new ClusterConfig(
-        name, "local", address, host, seeds, true, VOTERS, REPAIR_AFTER_MILLIS, null);
+        name,
+        "local",
+        address,
+        host,
+        seeds,
+        true,
+        VOTERS,
+        REPAIR_AFTER_MILLIS,
+        ELECTION_TIMEOUT_MILLIS,
+        null);
   }
 
   /** The same over TLS. */
   public ClusterConfig withTls(@Nullable TlsFiles files) {
     return new ClusterConfig(
-        name, region, address, listenHost, seeds, votes, voters, repairAfterMillis, files);
+        name,
+        region,
+        address,
+        listenHost,
+        seeds,
+        votes,
+        voters,
+        repairAfterMillis,
+        electionTimeoutMillis,
+        files);
   }
 
   /** The same in a region, with or without a vote. */
   public ClusterConfig standing(String itsRegion, boolean mayVote) {
     return new ClusterConfig(
-        name, itsRegion, address, listenHost, seeds, mayVote, voters, repairAfterMillis, tls);
+        name,
+        itsRegion,
+        address,
+        listenHost,
+        seeds,
+        mayVote,
+        voters,
+        repairAfterMillis,
+        electionTimeoutMillis,
+        tls);
   }
 
   /** The same with another patience before repairs. */
   public ClusterConfig repairingAfter(long millis) {
-    return new ClusterConfig(name, region, address, listenHost, seeds, votes, voters, millis, tls);
+    return new ClusterConfig(
+        name,
+        region,
+        address,
+        listenHost,
+        seeds,
+        votes,
+        voters,
+        millis,
+        electionTimeoutMillis,
+        tls);
   }
 
   /** The host of {@link #address}, of IPv6 without brackets. */

@@ -83,6 +83,7 @@ final class MovedNodeTest {
         usual.votes(),
         usual.voters(),
         usual.repairAfterMillis(),
+        usual.electionTimeoutMillis(),
         usual.tls());
   }
 

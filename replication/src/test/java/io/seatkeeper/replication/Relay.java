@@ -50,6 +50,7 @@ final class Relay implements AutoCloseable {
         usual.votes(),
         usual.voters(),
         usual.repairAfterMillis(),
+        usual.electionTimeoutMillis(),
         usual.tls());
   }
 

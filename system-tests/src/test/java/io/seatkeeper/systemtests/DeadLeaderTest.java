@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.cli.NodeProcess.Surroundings;
 import io.seatkeeper.systemtests.RunningCluster.Place;
+import io.seatkeeper.testbed.lab.PausedProcess;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -13,37 +15,76 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** A leader whose process is killed is replaced before anybody has waited for it. */
+/** A leader that is killed or stands still is replaced before the Raft library's timer acts. */
 @Isolated
 @Timeout(300)
 @Tag("slow")
 class DeadLeaderTest {
   private static final String TIMEOUTS = "seatkeeper_raft_election_timeouts_total{shard=\"main\"}";
 
-  /** On a busy machine the timeout may be first now and then. */
-  private static final int KILLS = 6;
+  /** On a busy machine the library's timer may be first now and then. */
+  private static final int TRIES = 8;
+
+  private static final long PATIENT_MILLIS = 3_000;
+
+  /** The leader's last word comes before it is stopped: a heartbeat, or more on a busy machine. */
+  private static final long LAST_WORD_MILLIS = 1_000;
 
   @TempDir private Path folder;
 
   @Test
   void shouldElectAnotherLeaderWithoutAnyTimeout() throws Exception {
-    List<Place> places =
-        Stream.of("n1", "n2", "n3")
-            .map(name -> new Place(name, "127.0.0.1", Surroundings.NONE))
-            .toList();
-    try (RunningCluster cluster = RunningCluster.start(folder, "", places)) {
-      double timeouts = timeoutsUntilAnotherLeads(cluster);
-      for (int kill = 1; kill < KILLS && timeouts > 0; kill++) {
-        timeouts = timeoutsUntilAnotherLeads(cluster);
+    try (RunningCluster cluster = start("")) {
+      double timeouts = timeoutsAfterAKill(cluster);
+      for (int kill = 1; kill < TRIES && timeouts > 0; kill++) {
+        timeouts = timeoutsAfterAKill(cluster);
       }
 
       assertThat(timeouts).isZero();
     }
   }
 
-  private static double timeoutsUntilAnotherLeads(RunningCluster cluster) throws Exception {
+  @Test
+  void shouldReplaceASilentLeaderWhenTheConfiguredTimeIsOver() throws Exception {
+    try (RunningCluster cluster = start("  election-timeout-millis: " + PATIENT_MILLIS + "\n")) {
+      Replacement replacement = freezeLeader(cluster);
+      for (int freeze = 1; freeze < TRIES && replacement.timeouts() > 0; freeze++) {
+        replacement = freezeLeader(cluster);
+      }
+
+      assertThat(replacement.timeouts()).isZero();
+      assertThat(replacement.millis()).isGreaterThan(PATIENT_MILLIS - LAST_WORD_MILLIS);
+    }
+  }
+
+  private RunningCluster start(String clusterSettings) throws Exception {
+    List<Place> places =
+        Stream.of("n1", "n2", "n3")
+            .map(name -> new Place(name, "127.0.0.1", Surroundings.NONE))
+            .toList();
+    return RunningCluster.start(folder, clusterSettings, places);
+  }
+
+  private record Replacement(long millis, double timeouts) {}
+
+  private static Replacement freezeLeader(RunningCluster cluster) throws Exception {
     String leader = cluster.leader();
-    List<String> others = cluster.names().stream().filter(name -> !name.equals(leader)).toList();
+    List<String> others = cluster.others(leader);
+    double before = timeouts(cluster, others);
+    long frozenNanos = System.nanoTime();
+    Replacement replacement;
+    try (var _ = PausedProcess.pause(cluster.process(leader).pid())) {
+      cluster.leaderAmong(others);
+      long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - frozenNanos);
+      replacement = new Replacement(millis, timeouts(cluster, others) - before);
+    }
+    cluster.awaitReady();
+    return replacement;
+  }
+
+  private static double timeoutsAfterAKill(RunningCluster cluster) throws Exception {
+    String leader = cluster.leader();
+    List<String> others = cluster.others(leader);
     double before = timeouts(cluster, others);
     cluster.kill(leader);
     cluster.leaderAmong(others);

@@ -62,6 +62,8 @@ final class ClusterSettings {
                 ClusterConfig.REPAIR_AFTER_MILLIS,
                 1000,
                 LONGEST_REPAIR_MILLIS),
+            cluster.number(
+                "election-timeout-millis", ClusterConfig.ELECTION_TIMEOUT_MILLIS, 300, 10_000),
             tls);
     cluster.number("gateway-port", 0, 0, 65_535);
     cluster.end();

@@ -1,7 +1,6 @@
 package io.seatkeeper.replication.cluster;
 
 import io.seatkeeper.replication.Threads;
-import io.seatkeeper.replication.raft.RaftSettings;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -24,7 +23,7 @@ public final class Candidacy implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(Candidacy.class);
 
   /** Far below what a follower waits for a word of its leader, which each such turn is. */
-  private static final long EVERY_MILLIS = RaftSettings.ELECTION_MIN_MILLIS / 10;
+  private static final long EVERY_MILLIS = 50;
 
   /** Who could lead better does so within that time, or cannot. */
   private static final long NOBODY_LEADS_NANOS = Duration.ofSeconds(3).toNanos();

@@ -215,7 +215,7 @@ public final class GroupMember implements CommandBatcher.EntryLog {
   boolean isAnsweredBy(String node) {
     try {
       long silent = silentMillis().getOrDefault(RaftPeerId.valueOf(node), Long.MAX_VALUE);
-      return silent < RaftSettings.ELECTION_MAX_MILLIS;
+      return silent < RaftSettings.UNHEARD_MILLIS;
     } catch (IOException e) {
       return false;
     }

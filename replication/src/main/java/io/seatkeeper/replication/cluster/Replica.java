@@ -340,7 +340,7 @@ public final class Replica implements ShardStateMachine.Restorer {
   @Override
   public void awaitUse(TermIndex firstInLeadersLog, CountDownLatch isUsed) {
     try {
-      while (!isUsed.await(RaftSettings.ELECTION_MAX_MILLIS, TimeUnit.MILLISECONDS)
+      while (!isUsed.await(RaftSettings.UNHEARD_MILLIS, TimeUnit.MILLISECONDS)
           && !health.isBroken()
           && !health.isClosing()) {
         member().offerSnapshot(firstInLeadersLog);

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** Looks up how this node stands in each shard; takes no lock of a shard. */
 public final class Standings {
   /** A leader has its followers answer a heartbeat several times in that time. */
-  private static final long REACHABLE_MILLIS = 2 * RaftSettings.ELECTION_MAX_MILLIS;
+  private static final long REACHABLE_MILLIS = 2 * RaftSettings.UNHEARD_MILLIS;
 
   private final List<Replica> replicas;
   private final UnaryOperator<String> names;

@@ -5,29 +5,29 @@ import io.seatkeeper.replication.peer.PeerChannels;
 import io.seatkeeper.replication.peer.PeerMethod;
 import io.seatkeeper.replication.peer.PeerReader;
 import io.seatkeeper.replication.peer.PeerService;
-import io.seatkeeper.replication.peer.PeerUnreachableException;
 import io.seatkeeper.replication.peer.PeerWriter;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.protocol.RaftPeer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has a new leader elected at once when the process of the old one is gone, without waiting for the
- * election timeout.
+ * Has a new leader elected before the Raft library's own timer would: at once when the old one's
+ * port refuses, and when it has been {@linkplain SilenceWatch silent} for the election timeout.
  *
- * <p>A process that is busy or stands still keeps its port, and one that is cut off says nothing.
- * Only a refused connection counts here, and only when a majority of the voters gets one. All else
- * is left to the timeout. The election itself is an ordinary one.
+ * <p>Either counts only when a majority of the voters finds the leader gone. All else is left to
+ * the library. The election itself is an ordinary one.
  */
-public final class EarlyElection {
+public final class EarlyElection implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(EarlyElection.class);
   private static final long ANSWER_MILLIS = 400;
 
@@ -36,27 +36,32 @@ public final class EarlyElection {
 
   private static final long PAUSE_NANOS = 15_000_000;
 
-  private final List<GroupMember> members;
+  private final Map<GroupMember, SilenceWatch> watches = new HashMap<>();
   private final PeerChannels peers;
   private final Set<GroupMember> lookedAt = ConcurrentHashMap.newKeySet();
-
-  /** What a leader's port says. */
-  private enum Port {
-    ANSWERS,
-    REFUSES,
-    UNKNOWN
-  }
+  private final CountDownLatch closed = new CountDownLatch(1);
 
   /** Answers other nodes from now on. */
-  public EarlyElection(List<GroupMember> members, PeerChannels peers, PeerService service) {
-    this.members = List.copyOf(members);
+  public EarlyElection(
+      List<GroupMember> members, PeerChannels peers, PeerService service, long timeoutMillis) {
     this.peers = peers;
+    members.forEach(member -> watches.put(member, new SilenceWatch(member, peers, timeoutMillis)));
     service.handleAside(PeerMethod.LEADER_GONE, request -> answer(new PeerReader(request)));
+    service.onLostLeader(this::lookForLeaders);
+  }
+
+  /** Begins to count silences. */
+  public void start() {
+    watches.forEach(
+        (member, watch) ->
+            Thread.ofVirtual()
+                .name(member.group() + "-silence-watch")
+                .start(() -> watch.watch(closed, following -> stands(following, false))));
   }
 
   /** A connection on which entries came has broken: looks whether its leader is still there. */
-  public void lookForLeaders() {
-    for (GroupMember member : members) {
+  private void lookForLeaders() {
+    for (GroupMember member : watches.keySet()) {
       if (lookedAt.add(member)) {
         Thread.ofVirtual().name(member.group() + "-early-election").start(() -> look(member));
       }
@@ -81,47 +86,47 @@ public final class EarlyElection {
     if (following == null) {
       return true;
     }
-    Port port = portOf(following.leader());
-    if (port != Port.REFUSES) {
-      return port == Port.ANSWERS;
-    }
-    if (!following.self().isChosenBeside(survivors(following), following.voters())
+    LeaderPort port = portOf(following.leader());
+    return port == LeaderPort.REFUSES ? stands(following, true) : port == LeaderPort.ANSWERS;
+  }
+
+  private LeaderPort portOf(RaftPeer leader) {
+    // The first question may have gone over a connection that was just ending.
+    LeaderPort first = LeaderPort.of(leader, peers, ANSWER_MILLIS);
+    return first == LeaderPort.UNKNOWN ? LeaderPort.of(leader, peers, ANSWER_MILLIS) : first;
+  }
+
+  /**
+   * Asks for votes if the others find the leader gone too, and this node is their choice.
+   *
+   * @param refused whether the leader's port refuses; otherwise it is silent
+   */
+  private boolean stands(Following following, boolean refused) throws IOException {
+    if (!following.self().isChosenBeside(survivors(following, refused), following.voters())
         || !following.stand()) {
       return false;
     }
     LOGGER
         .atInfo()
-        .addKeyValue("shard", member.group())
+        .addKeyValue("shard", following.member().group())
         .log(
-            "{}: the leader's process at {} is gone; this node asks to be elected",
-            member.group(),
-            following.leader().getAddress());
+            "{}: the leader's process at {} {}; this node asks to be elected",
+            following.member().group(),
+            following.leader().getAddress(),
+            refused ? "is gone" : "has been silent for the election timeout");
     return true;
-  }
-
-  private Port portOf(RaftPeer leader) {
-    // The first question may have gone over a connection that was just ending.
-    Port first = ask(leader);
-    return first == Port.UNKNOWN ? ask(leader) : first;
-  }
-
-  private Port ask(RaftPeer leader) {
-    try {
-      peers.call(leader.getAddress(), PeerMethod.ALIVE, new byte[0], ANSWER_MILLIS).join();
-      return Port.ANSWERS;
-    } catch (CompletionException e) {
-      return e.getCause() instanceof PeerUnreachableException silent && silent.isRefused()
-          ? Port.REFUSES
-          : Port.UNKNOWN;
-    }
   }
 
   /**
    * The other voters that find the leader gone, too. Builds that do not know the question don't.
    */
-  private List<Survivor> survivors(Following following) {
+  private List<Survivor> survivors(Following following, boolean refused) {
     byte[] question =
-        new PeerWriter().text(following.member().group()).number(following.term()).toBytes();
+        new PeerWriter()
+            .text(following.member().group())
+            .number(following.term())
+            .yes(refused)
+            .toBytes();
     List<CompletableFuture<Optional<Survivor>>> answers =
         following.others().stream().map(voter -> survivor(voter, question)).toList();
     return answers.stream().flatMap(answer -> answer.join().stream()).toList();
@@ -142,14 +147,23 @@ public final class EarlyElection {
   private byte[] answer(PeerReader question) throws IOException {
     String group = question.text();
     long term = question.number();
-    for (GroupMember member : members) {
+    // Only a port that refuses is called for the answer: a silent one would hold it up.
+    boolean refused = question.yes();
+    for (Map.Entry<GroupMember, SilenceWatch> watched : watches.entrySet()) {
+      GroupMember member = watched.getKey();
       Following following = member.group().equals(group) ? Following.of(member) : null;
       if (following != null
           && following.term() == term
-          && portOf(following.leader()) == Port.REFUSES) {
+          && (watched.getValue().isSilent(following)
+              || (refused && portOf(following.leader()) == LeaderPort.REFUSES))) {
         return following.self().toBytes();
       }
     }
     return new byte[0];
+  }
+
+  @Override
+  public void close() {
+    closed.countDown();
   }
 }

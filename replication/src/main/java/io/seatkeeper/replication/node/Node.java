@@ -67,6 +67,7 @@ public final class Node implements AutoCloseable {
   private final Standings standings;
   private final RaftMeters raftMeters;
   private final Candidacy candidacy;
+  private final @Nullable EarlyElection election;
   private final ProgressWatch progress;
   private @Nullable Stop lastStop;
   private final PeopleLog people;
@@ -143,9 +144,10 @@ public final class Node implements AutoCloseable {
     this.raftMeters = logs.meters();
     List<GroupMember> members = replicas.stream().map(Replica::member).toList();
     this.candidacy = new Candidacy(members);
-    if (peers != null) {
-      service.onLostLeader(new EarlyElection(members, peers, service)::lookForLeaders);
-    }
+    this.election =
+        cluster == null || peers == null
+            ? null
+            : new EarlyElection(members, peers, service, cluster.electionTimeoutMillis());
     BooleanSupplier member = link == null ? () -> true : link::isMember;
     this.progress = new ProgressWatch(replicas, member, config.patience(), health);
     this.people =
@@ -282,6 +284,7 @@ public final class Node implements AutoCloseable {
     // From here on it may be asked to vote, and must remember that it was.
     startMarker();
     candidacy.start();
+    Optional.ofNullable(election).ifPresent(EarlyElection::start);
     cluster.start();
     new NodeOpening(logs, health).awaitMembership(cluster, successors);
   }
@@ -452,6 +455,7 @@ public final class Node implements AutoCloseable {
     people.close();
     progress.close();
     candidacy.close();
+    Optional.ofNullable(election).ifPresent(EarlyElection::close);
     logs.all().forEach(Replica::stop);
     if (markerStarted) {
       marker.close();

@@ -288,6 +288,18 @@ final class EntrySender extends LogAppenderBase {
             || next != follower.getSnapshotIndex() + 1);
   }
 
+  /** Three in an election timeout at least: with the library's two, one is overdue half way. */
+  @Override
+  public long getHeartbeatWaitTimeMs() {
+    long timeoutMillis = getServer().properties().minRpcTimeoutMs();
+    long everyMillis = Math.min(RaftSettings.HEARTBEAT_MILLIS, timeoutMillis / 3);
+    long dueMillis =
+        Math.max(
+            everyMillis - getFollower().getLastRpcResponseTime().elapsedTimeMs(),
+            everyMillis / 2 - getFollower().getLastHeartbeatSendTime().elapsedTimeMs());
+    return Math.min(dueMillis, super.getHeartbeatWaitTimeMs());
+  }
+
   /** Heartbeats take another connection, so they name no entry that they might overtake. */
   @Override
   public boolean hasPendingDataRequests() {

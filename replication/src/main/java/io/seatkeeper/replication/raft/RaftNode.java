@@ -88,7 +88,8 @@ public final class RaftNode implements AutoCloseable {
     if (network == null) {
       properties = RaftSettings.ofLoneNode(directory.raft());
     } else {
-      properties = RaftSettings.ofMember(directory.raft());
+      properties =
+          RaftSettings.ofMember(directory.raft(), network.cluster().electionTimeoutMillis());
       transport = new MemberTransport(network, votes, logs);
       MemberRpc.use(properties, parameters, transport);
     }

@@ -16,11 +16,11 @@ public final class RaftSettings {
 
   static final SizeInBytes SEGMENT = SizeInBytes.valueOf(SEGMENT_BYTES);
 
-  /** A follower that hears nothing for so long asks to be elected. */
-  public static final long ELECTION_MIN_MILLIS = 500;
+  /** A leader is silent for so long at most, however long the election timeout is. */
+  static final long HEARTBEAT_MILLIS = 250;
 
-  /** The longest it waits before it does. */
-  public static final long ELECTION_MAX_MILLIS = 1_000;
+  /** A member that has not answered for so long has missed several heartbeats. */
+  public static final long UNHEARD_MILLIS = 4 * HEARTBEAT_MILLIS;
 
   private static final TimeDuration NEVER = TimeDuration.valueOf(3650, TimeUnit.DAYS);
 
@@ -33,9 +33,9 @@ public final class RaftSettings {
     return properties;
   }
 
-  static RaftProperties ofMember(Path directory) {
+  static RaftProperties ofMember(Path directory, long electionTimeoutMillis) {
     RaftProperties properties = common(directory);
-    election(properties);
+    election(properties, electionTimeoutMillis);
     // EntryIntake keeps them in order.
     RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
     // Snapshots come with audit trails: the state machine fetches both by itself.
@@ -84,16 +84,16 @@ public final class RaftSettings {
     RaftServerConfigKeys.setCloseThreshold(properties, NEVER);
   }
 
-  private static void election(RaftProperties properties) {
+  /** The library draws its own timeouts by chance, between ours and half as much again. */
+  private static void election(RaftProperties properties, long timeoutMillis) {
+    TimeDuration longest = TimeDuration.valueOf(timeoutMillis * 3 / 2, TimeUnit.MILLISECONDS);
     RaftServerConfigKeys.Rpc.setTimeoutMin(
-        properties, TimeDuration.valueOf(ELECTION_MIN_MILLIS, TimeUnit.MILLISECONDS));
-    RaftServerConfigKeys.Rpc.setTimeoutMax(
-        properties, TimeDuration.valueOf(ELECTION_MAX_MILLIS, TimeUnit.MILLISECONDS));
+        properties, TimeDuration.valueOf(timeoutMillis, TimeUnit.MILLISECONDS));
+    RaftServerConfigKeys.Rpc.setTimeoutMax(properties, longest);
     RaftServerConfigKeys.LeaderElection.setPreVote(properties, true);
     // Long enough for the next leader to be heard. By default who has led does not stand for ten
     // seconds, and nobody leads when the next one is lost meanwhile and the third has less.
-    RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(
-        properties, TimeDuration.valueOf(ELECTION_MAX_MILLIS, TimeUnit.MILLISECONDS));
+    RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, longest);
     // A paused process goes on as a follower; it must not close its log because it slept.
     RaftServerConfigKeys.setCloseThreshold(properties, NEVER);
     RaftServerConfigKeys.setStagingTimeout(properties, TimeDuration.valueOf(3, TimeUnit.SECONDS));

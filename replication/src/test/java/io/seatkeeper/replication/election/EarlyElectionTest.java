@@ -27,10 +27,12 @@ class EarlyElectionTest {
       int follower = cluster.aFollowingVoter("main");
       long term = cluster.node(follower).member("main").division().getInfo().getCurrentTerm();
       String address = Objects.requireNonNull(cluster.config(follower).cluster()).address();
-      byte[] question = new PeerWriter().text("main").number(term).toBytes();
 
-      assertThat(Nodes.get(peers.call(address, PeerMethod.LEADER_GONE, question, 30_000)))
-          .isEmpty();
+      for (boolean refused : new boolean[] {true, false}) {
+        byte[] question = new PeerWriter().text("main").number(term).yes(refused).toBytes();
+        assertThat(Nodes.get(peers.call(address, PeerMethod.LEADER_GONE, question, 30_000)))
+            .isEmpty();
+      }
     }
   }
 }

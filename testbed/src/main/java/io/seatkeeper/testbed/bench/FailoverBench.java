@@ -5,6 +5,7 @@ import io.seatkeeper.server.cli.NodeReadiness;
 import io.seatkeeper.server.cli.Supervisor;
 import io.seatkeeper.testbed.cluster.ClusterView;
 import io.seatkeeper.testbed.cluster.LocalCluster;
+import io.seatkeeper.testbed.lab.PausedProcess;
 import io.seatkeeper.testbed.load.EventSetup;
 import io.seatkeeper.testbed.load.OnSaleException;
 import io.seatkeeper.testbed.load.SteadyHolds;
@@ -29,6 +30,7 @@ final class FailoverBench {
   private static final long PAUSE_MILLIS = 5;
   private static final long BACK_MILLIS = 60_000;
   private static final long CALM_MILLIS = 1_000;
+  private static final long FROZEN_MILLIS = 5_000;
   private static final long CAUGHT_UP_MILLIS = 120_000;
 
   private final LocalCluster cluster;
@@ -43,6 +45,7 @@ final class FailoverBench {
    * Measures on a cluster that was started.
    *
    * @param runs how many leaders are killed, and then how many leaderships moved
+   * @param freeze whether leaders stand still instead, as on a machine that is gone
    * @param warmSeconds how long clients hold and release before
    * @param progress is told what happens, a line each
    * @throws OnSaleException when clients are not answered any more
@@ -51,6 +54,7 @@ final class FailoverBench {
   static FailoverReport measure(
       LocalCluster cluster,
       int runs,
+      boolean freeze,
       long warmSeconds,
       long diskWritesPerSecond,
       Consumer<String> progress)
@@ -70,7 +74,7 @@ final class FailoverBench {
       List<Double> kills = new ArrayList<>();
       List<Double> transfers = new ArrayList<>();
       for (int run = 1; run <= runs; run++) {
-        kills.add(bench.kill(holds, run, runs));
+        kills.add(freeze ? bench.freeze(holds, run, runs) : bench.kill(holds, run, runs));
       }
       for (int run = 1; run <= runs; run++) {
         transfers.add(bench.transfer(holds, run, runs));
@@ -94,6 +98,19 @@ final class FailoverBench {
     supervisor.resume();
     awaitCaughtUp(leader);
     tell(run, runs, "killed " + leader, gapMillis);
+    return gapMillis;
+  }
+
+  private double freeze(SteadyHolds holds, int run, int runs)
+      throws OnSaleException, IOException, InterruptedException {
+    String leader = leader();
+    holds.mark();
+    try (var _ = PausedProcess.pause(cluster.supervisor(leader).status().pid())) {
+      Thread.sleep(FROZEN_MILLIS);
+    }
+    double gapMillis = gap(holds);
+    awaitCaughtUp(leader);
+    tell(run, runs, "froze " + leader, gapMillis);
     return gapMillis;
   }
 

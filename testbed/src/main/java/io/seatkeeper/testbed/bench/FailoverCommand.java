@@ -39,6 +39,13 @@ public final class FailoverCommand implements Callable<Integer> {
   private int runs;
 
   @Option(
+      names = "--freeze",
+      description =
+          "Instead of SIGKILL the leader gets SIGSTOP for five seconds. Its port neither answers"
+              + " nor refuses, as when its machine is gone.")
+  private boolean freeze;
+
+  @Option(
       names = "--nodes",
       defaultValue = "3",
       description = "How many nodes (default: ${DEFAULT-VALUE}).")
@@ -73,7 +80,7 @@ public final class FailoverCommand implements Callable<Integer> {
       progress.accept("Starting " + nodes + " nodes ...");
       cluster.start();
       FailoverReport report =
-          FailoverBench.measure(cluster, runs, warmSeconds, diskWritesPerSecond, progress);
+          FailoverBench.measure(cluster, runs, freeze, warmSeconds, diskWritesPerSecond, progress);
       System.out.println(json ? report.json() : report.text());
       return report.ok() ? ExitCode.WELL : ExitCode.NOT_VERIFIED;
     } catch (OnSaleException | IOException e) {
