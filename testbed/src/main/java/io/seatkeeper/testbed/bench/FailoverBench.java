@@ -83,6 +83,7 @@ final class FailoverBench {
           cluster.urls().size(),
           Runtime.getRuntime().availableProcessors(),
           diskWritesPerSecond,
+          freeze,
           kills,
           transfers);
     }
