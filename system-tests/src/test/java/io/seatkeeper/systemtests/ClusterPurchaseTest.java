@@ -165,7 +165,12 @@ class ClusterPurchaseTest {
     JsonObject order =
         ok("/v1/events/pay/orders", id + "-order", "{'holdToken':'%s'}".formatted(token));
     String path = "/v1/events/pay/orders/" + order.getString("order");
-    ok(path + "/payment", id + "-payment", "{'card':{'number':'%s'}}".formatted(card));
+    String payment = "{'card':{'number':'%s'}}".formatted(card);
+    // As the page does. A card that no provider has yet is lost with the node that took it.
+    Until.holds(
+        seat + " is open no more",
+        PATIENCE,
+        () -> !ok(path + "/payment", id + "-payment", payment).getString("state").equals("open"));
     String[] state = {""};
     Until.holds(
         seat + " is settled",
