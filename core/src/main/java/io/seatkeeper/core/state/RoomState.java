@@ -126,8 +126,7 @@ public final class RoomState {
   /** Lets people join. */
   public void add(SlipBatch batch) {
     hash.add(RoomTerms.batch(salt, batches.size(), batch));
-    batches.add(batch);
-    unused = false;
+    enlist(batches, batch);
     peopleBefore.addLong(people);
     people += batch.people();
   }
@@ -135,8 +134,7 @@ public final class RoomState {
   /** Lets somebody in. */
   public void add(RoomEntry entry) {
     hash.add(RoomTerms.entry(salt, entries.size(), entry));
-    entries.add(entry);
-    unused = false;
+    enlist(entries, entry);
     index(entry);
     guests += entry.isGuest() ? 1 : 0;
   }
@@ -182,6 +180,15 @@ public final class RoomState {
       entryOfSlip.put(entry.slip(), entry);
     }
     entryOfToken.put(entry.token(), entry);
+  }
+
+  /** The first of either makes a room used, also one that is switched off: its own term counts. */
+  private <T> void enlist(List<T> list, T one) {
+    if (unused) {
+      change(() -> list.add(one));
+    } else {
+      list.add(one);
+    }
   }
 
   private void change(Runnable made) {

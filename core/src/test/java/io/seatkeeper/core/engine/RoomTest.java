@@ -102,6 +102,17 @@ class RoomTest {
   }
 
   @Test
+  void shouldRestoreARoomThatWasTakenAwayAfterAGuestCameIn() {
+    int event = room.scheduled("show");
+    house.done(new LetIn(event, house.lease(1)));
+    house.done(new SetRoom(event, RoomPlan.NONE));
+
+    SeatEngine restored = SeatEngine.fromImage(house.engine.image());
+
+    assertThat(restored.view().stateHash()).isEqualTo(house.engine.view().stateHash());
+  }
+
+  @Test
   void shouldGiveWhoAsksAgainTheSameTokenUntilItsTimeIsOver() {
     int event = room.scheduled("show");
     Joined joined = room.join(event, 1);
