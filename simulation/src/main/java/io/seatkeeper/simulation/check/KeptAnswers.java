@@ -28,8 +28,8 @@ final class KeptAnswers {
   private final Map<Identity, Answer> answers = new LinkedHashMap<>();
 
   /**
-   * KeptAnswers about tokens that may be remembered here or not, since a group has come or gone:
-   * which group took them along is not known. The next one that leaves may take them, too.
+   * Answers that may be remembered here or not, since a group has come or gone: which group took
+   * them along, or what a full memory forgot, is not known. The next one that leaves may take them.
    */
   private final Map<Identity, Answer> unsure = new LinkedHashMap<>();
 
@@ -122,9 +122,16 @@ final class KeptAnswers {
     while (oldest.hasNext()
         && left > 0
         && (mayBeFull || answers.size() >= view.requestCapacity())) {
-      if (oldest.next().light()) {
+      Answer answer = oldest.next();
+      if (answer.light()) {
         oldest.remove();
         left--;
+        if (mayBeFull) {
+          // It may as well be there still, leave with a group, and meet its key elsewhere.
+          unsure.put(
+              Identity.of(answer.key()),
+              new Answer(answer.key(), answer.outcome(), answer.logMillis(), null, true));
+        }
       }
     }
   }
