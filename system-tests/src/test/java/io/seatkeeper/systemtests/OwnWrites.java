@@ -107,7 +107,7 @@ final class OwnWrites {
     void go(BooleanSupplier more) {
       try {
         if (token.isEmpty()) {
-          token = buyers.holdToken(reader, "token-" + number);
+          token = holdToken();
         }
         while (faults.isEmpty() && more.getAsBoolean()) {
           boolean hold = round % 2 == 0;
@@ -118,6 +118,17 @@ final class OwnWrites {
       } catch (RuntimeException | AssertionError e) {
         faults.add("person " + number + ": " + e);
       }
+    }
+
+    /** Of a crowd that comes at once, some are told to come back. */
+    private String holdToken() {
+      String path = "/v1/hold-tokens";
+      long deadlineNanos = System.nanoTime() + PATIENCE.toNanos();
+      Buyers.Heard heard;
+      do {
+        heard = buyers.post(reader, path, "token-" + number, "{'holdMillis':600000}");
+      } while (heard.temporary() && System.nanoTime() - deadlineNanos < 0);
+      return answered(path, heard).json().getString("holdToken");
     }
 
     private String write(boolean hold) {
