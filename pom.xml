@@ -84,6 +84,8 @@
     <teavm.version>0.16.0</teavm.version>
     <vertx.version>5.2.3</vertx.version>
     <pdfbox.version>3.0.8</pdfbox.version>
+    <acme4j.version>4.0.0</acme4j.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <!-- The last one that TeaVM compiles for the door's page. -->
     <zxing.version>3.4.1</zxing.version>
     <greenmail.version>2.1.13</greenmail.version>
@@ -294,6 +296,19 @@
         <groupId>io.vertx</groupId>
         <artifactId>vertx-mail-client</artifactId>
         <version>${vertx.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.shredzone.acme4j</groupId>
+        <artifactId>acme4j-client</artifactId>
+        <version>${acme4j.version}</version>
+      </dependency>
+      <!-- What acme4j needs, newer than it asks for. -->
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bc-jdk18on-bom</artifactId>
+        <version>${bouncycastle.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
       </dependency>
       <dependency>
         <groupId>org.apache.pdfbox</groupId>

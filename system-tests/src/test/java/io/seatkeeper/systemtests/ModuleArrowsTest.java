@@ -89,10 +89,12 @@ class ModuleArrowsTest {
           "orders",
           "receipts",
           "money",
+          "books",
           "tickets",
           "mails",
           "buyers",
-          "events");
+          "events",
+          "setup");
 
   static List<Arrow> partsOfTheApi() {
     return IntStream.range(0, PARTS.size() - 1)

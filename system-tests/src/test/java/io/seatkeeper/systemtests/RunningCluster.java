@@ -30,6 +30,9 @@ import java.util.Objects;
  * sees of it and does to it.
  */
 final class RunningCluster implements AutoCloseable {
+  /** Stands for each node's own address in the settings. */
+  static final String OWN_ADDRESS = "OWN_ADDRESS";
+
   private static final String SHARD = "main";
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final Duration HEALTH_ANSWER = Duration.ofSeconds(5);
@@ -75,7 +78,9 @@ final class RunningCluster implements AutoCloseable {
       int gatewayPort = FreePort.any();
       gateways.add(place.address() + ":" + gatewayPort);
       Files.writeString(
-          own.resolve("node.yaml"), yaml(own, place, addresses, gatewayPort) + settings);
+          own.resolve("node.yaml"),
+          yaml(own, place, addresses, gatewayPort)
+              + settings.replace(OWN_ADDRESS, place.address()));
     }
     List<String> seeds = List.copyOf(addresses.values());
     RunningCluster cluster =

@@ -42,9 +42,9 @@ class SourceRulesTest {
           Map.entry("replication", 29),
           Map.entry("replication.cluster", 39),
           Map.entry("server.charts", 59),
-          Map.entry("server.cli", 46),
+          Map.entry("server.cli", 47),
           Map.entry("server.exchange", 42),
-          Map.entry("server.payment", 42),
+          Map.entry("server.payment", 43),
           Map.entry("simulation.model", 32),
           Map.entry("testbed.bench", 31),
           Map.entry("testbed.load", 67));

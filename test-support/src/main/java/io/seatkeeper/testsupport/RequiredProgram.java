@@ -74,6 +74,11 @@ public final class RequiredProgram {
     return new RequiredProgram("git", List.of("git"), System.getenv());
   }
 
+  /** An authority that gives certificates for tests. */
+  public static RequiredProgram pebble() {
+    return new RequiredProgram("pebble", List.of("pebble"), System.getenv());
+  }
+
   /** The load balancer. */
   public static RequiredProgram haproxy() {
     return new RequiredProgram("haproxy", List.of("haproxy"), System.getenv());

@@ -81,6 +81,7 @@ public final class NeededBehaviour {
   private static final int NINTH = 9;
   private static final int TENTH = 10;
   private static final int ELEVENTH = 11;
+  private static final int THIRTEENTH = 13;
 
   private NeededBehaviour() {}
 
@@ -164,7 +165,8 @@ public final class NeededBehaviour {
 
   private static int ofOrder(OrderCommand command) {
     return switch (command) {
-      case OpenOrder(_, _, _, _, _, _, _, OrderCode code) -> code.isNone() ? THIRD : TENTH;
+      case OpenOrder(_, _, _, _, _, _, _, OrderCode code, boolean withoutFees) ->
+          withoutFees ? THIRTEENTH : code.isNone() ? THIRD : TENTH;
       case ProlongOrder(_, _, _) -> TENTH;
       case RecordRefundFailure(_, _, _) -> TENTH;
       case ConfirmOrder(_, _, _) -> THIRD;

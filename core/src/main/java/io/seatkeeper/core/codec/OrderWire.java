@@ -62,7 +62,8 @@ final class OrderWire {
             .setOrder(text(open.order()))
             .setToken(open.token())
             .setPayByLogMillis(open.payByLogMillis())
-            .setIdempotencyId(text(open.idempotencyId()));
+            .setIdempotencyId(text(open.idempotencyId()))
+            .setWithoutFees(open.withoutFees());
     for (OrderItem item : open.items()) {
       message.addItems(write(item));
     }
@@ -134,7 +135,8 @@ final class OrderWire {
         message.getPayByLogMillis(),
         message.getIdempotencyId(),
         SaleWire.caller(message.hasBuyer(), message.getBuyer()),
-        message.hasCode() ? MarksWire.read(message.getCode()) : OrderCode.NONE);
+        message.hasCode() ? MarksWire.read(message.getCode()) : OrderCode.NONE,
+        message.getWithoutFees());
   }
 
   /** Makes something of an event and an order. */

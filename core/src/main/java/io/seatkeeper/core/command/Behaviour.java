@@ -73,7 +73,10 @@ public enum Behaviour {
    * The first full payment pays an order, also under another reference than that of its
    * authorisation, and a code saves less once places are given back.
    */
-  CAPTURING(12);
+  CAPTURING(12),
+
+  /** An order can be without booking fees, as at a counter. */
+  WAIVING(13);
 
   private final int since;
 

@@ -24,6 +24,7 @@ public sealed interface OrderCommand extends Command {
    *     personal data
    * @param caller a buyer is refused when the event is not on sale
    * @param code of {@code event}, whose tickets it makes cheaper
+   * @param withoutFees whether it has no booking fees, whatever its events' prices say
    */
   record OpenOrder(
       int event,
@@ -33,10 +34,24 @@ public sealed interface OrderCommand extends Command {
       long payByLogMillis,
       String idempotencyId,
       Caller caller,
-      OrderCode code)
+      OrderCode code,
+      boolean withoutFees)
       implements OrderCommand {
     public OpenOrder {
       items = List.copyOf(items);
+    }
+
+    /** Opens it with its fees. */
+    public OpenOrder(
+        int event,
+        String order,
+        long token,
+        List<OrderItem> items,
+        long payByLogMillis,
+        String idempotencyId,
+        Caller caller,
+        OrderCode code) {
+      this(event, order, token, items, payByLogMillis, idempotencyId, caller, code, false);
     }
 
     /** Opens it without a code. */

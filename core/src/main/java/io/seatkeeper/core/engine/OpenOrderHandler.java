@@ -104,8 +104,8 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
   }
 
   private @Nullable Refused shape(OpenOrder command) {
-    Refused refused =
-        selectionCheck.behaviour(command.code().isNone() ? Behaviour.SELLING : Behaviour.MARKING);
+    Behaviour needed = command.code().isNone() ? Behaviour.SELLING : Behaviour.MARKING;
+    Refused refused = selectionCheck.behaviour(command.withoutFees() ? Behaviour.WAIVING : needed);
     if (refused != null) {
       return refused;
     }
@@ -266,7 +266,8 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
 
   /** Works out what it costs, and looks for room and time. */
   private @Nullable Refused quoted(List<OrderItem> items, OpenOrder command) {
-    QuoteMaker maker = new QuoteMaker(selectionCheck, command.code(), command.event());
+    QuoteMaker maker =
+        new QuoteMaker(selectionCheck, command.code(), command.event(), command.withoutFees());
     Refused refused = maker.add(items);
     if (refused != null) {
       return refused;

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class QuoteMaker {
   private final SelectionCheck selectionCheck;
   private final boolean feesOnFreeTickets;
+  private final boolean withoutFees;
   private final OrderCode code;
   private final int codeEvent;
   private final List<OrderLine> lines = new ArrayList<>();
@@ -32,11 +33,12 @@ final class QuoteMaker {
   private long totalWithoutCode;
 
   QuoteMaker(SelectionCheck selectionCheck) {
-    this(selectionCheck, OrderCode.NONE, 0);
+    this(selectionCheck, OrderCode.NONE, 0, false);
   }
 
   /** With a code, which makes the tickets of its event cheaper. */
-  QuoteMaker(SelectionCheck selectionCheck, OrderCode code, int codeEvent) {
+  QuoteMaker(SelectionCheck selectionCheck, OrderCode code, int codeEvent, boolean withoutFees) {
+    this.withoutFees = withoutFees;
     this.selectionCheck = selectionCheck;
     this.code = code;
     this.codeEvent = codeEvent;
@@ -92,7 +94,7 @@ final class QuoteMaker {
   }
 
   private boolean hasFees(long price) {
-    return price > 0 || feesOnFreeTickets;
+    return !withoutFees && (price > 0 || feesOnFreeTickets);
   }
 
   private void add(OrderItem item, String type, long price, long fee) {

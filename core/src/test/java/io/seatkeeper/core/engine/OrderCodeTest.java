@@ -19,6 +19,7 @@ import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
 import io.seatkeeper.core.command.OrderCommand.NewPlace;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.OrderItem;
+import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.CodeUse;
 import io.seatkeeper.core.state.OrderView;
@@ -53,6 +54,31 @@ final class OrderCodeTest {
 
   private static OrderCode limited(int mostOrders) {
     return new OrderCode("friends", mostOrders, 10, 0, List.of());
+  }
+
+  private Command withoutFees(OrderCode code) {
+    house.done(house.hold(1, event, 0, 1));
+    long payBy = house.now + OrderFixture.PAY_MILLIS;
+    return new OpenOrder(event, "o1", 1, List.of(), payBy, "idem", Caller.ORGANISER, code, true);
+  }
+
+  @Test
+  void shouldLeaveAllFeesOutAtACounter() {
+    house.done(new SwitchBehaviour(Behaviour.WAIVING.since()));
+    house.done(withoutFees(TENTH));
+
+    OrderView order = orders.order(event, "o1");
+    long prices = order.lines().stream().mapToLong(line -> line.price()).sum();
+    assertThat(order.total()).isEqualTo(prices).isPositive();
+    assertThat(order.saved()).as("the code has saved no fee").isEqualTo(prices / 9);
+  }
+
+  @Test
+  void shouldLeaveNoFeesOutBeforeItsVersion() {
+    house.done(new SwitchBehaviour(Behaviour.WAIVING.since() - 1));
+
+    assertThat(house.apply(withoutFees(OrderCode.NONE)).outcome())
+        .isEqualTo(new Refused(Rejection.BEHAVIOUR_TOO_OLD, "13"));
   }
 
   @Test

@@ -4,6 +4,7 @@ import io.seatkeeper.server.api.ask.ApiPart;
 import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.Ground;
 import io.seatkeeper.server.api.ask.KnownEvent;
+import io.seatkeeper.server.api.books.BooksPart;
 import io.seatkeeper.server.api.buyers.BuyersPart;
 import io.seatkeeper.server.api.events.EventsPart;
 import io.seatkeeper.server.api.houses.HousesPart;
@@ -14,6 +15,8 @@ import io.seatkeeper.server.api.prices.PricesPart;
 import io.seatkeeper.server.api.receipts.ReceiptsPart;
 import io.seatkeeper.server.api.room.WaitingPart;
 import io.seatkeeper.server.api.seats.SeatsPart;
+import io.seatkeeper.server.api.setup.OutsideSettings;
+import io.seatkeeper.server.api.setup.SetupPart;
 import io.seatkeeper.server.api.shows.ShowBoard;
 import io.seatkeeper.server.api.shows.ShowsPart;
 import io.seatkeeper.server.api.terms.TermsPart;
@@ -21,15 +24,14 @@ import io.seatkeeper.server.api.texts.TextBook;
 import io.seatkeeper.server.api.texts.TextsPart;
 import io.seatkeeper.server.api.tickets.TicketsPart;
 import io.seatkeeper.server.auth.KeyRing;
+import io.seatkeeper.server.certificate.CertificateKeeper;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.live.Announcement;
-import io.seatkeeper.server.mail.MailSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.jspecify.annotations.Nullable;
 
 /** API v1 without the live map: its parts, the lower ones first. */
 public final class Api implements AutoCloseable {
@@ -37,6 +39,7 @@ public final class Api implements AutoCloseable {
   private final ShowsPart shows;
   private final TextsPart texts;
   private final MoneyPart money;
+  private final SetupPart setup;
   private final List<ApiPart> parts = new ArrayList<>();
 
   /**
@@ -44,14 +47,14 @@ public final class Api implements AutoCloseable {
    *
    * @param keys is told when a key was added or revoked here
    * @param condition how the node is, apart from its shards
-   * @param mail how buyers get mail; null for not at all
+   * @param outside what the configuration says of what the owner may set
    * @param handover how long a node that begins to send mail leaves it to the one before
    */
   public Api(
       Ground ground,
       KeyRing keys,
       Condition condition,
-      @Nullable MailSettings mail,
+      OutsideSettings outside,
       Duration handover) {
     this.ground = ground;
     TermsPart terms = with(new TermsPart(ground));
@@ -63,11 +66,13 @@ public final class Api implements AutoCloseable {
     texts = with(new TextsPart(ground));
     OrdersPart orders = with(new OrdersPart(ground, terms, shows));
     ReceiptsPart receipts = with(new ReceiptsPart(ground, shows, texts, orders));
-    money = with(new MoneyPart(ground, shows, orders, receipts, mail != null));
+    money = with(new MoneyPart(ground, shows, orders, receipts));
+    with(new BooksPart(shows, texts, receipts, money));
     TicketsPart tickets = with(new TicketsPart(ground, shows, texts, orders));
-    MailsPart mails = with(new MailsPart(ground, shows, texts, orders, tickets, mail, handover));
+    MailsPart mails = with(new MailsPart(ground, shows, texts, orders, tickets, handover));
     with(new BuyersPart(ground, orders, receipts, tickets, mails));
-    with(new EventsPart(ground, terms, shows, orders, List.copyOf(parts)));
+    EventsPart events = with(new EventsPart(ground, terms, shows, orders, List.copyOf(parts)));
+    setup = with(new SetupPart(ground, texts, shows, receipts, events, keys, outside));
     with(new NodePart(ground, keys, condition));
     parts.forEach(ApiPart::start);
   }
@@ -115,6 +120,11 @@ public final class Api implements AutoCloseable {
   /** What organisers say in their own words, for the pages. */
   public TextBook texts() {
     return texts.texts;
+  }
+
+  /** The certificate that the nodes get by themselves, for the ports that show it. */
+  public CertificateKeeper certificates() {
+    return setup.certificates;
   }
 
   /** Finds events, for endpoints elsewhere. */

@@ -4,6 +4,7 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.server.api.ask.Answers;
 import io.seatkeeper.server.api.ask.ProgramFile;
 import io.seatkeeper.server.api.ask.Requests;
+import io.seatkeeper.server.api.books.SettlementDocuments;
 import io.seatkeeper.server.api.buyers.PersonDocuments;
 import io.seatkeeper.server.api.events.DeletionDocuments;
 import io.seatkeeper.server.api.events.EventAnswers;
@@ -23,6 +24,7 @@ import io.seatkeeper.server.api.room.LineRequests;
 import io.seatkeeper.server.api.room.RoomEndpoints;
 import io.seatkeeper.server.api.seats.SeatAnswers;
 import io.seatkeeper.server.api.seats.SeatRequests;
+import io.seatkeeper.server.api.setup.SetupDocuments;
 import io.seatkeeper.server.api.shows.CallOffDocuments;
 import io.seatkeeper.server.api.shows.ShowRequests;
 import io.seatkeeper.server.api.terms.CodeRequests;
@@ -66,9 +68,11 @@ final class ApiDocument {
           "money",
           "tickets",
           "receipts",
+          "books",
           "buyers",
           "mails",
           "texts",
+          "setup",
           "api",
           "cluster");
 
@@ -96,6 +100,8 @@ final class ApiDocument {
             CorrectionDocuments.class,
             WayRequests.class,
             SellerRequests.class,
+            SetupDocuments.class,
+            SettlementDocuments.class,
             TaxRequests.class,
             TillRequests.class,
             PriceDocuments.class,

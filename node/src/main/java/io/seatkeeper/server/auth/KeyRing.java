@@ -7,6 +7,8 @@ import io.seatkeeper.core.command.KeyRole;
 import io.seatkeeper.core.state.PaperView;
 import io.seatkeeper.core.state.WorkspaceKey;
 import io.seatkeeper.core.state.WorkspaceView;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -83,7 +85,7 @@ public final class KeyRing {
    * The same with a secret key for whoever runs this node.
    *
    * @param endedSessions reads the papers with {@link EndedSessions} of all workspaces; may block
-   * @param operatorKey opens the first workspace, here only; null for none
+   * @param operatorKey opens the {@linkplain #leading leading} workspace, here only; null for none
    * @param pageSells whether the built-in page sells in workspaces of a mode
    */
   public KeyRing(
@@ -164,7 +166,7 @@ public final class KeyRing {
         String hash = WorkspaceKeys.hash(PageKey.ofLine(workspace.mode(), tokenSecret));
         byHash.put(hash, credentials.ofLine().of(hash));
       }
-      if (operatorKeyHash != null && workspace.equals(read.workspaces.getFirst())) {
+      if (operatorKeyHash != null && workspace.equals(leading(read.workspaces))) {
         byHash.put(operatorKeyHash, credentials.of(operatorKeyHash, true, KeyRole.OWNER, OPERATOR));
       }
     }
@@ -215,6 +217,28 @@ public final class KeyRing {
           secret ? workspace.secretKeyHash() : keyHash,
           tokens,
           buyers);
+    }
+  }
+
+  /** The workspace whose owner sets what holds for the nodes: the real one, once there is one. */
+  public static WorkspaceView leading(List<WorkspaceView> workspaces) {
+    return workspaces.stream()
+        .filter(workspace -> workspace.mode() == Mode.LIVE)
+        .findFirst()
+        .orElseGet(workspaces::getFirst);
+  }
+
+  /**
+   * Refuses the keys of a trial where real tickets are sold: they are not kept as well.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException when it is one
+   */
+  public void requireSay(Credential credential) {
+    if (credential.mode() == Mode.TEST && hasMode(Mode.LIVE)) {
+      throw Problem.of(
+              ProblemCode.REAL_WORKSPACE_NEEDED,
+              "This holds for the real sale, too. Use a key of the real workspace.")
+          .thrown();
     }
   }
 

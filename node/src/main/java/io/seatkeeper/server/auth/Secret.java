@@ -12,7 +12,10 @@ public enum Secret {
   /** Lets somebody into the house. */
   TICKET,
   /** Makes tickets cheaper, or sells hidden ones. */
-  PRICE_CODE;
+  PRICE_CODE,
+
+  /** Who bought an order. */
+  BUYER;
 
   /** Whether the reader of the answer that this thread makes may have it. */
   public boolean isShown() {

@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /** What stands on one floor of a drawing in Seatkeeper's own format, and where people look to. */
 final class FloorThings {
+  /** In a deep hall the middle is too far away: eight metres. */
+  private static final double BEST_DISTANCE = 800;
+
   private final List<Part> parts = new ArrayList<>();
   private final List<Scenery> scenery = new ArrayList<>();
   private List<Position> stage = List.of();
@@ -56,9 +59,24 @@ final class FloorThings {
     lower = Math.max(lower, at.y());
   }
 
-  /** The middle of the stage's edge that is nearest to the audience; null without a stage. */
-  @Nullable Position stageFront() {
+  /**
+   * Where people sit best: before the middle of the stage, and not in the first row, from where
+   * they look up. Null without a stage.
+   */
+  @Nullable Position bestPlace() {
     Position audience = new Position((left + right) / 2, (upper + lower) / 2);
+    Position front = stageFront(audience);
+    if (front == null) {
+      return null;
+    }
+    double x = audience.x() - front.x();
+    double y = audience.y() - front.y();
+    double part = Math.min(1, BEST_DISTANCE / Math.hypot(x, y));
+    return new Position(Math.round(front.x() + x * part), Math.round(front.y() + y * part));
+  }
+
+  /** The middle of the stage's edge that is nearest to the audience. */
+  private @Nullable Position stageFront(Position audience) {
     Position front = null;
     double nearest = Double.POSITIVE_INFINITY;
     for (int corner = 0; corner < stage.size(); corner++) {

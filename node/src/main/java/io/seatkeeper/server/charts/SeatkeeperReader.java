@@ -139,7 +139,7 @@ final class SeatkeeperReader {
           }
         });
     require(read.filled, place, "things", "This floor");
-    Position focus = read.focus == null ? things.stageFront() : read.focus;
+    Position focus = read.focus == null ? things.bestPlace() : read.focus;
     return new Floor(place, focus, things.parts(), things.scenery());
   }
 

@@ -6,6 +6,8 @@ import io.seatkeeper.replication.NodeConfig.Batching;
 import io.seatkeeper.replication.NodeConfig.Patience;
 import io.seatkeeper.replication.NodeConfig.Upkeep;
 import io.seatkeeper.replication.backup.BackupSettings;
+import io.seatkeeper.server.api.setup.OutsideSettings;
+import io.seatkeeper.server.certificate.AcmeSettings;
 import io.seatkeeper.server.exchange.AllowedOrigins;
 import io.seatkeeper.server.exchange.HttpBounds;
 import io.seatkeeper.server.exchange.RateLimits;
@@ -44,6 +46,7 @@ import org.jspecify.annotations.Nullable;
  * @param https where it speaks HTTPS as well; null for nowhere
  * @param gateway how it runs as a gateway without data; null for a data node
  * @param backup how it copies its logs while it runs; null for not at all
+ * @param outside what it says of the services that the owner may connect
  */
 public record Configuration(
     NodeConfig node,
@@ -64,7 +67,8 @@ public record Configuration(
     @Nullable MailSettings mail,
     @Nullable HttpsSettings https,
     @Nullable GatewayConfig gateway,
-    @Nullable BackupSettings backup) {
+    @Nullable BackupSettings backup,
+    OutsideSettings outside) {
   /** More than the five seconds between two looks of Prometheus. */
   private static final long END_MILLIS = 6_000;
 
@@ -121,7 +125,10 @@ public record Configuration(
     int gatewayPort = ClusterSettings.gatewayPort(root);
     Mode mode = live ? Mode.LIVE : Mode.TEST;
     StripeSettings stripe = PaymentSection.read(root, mode);
-    MailSettings mail = MailSection.read(root);
+    AcmeSettings acme = HttpsSection.read(root, https == null && !gatewayOnly);
+    MailSettings mail =
+        MailSection.read(root, acme.name().isEmpty() ? "" : acme.origin(acme.name()));
+    OutsideSettings outside = new OutsideSettings(PaymentSection.standIn(root), acme);
     BackupSettings backup = BackupSection.read(root);
     root.end();
     return new Configuration(
@@ -143,7 +150,8 @@ public record Configuration(
         mail,
         https,
         gateway,
-        backup);
+        backup,
+        outside);
   }
 
   /** The same where the command line says nothing. */
@@ -176,7 +184,8 @@ public record Configuration(
         mail,
         https,
         gateway == null ? null : gateway.listening(itsHost, itsPort),
-        backup);
+        backup,
+        outside);
   }
 
   private static Batching batching(YamlSection log) {

@@ -4,9 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.server.mail.MailSettings;
 import io.seatkeeper.server.mail.MailSettings.Security;
+import io.seatkeeper.server.text.TypedAddress;
 import java.io.IOException;
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -14,15 +13,17 @@ import org.jspecify.annotations.Nullable;
 
 /** The section {@code mail} of a configuration file: how buyers get mail. */
 final class MailSection {
-  private static final String ADDRESS = "[!-~&&[^\\s<>(),;:\"@]]+@[A-Za-z0-9.-]+";
-  private static final String NAME = "[^\\p{C}<>\"()@]{0,100}";
   private static final String PASSWORD = "password-file";
   private static final String TOKEN = "token-file";
 
   private MailSection() {}
 
-  /** How the node sends mail; null where the file does not say so. */
-  static @Nullable MailSettings read(YamlSection root) {
+  /**
+   * How the node sends mail; null where the file does not say so.
+   *
+   * @param pages where the file says elsewhere that buyers open the pages; may be empty
+   */
+  static @Nullable MailSettings read(YamlSection root, String pages) {
     YamlSection mail = root.section("mail");
     if (!mail.isThere()) {
       return null;
@@ -48,7 +49,7 @@ final class MailSection {
       throw mail.wrong("from", "is missing: give the address that mail comes from");
     }
     String name = mail.text("from-name", "");
-    if (!name.matches(NAME)) {
+    if (!name.matches(MailSettings.NAME)) {
       throw mail.wrong(
           "from-name", "must be up to 100 letters in one line, without < > ( ) @ and quotes");
     }
@@ -62,7 +63,7 @@ final class MailSection {
             from,
             name,
             address(mail, "reply-to"),
-            pages(mail),
+            pages(mail, pages),
             tokenFile);
     mail.end();
     return settings;
@@ -78,7 +79,7 @@ final class MailSection {
 
   private static String address(YamlSection mail, String key) {
     String address = mail.text(key, "");
-    if (!address.isEmpty() && !address.matches(ADDRESS)) {
+    if (!address.isEmpty() && !address.matches(MailSettings.ADDRESS)) {
       throw mail.wrong(key, "must be one mail address, such as tickets@example.org");
     }
     return address;
@@ -96,25 +97,14 @@ final class MailSection {
     }
   }
 
-  /** Links in mails lead there, so a slash at the end is left out. */
-  private static String pages(YamlSection mail) {
+  private static String pages(YamlSection mail, String usual) {
     String advice =
         "give the address at which buyers open the pages, such as https://tickets.example";
-    String text = needed(mail, "pages", advice);
-    try {
-      URI uri = new URI(text);
-      boolean web = "https".equals(uri.getScheme()) || "http".equals(uri.getScheme());
-      boolean plain =
-          uri.getRawQuery() == null
-              && uri.getRawFragment() == null
-              && uri.getRawUserInfo() == null
-              && (uri.getRawPath().isEmpty() || uri.getRawPath().equals("/"));
-      if (web && plain && uri.getHost() != null) {
-        return text.endsWith("/") ? text.substring(0, text.length() - 1) : text;
-      }
-    } catch (URISyntaxException _) {
-      // Said below.
+    String text = usual.isEmpty() ? needed(mail, "pages", advice) : mail.text("pages", usual);
+    String origin = TypedAddress.origin(text);
+    if (origin == null) {
+      throw mail.wrong("pages", "is no such address: " + advice);
     }
-    throw mail.wrong("pages", "is no such address: " + advice);
+    return origin;
   }
 }

@@ -33,8 +33,12 @@ final class PaymentSection {
           KEYS,
           "names the keys of a sandbox, which takes no money. A live workspace needs live keys");
     }
-    StripeSettings settings = StripeSettings.of(keys);
-    return standIn.isEmpty() ? settings : settings.at(standIn, standIn + "/stripe.js");
+    return StripeSettings.of(keys).answeredBy(standIn);
+  }
+
+  /** Who answers in Stripe's place, also for keys from the box office; empty for Stripe itself. */
+  static String standIn(YamlSection root) {
+    return root.section("payments").text(STAND_IN, "");
   }
 
   private static StripeKeys keys(YamlSection payments, Path file) {

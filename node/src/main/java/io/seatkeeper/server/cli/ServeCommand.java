@@ -203,7 +203,8 @@ public final class ServeCommand implements Callable<Integer> {
               configuration.gatewayPort(),
               configuration.https(),
               configuration.mail()),
-          StripeProvider.settings(configuration.stripe()));
+          StripeProvider.settings(configuration.stripe()),
+          configuration.outside());
     } catch (NodeStartException e) {
       throw new CommandException(codeOf(e), String.valueOf(e.getMessage()), e);
     } catch (IOException e) {

@@ -92,6 +92,11 @@ public final class YamlSection {
     return new YamlSection(file, qualified(key), value(key));
   }
 
+  /** Whether a setting that may be a section is one text instead. */
+  boolean isText(String key) {
+    return value(key) instanceof ScalarNode;
+  }
+
   /** A text, or {@code otherwise}. */
   String text(String key, String otherwise) {
     ScalarNode scalar = scalar(key);

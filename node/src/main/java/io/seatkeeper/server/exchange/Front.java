@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
 
@@ -44,7 +45,7 @@ public final class Front implements Reception {
   private final CausalReads causes;
   private final Meters meters;
   private final HttpBounds bounds;
-  private final String pages;
+  private final Supplier<String> pages;
   private final @Nullable Handler<HttpServerRequest> otherPaths;
   private final Budget inProgress;
   private final Budget joining;
@@ -79,7 +80,7 @@ public final class Front implements Reception {
       AllowedOrigins origins,
       Tracing tracing,
       TroubledRequests troubled,
-      String pages,
+      Supplier<String> pages,
       @Nullable Handler<HttpServerRequest> otherPaths) {
     this.table = table;
     this.keys = keys;
@@ -242,7 +243,8 @@ public final class Front implements Reception {
   }
 
   String pagesFor(HttpServerRequest request) {
-    return pages.isEmpty() ? OwnOrigin.of(request) : pages;
+    String said = pages.get();
+    return said.isEmpty() ? OwnOrigin.of(request) : said;
   }
 
   /** The hold token behind a text, whose buyer has asked once more. */

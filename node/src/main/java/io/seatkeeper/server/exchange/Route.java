@@ -1,5 +1,6 @@
 package io.seatkeeper.server.exchange;
 
+import io.seatkeeper.server.auth.KeyRing;
 import io.vertx.core.http.HttpMethod;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -152,6 +153,20 @@ public record Route(
         List.of(names),
         causal,
         endpoint);
+  }
+
+  /** The same, but what it changes is not for the keys of a trial beside a real sale. */
+  public Route forAllNodes(KeyRing keys) {
+    Endpoint guarded =
+        exchange -> {
+          keys.requireSay(exchange.credential());
+          endpoint.handle(exchange);
+        };
+    return method.equals(HttpMethod.GET)
+        ? this
+        : new Route(
+            method, template, access, bodyBytes, packed, picture, keyed, step, query, causal,
+            guarded);
   }
 
   /** The same as a step of a purchase. */

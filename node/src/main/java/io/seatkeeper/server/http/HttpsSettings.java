@@ -17,12 +17,12 @@ public record HttpsSettings(int port, Path certificate, Path key) {
   /** The port where nothing else is said. */
   public static final int PORT = 8443;
 
+  static final String EXPIRY = "https.certificate.expiry.timestamp.seconds";
+  static final String EXPIRY_MEANS = "When the certificate for browsers expires";
+
   /** Shows when the certificate for browsers ends. */
   public static void watch(PeerCertificates shown, Meters meters) {
-    meters.gauge(
-        "https.certificate.expiry.timestamp.seconds",
-        "When the certificate for browsers expires",
-        () -> shown.firstExpiry().toEpochMilli() / 1000.0);
+    meters.gauge(EXPIRY, EXPIRY_MEANS, () -> shown.firstExpiry().toEpochMilli() / 1000.0);
   }
 
   /**

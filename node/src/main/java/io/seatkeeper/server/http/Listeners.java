@@ -14,6 +14,7 @@ import io.vertx.core.VertxOptions;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.core.net.impl.ConnectionBase;
 import io.vertx.core.transport.Transport;
@@ -23,6 +24,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,8 +43,12 @@ public final class Listeners implements AutoCloseable {
 
   private final Vertx vertx;
   private final List<HttpServer> servers;
+  private final Reception front;
+  private final ConnectionRules rules;
 
-  private Listeners(Vertx vertx, List<HttpServer> servers) {
+  private Listeners(Vertx vertx, List<HttpServer> servers, Reception front, ConnectionRules rules) {
+    this.front = front;
+    this.rules = rules;
     this.vertx = vertx;
     this.servers = servers;
   }
@@ -95,11 +101,51 @@ public final class Listeners implements AutoCloseable {
         SocketAddress own = SocketAddress.inetSocketAddress(other.port(), other.host());
         listen(vertx, own, other.secured(options(rules)), front, rules, servers, loops);
       }
-      return new Listeners(vertx, servers);
+      return new Listeners(vertx, servers, front, rules);
     } catch (IOException e) {
       var _ = vertx.close();
       throw e;
     }
+  }
+
+  /** A port that was opened while the node runs. */
+  @FunctionalInterface
+  interface Opened {
+    void close();
+  }
+
+  /**
+   * Takes the same requests on a further port.
+   *
+   * @throws IOException when it cannot be listened on
+   */
+  Opened openTls(TlsPort other) throws IOException {
+    SocketAddress address = SocketAddress.inetSocketAddress(other.port(), other.host());
+    List<HttpServer> its = new CopyOnWriteArrayList<>();
+    int loops = Runtime.getRuntime().availableProcessors();
+    String deployment =
+        listen(vertx, address, other.secured(options(rules)), front, rules, its, loops);
+    servers.addAll(its);
+    return () -> {
+      servers.removeAll(its);
+      var _ = vertx.undeploy(deployment);
+    };
+  }
+
+  /**
+   * Has a handler of its own answer on a further port.
+   *
+   * @throws IOException when it cannot be listened on
+   */
+  Opened openPlain(String host, int port, Handler<HttpServerRequest> handler) throws IOException {
+    SocketAddress address = SocketAddress.inetSocketAddress(port, host);
+    HttpServer server =
+        started(
+            address,
+            () -> vertx.createHttpServer(options(rules)).requestHandler(handler).listen(address));
+    return () -> {
+      var _ = server.close();
+    };
   }
 
   /** The port it listens on. */
@@ -143,7 +189,8 @@ public final class Listeners implements AutoCloseable {
         .setHandle100ContinueAutomatically(false);
   }
 
-  private static void listen(
+  /** Answers the name under which Vert.x knows the listeners. */
+  private static String listen(
       Vertx vertx,
       SocketAddress address,
       HttpServerOptions options,
@@ -152,16 +199,24 @@ public final class Listeners implements AutoCloseable {
       List<HttpServer> servers,
       int instances)
       throws IOException {
+    return started(
+        address,
+        () ->
+            vertx.deployVerticle(
+                () -> new Listener(options, address, front, rules, servers),
+                new DeploymentOptions().setInstances(instances)));
+  }
+
+  private static <T> T started(SocketAddress address, Supplier<Future<T>> start)
+      throws IOException {
     try {
       if (address.port() > 0) {
         try (ListenCheck check = new ListenCheck()) {
           check.take(address.host(), address.port(), "the address");
         }
       }
-      vertx
-          .deployVerticle(
-              () -> new Listener(options, address, front, rules, servers),
-              new DeploymentOptions().setInstances(instances))
+      return start
+          .get()
           .toCompletionStage()
           .toCompletableFuture()
           .get(START_SECONDS, TimeUnit.SECONDS);

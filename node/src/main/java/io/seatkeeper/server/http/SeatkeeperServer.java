@@ -17,8 +17,10 @@ import io.seatkeeper.server.api.ask.SetupListener;
 import io.seatkeeper.server.api.events.FiguresEndpoint;
 import io.seatkeeper.server.api.events.LiveEndpoints;
 import io.seatkeeper.server.api.room.ShopPasses;
+import io.seatkeeper.server.api.setup.OutsideSettings;
 import io.seatkeeper.server.auth.KeyRing;
 import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.certificate.AcmeSettings;
 import io.seatkeeper.server.cluster.BackupEndpoints;
 import io.seatkeeper.server.cluster.ClusterEndpoints;
 import io.seatkeeper.server.cluster.NodeReporter;
@@ -30,8 +32,8 @@ import io.seatkeeper.server.exchange.RouteTable;
 import io.seatkeeper.server.exchange.TroubledRequests;
 import io.seatkeeper.server.live.EventMaps;
 import io.seatkeeper.server.live.LiveBounds;
-import io.seatkeeper.server.live.LiveCounters;
 import io.seatkeeper.server.live.LiveFeed;
+import io.seatkeeper.server.mail.MailChoice;
 import io.seatkeeper.server.metrics.BackupMeters;
 import io.seatkeeper.server.metrics.Meters;
 import io.seatkeeper.server.metrics.StopMeters;
@@ -54,6 +56,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -83,6 +86,7 @@ public final class SeatkeeperServer implements AutoCloseable {
   private final Front front;
   private final TlsPorts ports;
   private final Listeners listeners;
+  private final OwnHttps https;
   private final Upkeep keyUpkeep;
   private final Upkeep textUpkeep;
   private final Path dataDirectory;
@@ -101,7 +105,8 @@ public final class SeatkeeperServer implements AutoCloseable {
       MoveStep.Listener steps,
       long movesEveryMillis,
       SetupListener setups,
-      PaymentSettings payments)
+      PaymentSettings payments,
+      OutsideSettings outside)
       throws IOException {
     this.node = node;
     this.tracing = tracing;
@@ -125,6 +130,7 @@ public final class SeatkeeperServer implements AutoCloseable {
             operatorKey,
             pageSale::isPossible);
     keys.refresh();
+    MailChoice mail = new MailChoice(config.mail());
     RateLimits limits = config.limits().withGatewaysAt(config.gatewayPort());
     this.api =
         new Api(
@@ -134,11 +140,12 @@ public final class SeatkeeperServer implements AutoCloseable {
                 meters,
                 setups,
                 payments,
+                mail,
                 limits.proxies(),
                 config.limits().signedBuyers()),
             keys,
             condition(),
-            config.mail(),
+            outside,
             node.cluster().isPresent() ? MAIL_HANDOVER : Duration.ZERO);
     meters.findEvents(api.events()::numberOf);
     EventMaps maps = new EventMaps(node.router(), liveThreads);
@@ -149,9 +156,9 @@ public final class SeatkeeperServer implements AutoCloseable {
             liveThreads,
             LiveBounds.DEFAULT.withWatchers(config.bounds().watchers()),
             api.announcements());
-    watchFeed();
+    ServerMeters.watch(feed.counters(), meters);
     this.mover = new GroupMover(node.router(), steps, movesEveryMillis);
-    watchMoves();
+    ServerMeters.watch(mover, meters);
     List<Route> routes = new ArrayList<>(api.routes());
     routes.addAll(new LiveEndpoints(maps, feed, liveThreads).routes());
     node.router().ofEvents().forEach(shard -> shard.subscribe(meters.rates()));
@@ -167,8 +174,9 @@ public final class SeatkeeperServer implements AutoCloseable {
             meters.commandRates(),
             config.telemetry().alertmanager(),
             aloneDrains);
-    routes.addAll(cluster.routes());
-    routes.addAll(new BackupEndpoints(node, () -> backup).routes());
+    Stream.concat(
+            cluster.routes().stream(), new BackupEndpoints(node, () -> backup).routes().stream())
+        .forEach(route -> routes.add(route.forAllNodes(keys)));
     this.page =
         new Page(
             config.origins(),
@@ -178,7 +186,7 @@ public final class SeatkeeperServer implements AutoCloseable {
             api.shows(),
             api.texts().pages(),
             pageSale,
-            config.mail() != null);
+            mail::sends);
     this.front =
         new Front(
             new RouteTable(routes),
@@ -190,7 +198,7 @@ public final class SeatkeeperServer implements AutoCloseable {
             config.origins(),
             tracing,
             new TroubledRequests(config.telemetry().slowRequestMillis()),
-            config.mail() == null ? "" : config.mail().pages(),
+            mail::pages,
             pages(config, page));
     this.ports = TlsPorts.open(config, meters);
     this.listeners =
@@ -202,6 +210,7 @@ public final class SeatkeeperServer implements AutoCloseable {
             ports.ports(),
             new ConnectionRules(config.bounds(), limits.proxies()));
     this.dataDirectory = config.node().dataDirectory();
+    this.https = new OwnHttps(api.certificates(), listeners, dataDirectory, meters);
     tellOperator(config.host(), operatorKey);
     this.keyUpkeep = Upkeep.every(KEYS_MILLIS, "key-upkeep", keys::refresh);
     this.textUpkeep = Upkeep.every(TEXTS_MILLIS, "text-upkeep", api.texts()::refresh);
@@ -230,14 +239,23 @@ public final class SeatkeeperServer implements AutoCloseable {
    */
   public static SeatkeeperServer start(ServerConfig config, PaymentSettings payments)
       throws IOException {
-    return start(
-        config, MoveStep.Listener.NONE, GroupMover.EVERY_MILLIS, SetupListener.NONE, payments);
+    return start(config, payments, OutsideSettings.DEFAULT);
   }
 
-  static SeatkeeperServer start(
-      ServerConfig config, MoveStep.Listener steps, long movesEveryMillis, SetupListener setups)
-      throws IOException {
-    return start(config, steps, movesEveryMillis, setups, PaymentSettings.builtIn());
+  /**
+   * The same with other services for what the owner connects.
+   *
+   * @throws IOException when the port cannot be listened on
+   */
+  public static SeatkeeperServer start(
+      ServerConfig config, PaymentSettings payments, OutsideSettings outside) throws IOException {
+    return start(
+        config,
+        MoveStep.Listener.NONE,
+        GroupMover.EVERY_MILLIS,
+        SetupListener.NONE,
+        payments,
+        outside);
   }
 
   static SeatkeeperServer start(
@@ -245,13 +263,20 @@ public final class SeatkeeperServer implements AutoCloseable {
       MoveStep.Listener steps,
       long movesEveryMillis,
       SetupListener setups,
-      PaymentSettings payments)
+      PaymentSettings payments,
+      OutsideSettings outside)
       throws IOException {
+    // The operator's own certificate goes first.
+    OutsideSettings its =
+        config.https() == null
+            ? outside
+            : new OutsideSettings(outside.stripeStandIn(), AcmeSettings.OFF);
     Tracing tracing = Tracing.open(config.telemetry());
     Node node = null;
     try {
       node = Node.open(config.node(), config.fatal(), tracing);
-      return new SeatkeeperServer(config, node, tracing, steps, movesEveryMillis, setups, payments);
+      return new SeatkeeperServer(
+          config, node, tracing, steps, movesEveryMillis, setups, payments, its);
     } catch (IOException | RuntimeException e) {
       try {
         if (node != null) {
@@ -382,6 +407,7 @@ public final class SeatkeeperServer implements AutoCloseable {
     mover.close();
     front.drain();
     feed.close();
+    https.close();
     listeners.close();
     liveThreads.shutdown();
     cluster.close();
@@ -409,25 +435,6 @@ public final class SeatkeeperServer implements AutoCloseable {
       // Whoever closes the node does not want to wait.
       Thread.currentThread().interrupt();
     }
-  }
-
-  private void watchFeed() {
-    LiveCounters counters = feed.counters();
-    meters.gauge("watchers", "Connections that watch an event", counters::watchers);
-    meters.counter("watcher.messages", "Messages written to watchers", counters::messages);
-    meters.counter("watcher.resyncs", "Watchers that got a whole map again", counters::resyncs);
-    meters.counter(
-        "watcher.resumptions", "Watchers that got what they missed", counters::resumptions);
-    meters.refusals("watchers", counters::refusals);
-  }
-
-  private void watchMoves() {
-    meters.counter("moves.finished", "Groups this node has moved", mover::finished);
-    meters.counter("moves.given.up", "Moves that a shard refused", mover::givenUp);
-    meters.gauge(
-        "move.frozen.millis",
-        "How long the group moved last could not be bought",
-        mover::lastFrozenMillis);
   }
 
   private boolean isDraining() {

@@ -1,13 +1,29 @@
 package io.seatkeeper.server.mail;
 
+import io.seatkeeper.server.text.Letterhead;
+
 /**
  * What a letter says, as plain text and as HTML at once. Everything that it is given stays text.
  */
 public final class LetterText {
+  /** By which the letter names the logo that goes with it. */
+  static final String LOGO = "logo@seatkeeper";
+
   private static final String LINK = "color:#0b57d0";
 
   private final StringBuilder plain = new StringBuilder();
   private final StringBuilder html = new StringBuilder();
+  private Letterhead house = Letterhead.NONE;
+
+  /** Says whose letter it is. */
+  public LetterText from(Letterhead its) {
+    house = its;
+    return this;
+  }
+
+  Letterhead house() {
+    return house;
+  }
 
   /** A line that stands out. */
   public LetterText title(String text) {
@@ -36,17 +52,30 @@ public final class LetterText {
 
   /** The letter as plain text. */
   public String plain() {
-    return plain.toString();
+    return house.name().isEmpty() ? plain.toString() : plain + house.name() + "\n";
   }
 
-  /** The letter as HTML, without pictures and without anything that is loaded. */
+  /** The letter as HTML, without anything that is loaded. */
   public String html(String language) {
     return "<!doctype html>\n<html lang=\""
         + escaped(language)
         + "\"><head><meta charset=\"utf-8\"></head>\n"
         + "<body style=\"font:16px/1.5 sans-serif;max-width:36em;margin:0 auto;padding:16px\">\n"
+        + head()
         + html
         + "</body></html>\n";
+  }
+
+  private String head() {
+    String logo =
+        house.picture() == null
+            ? ""
+            : "<img src=\"cid:"
+                + LOGO
+                + "\" alt=\"\" height=\"40\" style=\"vertical-align:middle\"> ";
+    return logo.isEmpty() && house.name().isEmpty()
+        ? ""
+        : "<p style=\"font-weight:bold\">" + logo + escaped(house.name()) + "</p>\n";
   }
 
   private static String anchor(String text, String url) {

@@ -2,9 +2,12 @@ package io.seatkeeper.server.mail;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.server.mail.MailSettings.Security;
+import io.seatkeeper.server.text.Letterhead;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.auth.authentication.UsernamePasswordCredentials;
 import io.vertx.ext.mail.LoginOption;
 import io.vertx.ext.mail.MailAttachment;
@@ -18,6 +21,7 @@ import java.io.IOException;
 import java.net.IDN;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -124,6 +128,11 @@ public final class MailServer implements AutoCloseable {
 
   /** Hands a letter to the server and waits for its word. */
   public Answer send(Letter letter) throws InterruptedException {
+    return send(letter, Duration.ofSeconds(ANSWER_SECONDS));
+  }
+
+  /** The same for somebody who waits. */
+  public Answer send(Letter letter, Duration patience) throws InterruptedException {
     String to = address(letter.to());
     if (to == null) {
       return new Answer(Delivery.REFUSED, "This is no mail address.");
@@ -133,10 +142,10 @@ public final class MailServer implements AutoCloseable {
           .sendMail(message(letter, to))
           .toCompletionStage()
           .toCompletableFuture()
-          .get(ANSWER_SECONDS, TimeUnit.SECONDS);
+          .get(patience.toSeconds(), TimeUnit.SECONDS);
       return new Answer(Delivery.SENT, "");
     } catch (TimeoutException e) {
-      return new Answer(Delivery.AWAY, "no answer in " + ANSWER_SECONDS + " seconds");
+      return new Answer(Delivery.AWAY, "no answer in " + patience.toSeconds() + " seconds");
     } catch (ExecutionException e) {
       return e.getCause() instanceof SMTPException said
           ? new Answer(MailRefusal.of(said), shortened(MailRefusal.words(said)))
@@ -169,6 +178,16 @@ public final class MailServer implements AutoCloseable {
             .setHtml(letter.text().html(letter.language()));
     if (!settings.replyTo().isEmpty()) {
       message.addHeader("Reply-To", settings.replyTo());
+    }
+    Letterhead house = letter.text().house();
+    Bytes logo = house.picture();
+    if (logo != null) {
+      message.setInlineAttachment(
+          MailAttachment.create()
+              .setData(Buffer.buffer(logo.toArray()))
+              .setContentType(house.pictureType())
+              .setContentId("<" + LetterText.LOGO + ">")
+              .setDisposition("inline"));
     }
     return letter.paper() == null
         ? message

@@ -44,6 +44,12 @@ public record MailSettings(
   /** The port to which programs hand mail in. */
   public static final int PORT = 587;
 
+  /** What a sender's address looks like. */
+  public static final String ADDRESS = "[!-~&&[^\\s<>(),;:\"@]]+@[A-Za-z0-9.-]+";
+
+  /** What a sender may be called. */
+  public static final String NAME = "[^\\p{C}<>\"()@]{0,100}";
+
   /** How a connection to the mail server is kept private. */
   public enum Security {
     /** It begins in plain text and must change to TLS before anything is said. */

@@ -51,7 +51,11 @@ public record ShardCopies(Asker asker) {
 
   /** Copies a version of a chart, unless it is there. */
   public void chart(Shard to, ChartView chart) throws InterruptedException {
-    String workspace = chart.workspace();
+    chart(to, chart.workspace(), chart);
+  }
+
+  /** The same into another workspace. */
+  public void chart(Shard to, String workspace, ChartView chart) throws InterruptedException {
     Predicate<ShardView> isThere =
         view -> view.chart(workspace, chart.chart(), chart.version()) != null;
     if (to.read(isThere::test)) {

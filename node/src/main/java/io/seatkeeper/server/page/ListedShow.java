@@ -1,5 +1,6 @@
 package io.seatkeeper.server.page;
 
+import io.seatkeeper.server.text.Letterhead;
 import java.time.Instant;
 import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
@@ -12,11 +13,13 @@ import org.jspecify.annotations.Nullable;
  * @param zone in which its times are told
  * @param sale where its sale stands
  * @param onSaleAt when its sale opens by itself; null when it does not
- * @param leastAmount what its cheapest ticket costs, in minor units; -1 when nothing has a price
+ * @param leastAmount what its cheapest ticket costs with all fees, in minor units; -1 when nothing
+ *     has a price
  * @param currency ISO 4217; empty for a free event
  * @param listed whether the list of shows has it
  * @param created when its event was made
  * @param changed when it was last changed, or called off
+ * @param house whose it is
  */
 public record ListedShow(
     String event,
@@ -37,7 +40,8 @@ public record ListedShow(
     String currency,
     boolean listed,
     Instant created,
-    Instant changed) {
+    Instant changed,
+    Letterhead house) {
   /** Where it takes place; empty texts for what nobody gave. */
   public record Place(String name, String street, String postalCode, String town, String country) {
     /** Nobody said where. */

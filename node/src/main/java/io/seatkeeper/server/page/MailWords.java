@@ -167,6 +167,15 @@ public final class MailWords {
     return text("mail.reminder");
   }
 
+  public String testSubject() {
+    return text("mail.testSubject");
+  }
+
+  /** That mail works. */
+  public String test() {
+    return text("mail.test");
+  }
+
   public String ordersSubject() {
     return text("mail.ordersSubject");
   }

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.server.exchange.AllowedOrigins;
 import io.seatkeeper.server.exchange.Caching;
-import io.seatkeeper.server.exchange.OwnOrigin;
 import io.seatkeeper.server.page.files.PageFile;
 import io.seatkeeper.server.page.files.ShippedFiles;
 import io.seatkeeper.server.payment.CardForm;
@@ -24,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +51,7 @@ public final class Page implements Handler<HttpServerRequest> {
   private static final String TICKET_WORKER = "/page/ticket-worker.js";
   private static final String BOX_OFFICE = "/admin";
   private static final Set<String> BOX_OFFICE_PATHS = Set.of(BOX_OFFICE, "/admin/cluster");
+  private static final String CARD_TEST = "/admin/cards";
   private static final String DOOR = "/door";
 
   private static final int LONGEST_NAME = 400;
@@ -104,7 +105,7 @@ public final class Page implements Handler<HttpServerRequest> {
       ShowList shows,
       PageTexts texts,
       PageSale sale,
-      boolean mails) {
+      BooleanSupplier mails) {
     this.origins = origins;
     this.keys = keys;
     this.rooms = rooms;
@@ -159,6 +160,10 @@ public final class Page implements Handler<HttpServerRequest> {
       send(request, lost.document(), Map.of());
     } else if (BOX_OFFICE_PATHS.contains(path)) {
       send(request, boxOfficeDocument, Map.of());
+    } else if (path.equals(CARD_TEST)) {
+      // Only here may the provider's script run in the box office.
+      CardForm cards = sale.cardForm("live".equals(request.query()) ? Mode.LIVE : Mode.TEST);
+      send(request, boxOfficeDocument, VisitorLanguage.of(request), Map.of(), Map.of(), cards);
     } else if (path.equals(DOOR)) {
       send(request, doorDocument, Map.of());
     } else if (!event.isEmpty()) {
@@ -238,7 +243,13 @@ public final class Page implements Handler<HttpServerRequest> {
         eventDocument,
         VisitorLanguage.of(request),
         Map.of("event", event, "key", key),
-        Map.of("head", head(request, show), "cards", attributes(cards), "mails", lost.attribute()),
+        Map.of(
+            "head",
+            shows.head(request, show),
+            "cards",
+            attributes(cards),
+            "mails",
+            lost.attribute()),
         cards);
   }
 
@@ -322,14 +333,6 @@ public final class Page implements Handler<HttpServerRequest> {
 
   private void send(HttpServerRequest request, PageDocument document, Map<String, String> names) {
     send(request, document, VisitorLanguage.of(request), names, Map.of(), null);
-  }
-
-  /** What search engines and shared links find in the head of an event's page. */
-  private static String head(HttpServerRequest request, @Nullable ListedShow show) {
-    String origin = OwnOrigin.of(request);
-    return show == null
-        ? ""
-        : ShowData.preview(show, origin) + ShowData.script(List.of(show), origin);
   }
 
   private void send(

@@ -11,7 +11,9 @@ enum PageParts {
   TICKET("common ticket"),
   RECEIPT("common order receipt"),
   DOOR("common door"),
-  OFFICE("common map about draw plan start words office orders refused sell money cluster");
+  OFFICE(
+      "common map about draw plan start words office orders refused sell money books setup"
+          + " cluster");
 
   private final String parts;
 

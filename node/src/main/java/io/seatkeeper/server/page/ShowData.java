@@ -1,11 +1,14 @@
 package io.seatkeeper.server.page;
 
+import io.seatkeeper.server.text.PlainWords;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.Currency;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What search engines and shared links tell of shows: schema.org events, and Open Graph. */
@@ -24,9 +27,18 @@ final class ShowData {
   }
 
   /** What a link to a show looks like where somebody shares it. */
-  static String preview(ListedShow show, String origin) {
-    String about = show.text().isEmpty() ? show.place().brief() : show.text();
+  static String preview(ListedShow show, ShowWords words, String origin) {
+    Instant starts = show.starts();
+    String when =
+        starts == null
+            ? ""
+            : words.day(starts, show.zone()) + ", " + words.time(starts, show.zone());
+    String about =
+        Stream.of(when, show.place().brief(), PlainWords.of(show.text()))
+            .filter(part -> !part.isEmpty())
+            .collect(Collectors.joining(" · "));
     return meta("og:type", "website")
+        + meta("og:site_name", show.house().name())
         + meta("og:title", show.name())
         + meta("og:url", origin + ShowListPage.path(show))
         + meta("og:description", about.length() > 300 ? about.substring(0, 300) : about)
@@ -52,7 +64,7 @@ final class ShowData {
     put(event, "startDate", time(show, show.starts()));
     put(event, "endDate", time(show, show.ends()));
     put(event, "doorTime", time(show, show.doors()));
-    put(event, "description", show.text().isEmpty() ? show.subtitle() : show.text());
+    put(event, "description", show.text().isEmpty() ? show.subtitle() : PlainWords.of(show.text()));
     if (!show.picture().isEmpty()) {
       event.put("image", new JsonArray().add(picture(show, origin)));
     }

@@ -2,6 +2,7 @@ package io.seatkeeper.server.page;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.seatkeeper.server.text.PlainWords;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -41,7 +42,7 @@ final class ShowFeeds {
         line(text, "DTEND", STAMP.format(ends));
         line(text, "SUMMARY", escaped(show.name()));
         line(text, "LOCATION", escaped(show.place().whole()));
-        line(text, "DESCRIPTION", escaped(show.text()));
+        line(text, "DESCRIPTION", escaped(PlainWords.of(show.text())));
         line(text, "URL", origin + ShowListPage.path(show));
         line(text, "END", "VEVENT");
       }

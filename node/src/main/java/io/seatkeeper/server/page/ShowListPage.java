@@ -1,5 +1,6 @@
 package io.seatkeeper.server.page;
 
+import io.seatkeeper.server.text.Letterhead;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -27,11 +28,31 @@ final class ShowListPage {
   byte[] html(
       List<ListedShow> shows, PageTexts texts, String language, String origin, String find) {
     String items = items(shows, new ShowWords(texts, language));
+    Letterhead house = shows.getFirst().house();
+    String title = texts.text(language, "shows.title");
     return document.html(
         texts,
         language,
-        Map.of(),
-        Map.of("head", ShowData.script(shows, origin), "items", items, "find", find));
+        Map.of("title", house.name().isEmpty() ? title : house.name() + " · " + title),
+        Map.of(
+            "head",
+            ShowData.script(shows, origin),
+            "house",
+            letterhead(house),
+            "items",
+            items,
+            "find",
+            find));
+  }
+
+  private static String letterhead(Letterhead house) {
+    String logo =
+        house.logo().isEmpty()
+            ? ""
+            : "<img src=\"/v1/pictures/%s\" alt=\"\">".formatted(PageDocument.escape(house.logo()));
+    return logo.isEmpty() && house.name().isEmpty()
+        ? ""
+        : "<p class=\"house\">" + logo + PageDocument.escape(house.name()) + "</p>";
   }
 
   private static String items(List<ListedShow> shows, ShowWords words) {

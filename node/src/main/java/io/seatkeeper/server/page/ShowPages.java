@@ -90,6 +90,15 @@ final class ShowPages {
                     .orElse(null)));
   }
 
+  /** What search engines and shared links find in the head of an event's page. */
+  String head(HttpServerRequest request, @Nullable ListedShow show) {
+    String origin = OwnOrigin.of(request);
+    ShowWords words = new ShowWords(texts, VisitorLanguage.of(request));
+    return show == null
+        ? ""
+        : ShowData.preview(show, words, origin) + ShowData.script(List.of(show), origin);
+  }
+
   private void with(Consumer<List<ListedShow>> then) {
     Future.fromCompletionStage(list.shows(), Vertx.currentContext())
         .onComplete(read -> then.accept(read.succeeded() ? read.result() : List.of()));

@@ -47,7 +47,7 @@ public record Charge(
   }
 
   /** The same once its payment has a reference. */
-  Charge reserved(String reference) {
+  public Charge reserved(String reference) {
     return new Charge(name, mode, idempotencyId, currency, amount, reference, remainingMillis);
   }
 }

@@ -58,9 +58,7 @@ public final class LateNews implements PaymentNews, AutoCloseable {
     this.disputes = disputes;
     this.refunds = new RefundCheck(orders, settings);
     this.lost = new LostDisputes(orders);
-    for (PaymentProvider each : settings.providers().all()) {
-      listening.add(each.listen(this));
-    }
+    listening.addAll(settings.providers().listen(each -> each.listen(this)));
   }
 
   @Override

@@ -8,7 +8,6 @@ import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.problem.Problems;
-import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
@@ -39,7 +38,7 @@ final class PaymentTurns implements AutoCloseable {
   private final Providers providers;
   private final PaymentClock clock;
   private final Semaphore slots;
-  private final Map<Mode, PaymentLine> lines = new EnumMap<>(Mode.class);
+  private final Map<Mode, PaymentLine> lines = new ConcurrentHashMap<>();
   private final Map<OrderName, Place> places = new ConcurrentHashMap<>();
   private volatile boolean closed;
 
@@ -53,12 +52,16 @@ final class PaymentTurns implements AutoCloseable {
     this.providers = providers;
     this.clock = clock;
     this.slots = new Semaphore(mostUnderWay);
-    for (Mode mode : Mode.values()) {
-      PaymentProvider provider = providers.of(mode);
-      if (provider != null && !provider.pace().isZero()) {
-        lines.put(mode, new PaymentLine(() -> provider.pace().toNanos(), this::isOpen, clock));
-      }
-    }
+  }
+
+  private long paceNanos(Mode mode) {
+    PaymentProvider provider = providers.of(mode);
+    return provider == null ? 0 : provider.pace().toNanos();
+  }
+
+  /** Whether buyers stand in line anywhere: the owner may choose such a provider at any time. */
+  private boolean hasLines() {
+    return paceNanos(Mode.TEST) > 0 || paceNanos(Mode.LIVE) > 0;
   }
 
   /** An order's turn to pay, which may be still to come; whoever has it gives it back. */
@@ -122,7 +125,7 @@ final class PaymentTurns implements AutoCloseable {
    */
   Turn take(OrderName name, @Nullable Card card, String approval) {
     Turn turn = new Turn(name, approval);
-    if (!closed && card != null && !lines.isEmpty()) {
+    if (!closed && card != null && hasLines()) {
       Ordered ordered = orders.find(name);
       if (ordered != null && lineOf(ordered) != null) {
         if (approval.isEmpty()) {
@@ -141,7 +144,10 @@ final class PaymentTurns implements AutoCloseable {
   /** The line for an order's payment; null where there is none, or nothing to be paid. */
   private @Nullable PaymentLine lineOf(Ordered ordered) {
     boolean payable = ordered.order().state() == OrderState.OPEN && !ordered.order().isFree();
-    return payable ? lines.get(ordered.mode()) : null;
+    return payable && !closed && paceNanos(ordered.mode()) > 0
+        ? lines.computeIfAbsent(
+            ordered.mode(), mode -> new PaymentLine(() -> paceNanos(mode), this::isOpen, clock))
+        : null;
   }
 
   /** Takes the last place of the line; whoever had a turn before needs no other one. */
@@ -241,7 +247,7 @@ final class PaymentTurns implements AutoCloseable {
 
   /** The line before an order's payment; null when it takes no time worth speaking of. */
   @Nullable LineAhead ahead(OrderName name) {
-    Ordered ordered = lines.isEmpty() ? null : orders.find(name);
+    Ordered ordered = hasLines() ? orders.find(name) : null;
     PaymentLine line = ordered == null ? null : lineOf(ordered);
     Place place = places.get(name);
     if (ordered == null || line == null || (place == null && isBegun(name, ordered))) {

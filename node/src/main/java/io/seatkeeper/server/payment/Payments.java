@@ -78,15 +78,13 @@ public final class Payments implements AutoCloseable {
   Payments(OrderSteps orders, PaymentSettings settings, PaymentClock clock) {
     this.orders = orders;
     this.providers = settings.providers();
-    this.calls = new ProviderCalls(settings.answer());
+    this.calls = new ProviderCalls(settings);
     this.differences = new DifferencePayments(orders, calls, this::take);
     this.refunds = new Refunds(orders, providers, calls, this::take);
     this.returned = new RefundCheck(orders, settings);
     this.turns = new PaymentTurns(orders, providers, settings.mostUnderWay(), clock);
     this.flights = new PaymentFlights(turns, this::buy);
-    for (PaymentProvider each : providers.all()) {
-      listening.add(each.listen(this::lookAfter));
-    }
+    listening.addAll(providers.listen(each -> each.listen(this::lookAfter)));
   }
 
   /** Payments that somebody waits for now. */

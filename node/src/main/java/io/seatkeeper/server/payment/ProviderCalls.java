@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
  * Calls of providers, each within a bound of time: whatever does not come back by then, or breaks,
  * is unanswered.
  */
-record ProviderCalls(Duration bound) {
+record ProviderCalls(PaymentSettings settings) {
   <T extends @Nullable Object> T ask(Callable<T> call) throws InterruptedException {
+    Duration bound = settings.providers().answer(settings.answer());
     FutureTask<T> task = new FutureTask<>(call);
     Thread.ofVirtual().name("payment-provider").start(task);
     try {

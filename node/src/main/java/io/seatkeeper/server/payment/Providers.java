@@ -3,21 +3,37 @@ package io.seatkeeper.server.payment;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
-import java.util.ArrayList;
+import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.BinaryOperator;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's payment providers, by the mode of the workspace that asks.
- *
- * @param test of test workspaces; null for none
- * @param live of live workspaces; null for none, so that their shops take the money themselves
+ * A node's payment providers, by the mode of the workspace that asks. Where the node was started
+ * with none of its own, the owner can choose one.
  */
-public record Providers(@Nullable PaymentProvider test, @Nullable PaymentProvider live) {
-  public Providers {
+public final class Providers {
+  private final @Nullable PaymentProvider test;
+  private final @Nullable PaymentProvider live;
+  private final ProviderChoice testChoice = new ProviderChoice();
+  private final ProviderChoice liveChoice = new ProviderChoice();
+
+  /**
+   * Those that a node is started with.
+   *
+   * @param test of test workspaces; null for none
+   * @param live of live workspaces; null for none, so that their shops take the money themselves
+   */
+  public Providers(@Nullable PaymentProvider test, @Nullable PaymentProvider live) {
     if (live instanceof TestProvider) {
       throw new IllegalArgumentException("the test provider takes no money: not for live");
     }
+    this.test = test;
+    this.live = live;
   }
 
   /** The built-in test provider, and none for live workspaces. */
@@ -33,20 +49,65 @@ public record Providers(@Nullable PaymentProvider test, @Nullable PaymentProvide
             + " says so with its secret key: confirmation, then payments.");
   }
 
+  /** The one of test workspaces; null for none. */
+  public @Nullable PaymentProvider test() {
+    return of(Mode.TEST);
+  }
+
+  /** The one of live workspaces; null for none. */
+  public @Nullable PaymentProvider live() {
+    return of(Mode.LIVE);
+  }
+
   /** Each provider once. */
   public List<PaymentProvider> all() {
-    List<PaymentProvider> all = new ArrayList<>();
-    if (test != null) {
-      all.add(test);
-    }
-    if (live != null) {
-      all.add(live);
-    }
-    return all;
+    return Stream.of(test(), live()).filter(Objects::nonNull).toList();
   }
 
   /** The provider for a mode; null when there is none. */
   public @Nullable PaymentProvider of(Mode mode) {
+    ProviderChoice.Chosen chosen = choice(mode).chosen();
+    return chosen == null || isFixed(mode) ? given(mode) : chosen.provider();
+  }
+
+  /** Whether the node was started with a provider that takes cards: then no other is chosen. */
+  public boolean isFixed(Mode mode) {
+    return mode == Mode.LIVE ? live != null : test != null && test.cardForm() != null;
+  }
+
+  /** Where the owner's provider for a mode stands. */
+  public ProviderChoice choice(Mode mode) {
+    return mode == Mode.TEST ? testChoice : liveChoice;
+  }
+
+  /** Tells all providers, also those to come, when they are to ask their services by themselves. */
+  public void follow(Lookout lookout) {
+    given().forEach(provider -> provider.follow(lookout));
+    testChoice.follow(lookout);
+    liveChoice.follow(lookout);
+  }
+
+  /** Listens to all providers, also to those to come. */
+  List<PaymentProvider.Listening> listen(
+      Function<PaymentProvider, PaymentProvider.Listening> begin) {
+    return Stream.concat(
+            given().map(begin), Stream.of(testChoice.listen(begin), liveChoice.listen(begin)))
+        .toList();
+  }
+
+  /** How long a call may take: a chosen provider may need longer than the node's own. */
+  Duration answer(Duration usual) {
+    return Stream.of(testChoice.chosen(), liveChoice.chosen())
+        .filter(Objects::nonNull)
+        .map(ProviderChoice.Chosen::answer)
+        .reduce(usual, BinaryOperator.maxBy(Comparator.naturalOrder()));
+  }
+
+  private @Nullable PaymentProvider given(Mode mode) {
     return mode == Mode.TEST ? test : live;
+  }
+
+  private Stream<PaymentProvider> given() {
+    return Stream.of(test, live).filter(Objects::nonNull);
   }
 }

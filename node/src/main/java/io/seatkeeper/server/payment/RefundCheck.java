@@ -26,7 +26,7 @@ final class RefundCheck {
   RefundCheck(OrderSteps orders, PaymentSettings settings) {
     this.orders = orders;
     this.providers = settings.providers();
-    this.calls = new ProviderCalls(settings.answer());
+    this.calls = new ProviderCalls(settings);
   }
 
   /** Compares a payment's refunds with those that its order knows. */

@@ -46,6 +46,15 @@ public final class OrderAccount {
    */
   public static List<Statement> statements(
       OrderView order, List<PaidTurn> turns, IntFunction<TaxRates> rates, boolean included) {
+    return changes(order, turns, rates, included).stream()
+        .filter(change -> !change.taxes().isEmpty())
+        .map(change -> new Statement(change.wallMillis(), joined(change.charges()), change.taxes()))
+        .toList();
+  }
+
+  /** The same charge by charge, and with the changes that changed no amount. */
+  public static List<Statement> changes(
+      OrderView order, List<PaidTurn> turns, IntFunction<TaxRates> rates, boolean included) {
     OrderAccount account = new OrderAccount(order, rates, included);
     OrderPast past = OrderPast.of(order, turns);
     account.pay(past);
@@ -94,15 +103,11 @@ public final class OrderAccount {
     state(turn.wallMillis(), changed);
   }
 
-  /** Tells a change, unless it changes no amount. */
   private void state(long wallMillis, List<PricePart> changed) {
     charges.addAll(changed);
     List<TaxSum> now = TaxSum.of(charges, included);
-    List<TaxSum> change = TaxSum.change(told, now);
-    if (!change.isEmpty()) {
-      statements.add(new Statement(wallMillis, joined(changed), change));
-      told = now;
-    }
+    statements.add(new Statement(wallMillis, changed, TaxSum.change(told, now)));
+    told = now;
   }
 
   /** Tickets and their fees, in an order that does not depend on what became of them. */
@@ -117,7 +122,8 @@ public final class OrderAccount {
           TaxRate rate = rates.apply(line.event()).ofTickets(line.ticketType());
           found.add(new PricePart(Kind.TICKET, line, rate, line.price(), quantity));
           if (line.fee() > 0) {
-            found.add(new PricePart(Kind.FEE, null, fees(line.event()), line.fee(), quantity));
+            found.add(
+                new PricePart(Kind.FEE, null, line, fees(line.event()), line.fee(), quantity));
           }
         });
     return found;

@@ -30,7 +30,9 @@ public final class TicketDocuments {
           @Nullable String key,
       @Says("The path of a page with them all, with the key.") @Nullable String link,
       @Says("The same as a link that works anywhere.") @Nullable String url,
-      @Says("Send it as after for more; absent at the end.") @Nullable String next) {}
+      @Says("Send it as after for more; absent at the end.") @Nullable String next,
+      @Says("What the house calls itself; absent where it has not said it.") @Nullable String house,
+      @Says("The name of the house's logo among the pictures.") @Nullable String logo) {}
 
   /** One person's ticket. Texts are empty where there is nothing to say. */
   @Json

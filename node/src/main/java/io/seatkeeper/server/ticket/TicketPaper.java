@@ -1,6 +1,8 @@
 package io.seatkeeper.server.ticket;
 
+import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.server.page.TicketWords;
+import io.seatkeeper.server.text.Letterhead;
 import io.seatkeeper.server.ticket.PaperPen.Style;
 import io.seatkeeper.server.ticket.TicketDocuments.Ticket;
 import io.seatkeeper.server.ticket.TicketDocuments.TicketShow;
@@ -19,13 +21,18 @@ import org.apache.pdfbox.pdmodel.PDDocumentInformation;
 import org.apache.pdfbox.pdmodel.PDPage;
 import org.apache.pdfbox.pdmodel.PDPageContentStream;
 import org.apache.pdfbox.pdmodel.common.PDRectangle;
+import org.apache.pdfbox.pdmodel.graphics.image.PDImageXObject;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Tickets as a PDF: three on a sheet of A4, to be cut apart, so that each person has one in the
- * usual size. Any printer makes them, at home and at a counter.
+ * Tickets as a PDF. Three on a sheet of A4, to be cut apart, come from any printer; one on a page
+ * of 80 mm comes from a counter's printer for receipts.
  */
 public final class TicketPaper {
+  private static final Logger LOG = LoggerFactory.getLogger(TicketPaper.class);
+
   private static final int ON_A_SHEET = 3;
   private static final float WIDTH = PDRectangle.A4.getWidth();
   private static final float HEIGHT = PDRectangle.A4.getHeight() / ON_A_SHEET;
@@ -37,20 +44,39 @@ public final class TicketPaper {
   private static final int BORDER_MODULES = 4;
   private static final float TEXT = WIDTH - 2 * MARGIN - CODE;
 
+  private static final float POINTS_A_MILLIMETRE = 72 / 25.4f;
+  private static final PDRectangle ROLL =
+      new PDRectangle(80 * POINTS_A_MILLIMETRE, 165 * POINTS_A_MILLIMETRE);
+
+  /** Such printers reach the middle 72 mm. */
+  private static final float ROLL_MARGIN = 5 * POINTS_A_MILLIMETRE;
+
+  private static final float LOGO_HEIGHT = 22;
+  private static final float MOST_LOGO_WIDTH = 88;
+
   private static final Style NAME = new Style(17, true, 0);
   private static final Style TIME = new Style(12, true, 0);
-  private static final Style PLAIN = new Style(10, false, 0.25f);
-  private static final Style LABEL = new Style(8, false, 0.35f);
   private static final Style PLACE = new Style(20, true, 0);
 
   private final TicketWords words;
+  private final Letterhead house;
 
-  public TicketPaper(TicketWords words) {
+  public TicketPaper(TicketWords words, Letterhead house) {
     this.words = words;
+    this.house = house;
   }
 
-  /** A document with valid tickets. */
+  /** A document of A4 with valid tickets. */
   public byte[] print(List<Ticket> tickets) {
+    return print(tickets, false);
+  }
+
+  /**
+   * A document with valid tickets.
+   *
+   * @param roll whether it is for a printer of receipts
+   */
+  public byte[] print(List<Ticket> tickets, boolean roll) {
     try (PDDocument document = new PDDocument()) {
       PDDocumentInformation about = new PDDocumentInformation();
       about.setTitle(
@@ -58,14 +84,19 @@ public final class TicketPaper {
       about.setCreator("Seatkeeper");
       document.setDocumentInformation(about);
       PaperLetters letters = new PaperLetters(document);
-      for (int first = 0; first < tickets.size(); first += ON_A_SHEET) {
-        PDPage sheet = new PDPage(PDRectangle.A4);
+      PDImageXObject logo = logo(document);
+      int onAPage = roll ? 1 : ON_A_SHEET;
+      for (int first = 0; first < tickets.size(); first += onAPage) {
+        PDPage sheet = new PDPage(roll ? ROLL : PDRectangle.A4);
         document.addPage(sheet);
         try (PDPageContentStream page = new PDPageContentStream(document, sheet)) {
-          int last = Math.min(first + ON_A_SHEET, tickets.size());
-          for (int at = first; at < last; at++) {
-            float top = PDRectangle.A4.getHeight() - (at - first) * HEIGHT;
-            print(tickets.get(at), page, new PaperPen(page, letters), top);
+          Printer printer = new Printer(page, new PaperPen(page, letters), logo, roll);
+          for (int at = first; at < Math.min(first + onAPage, tickets.size()); at++) {
+            if (roll) {
+              printer.onRoll(tickets.get(at));
+            } else {
+              printer.onSheet(tickets.get(at), PDRectangle.A4.getHeight() - (at - first) * HEIGHT);
+            }
           }
         }
       }
@@ -77,41 +108,17 @@ public final class TicketPaper {
     }
   }
 
-  private void print(Ticket ticket, PDPageContentStream page, PaperPen pen, float top)
-      throws IOException {
-    float bottom = top - HEIGHT;
-    if (bottom > 1) {
-      page.setStrokingColor(0.6f);
-      page.setLineWidth(0.5f);
-      page.setLineDashPattern(new float[] {4, 4}, 0);
-      page.moveTo(0, bottom);
-      page.lineTo(WIDTH, bottom);
-      page.stroke();
-      page.setLineDashPattern(new float[0], 0);
+  /** A picture that is broken keeps nobody from their tickets. */
+  private @Nullable PDImageXObject logo(PDDocument document) {
+    Bytes picture = house.picture();
+    try {
+      return picture == null
+          ? null
+          : PDImageXObject.createFromByteArray(document, picture.toArray(), house.logo());
+    } catch (IOException | RuntimeException e) {
+      LOG.warn("Tickets are printed without the logo, which cannot be read: {}", e.toString());
+      return null;
     }
-    printShow(ticket, pen, top - MARGIN);
-    printPlace(ticket, pen, bottom + MARGIN + 8);
-    printCode(ticket, page, pen, top - (HEIGHT - CODE) / 2 + 8);
-  }
-
-  private void printShow(Ticket ticket, PaperPen pen, float top) throws IOException {
-    TicketShow show = ticket.show();
-    ZoneId zone = ZoneId.of(show.timeZone());
-    float y = pen.wrap(ticket.eventName(), MARGIN, top, NAME, TEXT, 2);
-    y = pen.wrap(show.subtitle(), MARGIN, y, PLAIN, TEXT, 1) - 4;
-    Instant starts = time(show.startsAt());
-    if (starts != null) {
-      y = pen.wrap(words.starts(starts, zone), MARGIN, y, TIME, TEXT, 2);
-    }
-    Instant doors = time(show.doorsAt());
-    if (doors != null) {
-      y = pen.wrap(words.doors(doors, zone), MARGIN, y, PLAIN, TEXT, 1);
-    }
-    String house =
-        Stream.of(show.house(), show.street(), show.town())
-            .filter(part -> !part.isEmpty())
-            .collect(Collectors.joining(", "));
-    pen.wrap(house, MARGIN, y, PLAIN, TEXT, 2);
   }
 
   private static @Nullable Instant time(@Nullable String text) {
@@ -121,48 +128,128 @@ public final class TicketPaper {
   /** A part of a place's name with what it is. */
   private record Part(String label, String name) {}
 
-  private void printPlace(Ticket ticket, PaperPen pen, float bottom) throws IOException {
-    String type =
-        ticket.ticketTypeName().isEmpty() ? ticket.categoryName() : ticket.ticketTypeName();
-    List<Part> parts = new ArrayList<>();
-    for (Part part :
-        List.of(
-            new Part(words.entrance(), ticket.entrance()),
-            new Part(words.section(), ticket.section()),
-            new Part(words.row(), ticket.row()),
-            new Part(words.place(ticket.kind()), ticket.seat()))) {
-      if (pen.canWrite(part.name)) {
-        parts.add(part);
-      }
-    }
-    float room = (TEXT - 14 * (parts.size() - 1)) / parts.size();
-    float x = MARGIN;
-    for (Part part : parts) {
-      float label = pen.write(part.label, x, bottom + 44, LABEL, room);
-      x += Math.max(label, pen.write(part.name, x, bottom + 22, PLACE, room)) + 14;
-    }
-    pen.write(type, MARGIN, bottom, PLAIN, TEXT);
-  }
+  /** Prints on one page. */
+  private final class Printer {
+    private final PDPageContentStream page;
+    private final PaperPen pen;
+    private final @Nullable PDImageXObject logo;
+    private final float left;
+    private final float width;
+    private final Style plain;
+    private final Style label;
 
-  private void printCode(Ticket ticket, PDPageContentStream page, PaperPen pen, float top)
-      throws IOException {
-    String digits = ticket.code();
-    if (digits == null) {
-      throw new IllegalArgumentException("ticket " + ticket.number() + " is not valid");
+    /** Printers for receipts know no grey. */
+    Printer(PDPageContentStream page, PaperPen pen, @Nullable PDImageXObject logo, boolean roll) {
+      this.page = page;
+      this.pen = pen;
+      this.logo = logo;
+      this.left = roll ? ROLL_MARGIN : MARGIN;
+      this.width = roll ? ROLL.getWidth() - 2 * ROLL_MARGIN : TEXT;
+      this.plain = new Style(10, false, roll ? 0 : 0.25f);
+      this.label = new Style(8, false, roll ? 0 : 0.35f);
     }
-    CodePicture picture = CodePicture.of(digits);
-    float module = CODE / (picture.size() + 2 * BORDER_MODULES);
-    float left = WIDTH - MARGIN / 2 - CODE;
-    page.setNonStrokingColor(0f);
-    for (CodePicture.Bar bar : picture.bars()) {
-      page.addRect(
-          left + (BORDER_MODULES + bar.x()) * module,
-          top - (BORDER_MODULES + bar.y() + 1) * module,
-          bar.length() * module,
-          module);
+
+    void onSheet(Ticket ticket, float top) throws IOException {
+      float bottom = top - HEIGHT;
+      if (bottom > 1) {
+        page.setStrokingColor(0.6f);
+        page.setLineWidth(0.5f);
+        page.setLineDashPattern(new float[] {4, 4}, 0);
+        page.moveTo(0, bottom);
+        page.lineTo(WIDTH, bottom);
+        page.stroke();
+        page.setLineDashPattern(new float[0], 0);
+      }
+      show(ticket, house(top - MARGIN + 8) - 8);
+      place(ticket, bottom + MARGIN + 8);
+      code(ticket, WIDTH - MARGIN / 2 - CODE, top - (HEIGHT - CODE) / 2 + 8);
     }
-    page.fill();
-    String number = ticket.test() ? ticket.number() + " · " + words.test() : ticket.number();
-    pen.write(number, left + BORDER_MODULES * module, top - CODE - 4, PLAIN, CODE);
+
+    void onRoll(Ticket ticket) throws IOException {
+      float below = show(ticket, house(ROLL.getHeight() - ROLL_MARGIN) - 6) - 60;
+      place(ticket, below);
+      code(ticket, (ROLL.getWidth() - CODE) / 2, below - 6);
+    }
+
+    /** Answers where the next thing may begin. */
+    private float house(float top) throws IOException {
+      if (logo == null && house.name().isEmpty()) {
+        return top;
+      }
+      float taken = 0;
+      if (logo != null) {
+        float scale = Math.min(LOGO_HEIGHT / logo.getHeight(), MOST_LOGO_WIDTH / logo.getWidth());
+        float height = logo.getHeight() * scale;
+        page.drawImage(
+            logo, left, top - (LOGO_HEIGHT + height) / 2, logo.getWidth() * scale, height);
+        taken = logo.getWidth() * scale + 8;
+      }
+      pen.write(house.name(), left + taken, top - LOGO_HEIGHT / 2 - 3.5f, plain, width - taken);
+      return top - LOGO_HEIGHT;
+    }
+
+    /** Answers where the next thing may begin. */
+    private float show(Ticket ticket, float top) throws IOException {
+      TicketShow show = ticket.show();
+      ZoneId zone = ZoneId.of(show.timeZone());
+      float y = pen.wrap(ticket.eventName(), left, top, NAME, width, 2);
+      y = pen.wrap(show.subtitle(), left, y, plain, width, 1) - 4;
+      Instant starts = time(show.startsAt());
+      if (starts != null) {
+        y = pen.wrap(words.starts(starts, zone), left, y, TIME, width, 2);
+      }
+      Instant doors = time(show.doorsAt());
+      if (doors != null) {
+        y = pen.wrap(words.doors(doors, zone), left, y, plain, width, 1);
+      }
+      String venue =
+          Stream.of(show.house(), show.street(), show.town())
+              .filter(part -> !part.isEmpty())
+              .collect(Collectors.joining(", "));
+      return pen.wrap(venue, left, y, plain, width, 2);
+    }
+
+    private void place(Ticket ticket, float bottom) throws IOException {
+      String type =
+          ticket.ticketTypeName().isEmpty() ? ticket.categoryName() : ticket.ticketTypeName();
+      List<Part> parts = new ArrayList<>();
+      for (Part part :
+          List.of(
+              new Part(words.entrance(), ticket.entrance()),
+              new Part(words.section(), ticket.section()),
+              new Part(words.row(), ticket.row()),
+              new Part(words.place(ticket.kind()), ticket.seat()))) {
+        if (pen.canWrite(part.name)) {
+          parts.add(part);
+        }
+      }
+      float room = (width - 14 * (parts.size() - 1)) / parts.size();
+      float x = left;
+      for (Part part : parts) {
+        float above = pen.write(part.label, x, bottom + 44, label, room);
+        x += Math.max(above, pen.write(part.name, x, bottom + 22, PLACE, room)) + 14;
+      }
+      pen.write(type, left, bottom, plain, width);
+    }
+
+    private void code(Ticket ticket, float x, float top) throws IOException {
+      String digits = ticket.code();
+      if (digits == null) {
+        throw new IllegalArgumentException("ticket " + ticket.number() + " is not valid");
+      }
+      CodePicture picture = CodePicture.of(digits);
+      float module = CODE / (picture.size() + 2 * BORDER_MODULES);
+      page.setNonStrokingColor(0f);
+      for (CodePicture.Bar bar : picture.bars()) {
+        page.addRect(
+            x + (BORDER_MODULES + bar.x()) * module,
+            top - (BORDER_MODULES + bar.y() + 1) * module,
+            bar.length() * module,
+            module);
+      }
+      page.fill();
+      String number = ticket.test() ? ticket.number() + " · " + words.test() : ticket.number();
+      pen.write(number, x + BORDER_MODULES * module, top - CODE - 4, plain, CODE);
+    }
   }
 }

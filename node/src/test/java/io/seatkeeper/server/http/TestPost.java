@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** A mail server of this process, on loopback, and what it received. */
@@ -78,6 +79,21 @@ public final class TestPost implements AutoCloseable {
     return TestServer.start(
         TestServer.config(directory).withMail(settings("https://tickets.example")),
         TestWebhook.settings());
+  }
+
+  /** The same, whose owner has named it: the configuration has no word of mail. */
+  public TestServer connectedServerIn(Path directory) {
+    TestServer node = TestServer.start(TestServer.config(directory), TestWebhook.settings());
+    TestShop.sound(node.send("PUT", "/v1/connections/mail", node.secretKey(), account(), Map.of()));
+    return node;
+  }
+
+  /** What an owner says to name it. */
+  String account() {
+    return """
+    {"host":"%s","port":%d,"security":"none","from":"tickets@example.org"}
+    """
+        .formatted(HOST, port());
   }
 
   /** The letters it has; those to one address are in the order in which they came. */

@@ -6,7 +6,9 @@ import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.ask.SetupListener;
+import io.seatkeeper.server.api.setup.OutsideSettings;
 import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.certificate.AcmeSettings;
 import io.seatkeeper.server.exchange.HttpBounds;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.json.Json;
@@ -38,6 +40,10 @@ public final class TestServer implements AutoCloseable {
   private static final String CROWDED = "More people come than this node lets in.";
   private static final long PATIENCE_NANOS = Duration.ofSeconds(60).toNanos();
   private static final long PAUSE_NANOS = Duration.ofMillis(100).toNanos();
+
+  /** Whatever a test's owner connects, nothing leaves this machine. */
+  private static final OutsideSettings NOTHING_OUTSIDE =
+      new OutsideSettings("http://127.0.0.1:9", AcmeSettings.OFF);
 
   private final SeatkeeperServer server;
   private final WorkspaceKeys keys;
@@ -76,7 +82,8 @@ public final class TestServer implements AutoCloseable {
       PaymentSettings payments) {
     try {
       SeatkeeperServer server =
-          SeatkeeperServer.start(config, steps, movesEveryMillis, setups, payments);
+          SeatkeeperServer.start(
+              config, steps, movesEveryMillis, setups, payments, NOTHING_OUTSIDE);
       return new TestServer(server, Objects.requireNonNull(server.freshKeys()));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -97,7 +104,7 @@ public final class TestServer implements AutoCloseable {
   /** Another node of this one's cluster, or one that goes on with what this one has left. */
   TestServer joinedBy(ServerConfig config, PaymentSettings payments) {
     try {
-      return new TestServer(SeatkeeperServer.start(config, payments), keys);
+      return new TestServer(SeatkeeperServer.start(config, payments, NOTHING_OUTSIDE), keys);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

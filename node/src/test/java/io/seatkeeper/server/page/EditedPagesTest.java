@@ -36,7 +36,7 @@ class EditedPagesTest {
           ShowList.NONE,
           new PageTexts(),
           new PageSale(Providers.builtIn(), false),
-          false);
+          () -> false);
   @TempDir private Path folder;
   private int port;
 

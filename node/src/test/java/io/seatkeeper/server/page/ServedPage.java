@@ -35,7 +35,7 @@ final class ServedPage implements AutoCloseable {
             ShowList.NONE,
             new PageTexts(),
             new PageSale(Providers.builtIn(), false),
-            false);
+            () -> false);
     this.port =
         vertx
             .createHttpServer()

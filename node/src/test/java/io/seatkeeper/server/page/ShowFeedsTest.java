@@ -3,6 +3,7 @@ package io.seatkeeper.server.page;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.server.text.Letterhead;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -33,7 +34,8 @@ class ShowFeedsTest {
             "",
             true,
             CREATED,
-            CREATED.plusSeconds(90));
+            CREATED.plusSeconds(90),
+            Letterhead.NONE);
 
     String calendar =
         new String(ShowFeeds.calendar(List.of(moved), "https://tickets.example"), UTF_8);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.server.auth.HoldTokens;
 import io.seatkeeper.server.page.PageTexts;
 import io.seatkeeper.server.page.TicketWords;
+import io.seatkeeper.server.text.Letterhead;
 import io.seatkeeper.server.ticket.TicketDocuments.Ticket;
 import io.seatkeeper.server.ticket.TicketDocuments.TicketShow;
 import java.awt.Font;
@@ -60,7 +61,7 @@ class TicketPaperTest {
 
   private static ReadPaper print(String language, Ticket... tickets) throws IOException {
     TicketWords words = new TicketWords(new PageTexts(), language);
-    return ReadPaper.of(new TicketPaper(words).print(List.of(tickets)));
+    return ReadPaper.of(new TicketPaper(words, Letterhead.NONE).print(List.of(tickets)));
   }
 
   @Test

@@ -35,7 +35,7 @@ class AccessTest {
   @BeforeAll
   static void ask() {
     post = TestPost.open();
-    server = post.serverIn(directory);
+    server = post.connectedServerIn(directory);
     description = ApiDescription.of(server);
     Map<String, List<Skeleton>> requests = new LinkedHashMap<>();
     for (Skeleton sound : Skeletons.in(server)) {

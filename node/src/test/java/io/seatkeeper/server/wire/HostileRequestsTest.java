@@ -59,7 +59,7 @@ class HostileRequestsTest {
   @Test
   void shouldAcceptTheRequestsThatAreSpoilt() throws IOException {
     try (TestPost post = TestPost.open();
-        TestServer server = post.serverIn(directory)) {
+        TestServer server = post.connectedServerIn(directory)) {
       int number = 0;
       for (Skeleton skeleton : Skeletons.in(server)) {
         Draft draft = new Draft(skeleton, "sound-" + number++);
@@ -75,7 +75,7 @@ class HostileRequestsTest {
   @Test
   void shouldRefuseEveryWrongRequestInWordsAndChangeNothing() throws IOException {
     try (TestPost post = TestPost.open();
-        TestServer server = post.serverIn(directory)) {
+        TestServer server = post.connectedServerIn(directory)) {
       List<Skeleton> skeletons = Skeletons.in(server);
       Map<Mutation, Integer> uses = new HashMap<>();
       Set<Route> routes = new HashSet<>();

@@ -50,7 +50,7 @@ class OpenApiTest {
   @BeforeAll
   static void start() {
     post = TestPost.open();
-    server = post.serverIn(directory);
+    server = post.connectedServerIn(directory);
     description = ApiDescription.of(server);
     sound = Skeletons.in(server);
   }

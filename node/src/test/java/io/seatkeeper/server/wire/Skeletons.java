@@ -69,6 +69,7 @@ final class Skeletons {
     skeletons.shows();
     new DoorSkeletons(server).each(skeletons::change);
     skeletons.ends();
+    SetupSkeletons.each(skeletons::change);
     return List.copyOf(skeletons.all);
   }
 
@@ -282,6 +283,10 @@ final class Skeletons {
         {"dates":[{"startsAt":"2099-03-06T19:30:00Z","key":"show-two"}],"sameSale":false}
         """,
         ShowRequests.Copies.class);
+    get("/v1/events/show/settlement");
+    get("/v1/events/show/settlement.xlsx?lang=de");
+    get("/v1/settlement?from=2000-01-01&until=2099-12-31&timeZone=UTC");
+    get("/v1/settlement.xlsx?from=2000-01-01&until=2099-12-31");
     get("/v1/seller");
     change(
         "PUT",

@@ -49,6 +49,17 @@ final class OpenOrderRules {
     markRules.checkUses(command);
     List<OrderLine> lines = new ArrayList<>();
     String currency = price(items, lines);
+    if (command.withoutFees()) {
+      lines.replaceAll(
+          line ->
+              new OrderLine(
+                  line.event(),
+                  line.object(),
+                  line.quantity(),
+                  line.ticketType(),
+                  line.price(),
+                  0));
+    }
     Refusal.when(
         command.payByLogMillis() <= shard.now, Rejection.MALFORMED_COMMAND, "payByLogMillis");
     for (OrderItem item : items) {
@@ -218,7 +229,7 @@ final class OpenOrderRules {
     long orderFee = 0;
     long total = 0;
     for (OrderLine line : lines) {
-      if (hasFees(line.price())) {
+      if (hasFees(line.price()) && !command.withoutFees()) {
         orderFee = Math.max(orderFee, selectionRules.event(line.event()).prices.feePerOrder());
       }
       total += (line.price() + line.fee()) * line.quantity();

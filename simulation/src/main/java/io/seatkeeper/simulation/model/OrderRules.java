@@ -54,7 +54,8 @@ final class OrderRules {
         switch (command) {
           case ProlongOrder prolong -> 10;
           case RecordRefundFailure failure -> 10;
-          case OpenOrder open -> open.code().equals(OrderCode.NONE) ? 3 : 10;
+          case OpenOrder open ->
+              open.withoutFees() ? 13 : open.code().equals(OrderCode.NONE) ? 3 : 10;
           case CorrectOrder correct -> 9;
           case RecordPayment payment -> payment.taken() != 0 ? 9 : payment.evenSecond() ? 5 : 3;
           case RecordRefund refund -> refund.payment().isEmpty() && refund.amount() == 0 ? 3 : 5;

@@ -98,7 +98,9 @@ final class OrderCommands {
             payBy,
             dice.chance(99) ? "idem-" + orders : "x".repeat(129),
             caller(),
-            marks.code(event));
+            marks.code(event),
+            // By the count, so that the dice fall as they did for older seeds.
+            orders % 7 == 0);
     if (opened.size() == REMEMBERED) {
       opened.remove(dice.between(0, REMEMBERED - 1));
     }
@@ -117,7 +119,8 @@ final class OrderCommands {
         clock.logMillis() + dice.between(300, 15_000),
         kind == 3 ? "another" : earlier.idempotencyId(),
         caller(),
-        dice.chance(95) ? earlier.code() : OrderCode.NONE);
+        dice.chance(95) ? earlier.code() : OrderCode.NONE,
+        earlier.withoutFees());
   }
 
   private List<OrderItem> items(EventView event, long token) {

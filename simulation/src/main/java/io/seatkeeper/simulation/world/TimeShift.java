@@ -43,7 +43,8 @@ public final class TimeShift {
               open.payByLogMillis() + millis,
               open.idempotencyId(),
               open.caller(),
-              open.code());
+              open.code(),
+              open.withoutFees());
       case ProlongOrder prolong ->
           new ProlongOrder(prolong.event(), prolong.order(), prolong.payByLogMillis() + millis);
       default -> command;

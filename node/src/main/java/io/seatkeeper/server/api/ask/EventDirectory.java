@@ -247,6 +247,13 @@ public final class EventDirectory implements AutoCloseable {
     exchange.offload(() -> keys.stream().map(this::find).toList(), then);
   }
 
+  /** Reads all events again: the page may sell others by now, as somebody else takes cards. */
+  public void readAgain() {
+    deletions.incrementAndGet();
+    known.clear();
+    shards.ofEvents().forEach(this::readAll);
+  }
+
   /** Forgets an event that turned out to be gone. */
   public void forget(KnownEvent event) {
     known.remove(event.key(), event);

@@ -3,6 +3,7 @@ package io.seatkeeper.server.api.ask;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.exchange.TrustedProxies;
+import io.seatkeeper.server.mail.MailChoice;
 import io.seatkeeper.server.metrics.Meters;
 import io.seatkeeper.server.payment.PageSale;
 import io.seatkeeper.server.payment.PaymentSettings;
@@ -14,6 +15,7 @@ import io.seatkeeper.server.people.PeopleBook;
  * @param people what is kept about buyers
  * @param setups hears how charts and events come to be
  * @param money who takes buyers' money, and how
+ * @param mail how buyers get mail
  * @param proxies whose word is taken for the address behind them
  * @param signedBuyers whether live workspaces sell to those only whom their shops have signed
  */
@@ -23,6 +25,7 @@ public record Ground(
     Meters meters,
     SetupListener setups,
     PaymentSettings money,
+    MailChoice mail,
     PageSale pageSale,
     EventDirectory events,
     PastEvents past,
@@ -39,6 +42,7 @@ public record Ground(
       Meters meters,
       SetupListener setups,
       PaymentSettings money,
+      MailChoice mail,
       TrustedProxies proxies,
       boolean signedBuyers) {
     PageSale pageSale = new PageSale(money.providers(), signedBuyers);
@@ -49,6 +53,7 @@ public record Ground(
         meters,
         setups,
         money,
+        mail,
         pageSale,
         events,
         new PastEvents(shards, events),

@@ -38,7 +38,12 @@ public final class EventAnswers {
               "Seats sold to an order while another had them, as this node has seen since it was"
                   + " started: 0.")
           long soldTwice,
-      EventRules settings) {}
+      EventRules settings,
+      @Says(value = "When its show begins; absent when nobody has said it.", format = "date-time")
+          @Nullable String startsAt,
+      @Says("In which that time is told.") @Nullable String timeZone,
+      @Says("True when its show does not take place; otherwise absent.")
+          @Nullable Boolean calledOff) {}
 
   /** An event as it stands, in places, in money, and as it went on this node. */
   @Json

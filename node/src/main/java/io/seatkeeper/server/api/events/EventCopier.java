@@ -36,6 +36,7 @@ import io.seatkeeper.server.api.terms.CodeBook;
 import io.seatkeeper.server.api.terms.KeptCodes;
 import io.seatkeeper.server.api.terms.NewSchedule;
 import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.moves.Asker;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
@@ -47,6 +48,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -182,6 +184,26 @@ public final class EventCopier {
     return new Copied(copies);
   }
 
+  /**
+   * Makes a draft in another workspace of an event that was deleted, under the key that it had.
+   * Repeats harmlessly. That workspace has its chart and its papers already.
+   *
+   * @param known the number of the draft, where an earlier try has made it; otherwise 0
+   * @return the number of the draft
+   */
+  public int remake(Shard shard, int deleted, String workspace, int known)
+      throws InterruptedException {
+    Original original =
+        shard.read(view -> Original.of(Objects.requireNonNull(view.event(deleted))));
+    String group = EventDirectory.groupOf(original.key);
+    EventPlaces.Place place =
+        places.prepare(workspace, group, original.chart, original.chartVersion);
+    Asker steps = places.asker();
+    int number = known == 0 ? create(steps, place, original, workspace, original.key) : known;
+    furnish(steps, place.shard(), original, number);
+    return number;
+  }
+
   /** What the keys of all dates of a run have in common. */
   static String runOf(String key) {
     return key.replaceFirst("([.-]" + DATE + ")+$", "");
@@ -216,7 +238,7 @@ public final class EventCopier {
   }
 
   /** The steps that make one event, each under a key of its own. */
-  private final class Steps {
+  private final class Steps implements Asker {
     private final Exchange exchange;
     private final String group;
     private int next;
@@ -227,7 +249,8 @@ public final class EventCopier {
       this.next = first;
     }
 
-    Reply take(Shard shard, Command command) throws InterruptedException {
+    @Override
+    public Reply ask(Shard shard, Command command) throws InterruptedException {
       Reply reply =
           sender.sendAndWait(
               shard, null, new Request(command, exchange.requestKey(group, null, next++)));
@@ -241,34 +264,46 @@ public final class EventCopier {
     EventPlaces.Place place =
         places.prepare(original.workspace, steps.group, original.chart, original.chartVersion);
     Shard shard = place.shard();
+    int number = create(steps, place, original, original.workspace, key);
+    if (!coded.equals(KeptCodes.NONE)) {
+      // Before there are prices: not everybody is to see those for members.
+      codes.change(original.workspace, key, kept -> kept.equals(KeptCodes.NONE) ? coded : kept);
+    }
+    furnish(steps, shard, original, number);
+    SaleSchedule schedule = original.sale.schedule();
+    if (sameSale && !schedule.equals(SaleSchedule.NONE)) {
+      steps.ask(shard, new ScheduleSale(number, schedule));
+    }
+    if (sameSale && original.sale.state() == SaleState.ON_SALE) {
+      steps.ask(shard, new SetSaleState(number, SaleState.ON_SALE));
+    }
+    return number;
+  }
+
+  private static int create(
+      Asker steps, EventPlaces.Place place, Original original, String workspace, String key)
+      throws InterruptedException {
     CreateEvent create =
         new CreateEvent(
-            original.workspace,
+            workspace,
             key,
             original.name,
             original.chart,
             place.chartVersion(),
             original.settings,
             true);
-    int number = ((EventCreated) steps.take(shard, create).outcome()).event();
-    if (!coded.equals(KeptCodes.NONE)) {
-      // Before there are prices: not everybody is to see those for members.
-      codes.change(original.workspace, key, kept -> kept.equals(KeptCodes.NONE) ? coded : kept);
-    }
+    return ((EventCreated) steps.ask(place.shard(), create).outcome()).event();
+  }
+
+  /** Gives an event the prices of another, and what was decided about its places. */
+  private static void furnish(Asker steps, Shard shard, Original original, int number)
+      throws InterruptedException {
     if (!original.prices.equals(Prices.FREE)) {
-      steps.take(shard, new SetPrices(number, original.prices));
+      steps.ask(shard, new SetPrices(number, original.prices));
     }
     for (int from = 0; from < original.updates.size(); from += Limits.OBJECTS_PER_COMMAND) {
       int to = Math.min(from + Limits.OBJECTS_PER_COMMAND, original.updates.size());
-      steps.take(shard, new UpdateObjects(number, original.updates.subList(from, to)));
+      steps.ask(shard, new UpdateObjects(number, original.updates.subList(from, to)));
     }
-    SaleSchedule schedule = original.sale.schedule();
-    if (sameSale && !schedule.equals(SaleSchedule.NONE)) {
-      steps.take(shard, new ScheduleSale(number, schedule));
-    }
-    if (sameSale && original.sale.state() == SaleState.ON_SALE) {
-      steps.take(shard, new SetSaleState(number, SaleState.ON_SALE));
-    }
-    return number;
   }
 }

@@ -24,6 +24,8 @@ import io.seatkeeper.server.api.events.EventAnswers.Event;
 import io.seatkeeper.server.api.events.EventAnswers.EventRules;
 import io.seatkeeper.server.api.events.EventAnswers.Events;
 import io.seatkeeper.server.api.houses.EventCharts;
+import io.seatkeeper.server.api.shows.ShowTimes;
+import io.seatkeeper.server.api.shows.ShowsPart;
 import io.seatkeeper.server.api.terms.SaleDocuments;
 import io.seatkeeper.server.exchange.Access;
 import io.seatkeeper.server.exchange.Answer;
@@ -68,6 +70,7 @@ public final class EventEndpoints {
   private final SaleWitness witness;
   private final DeletedPapers papers;
   private final PaperFolder<AskedOfBuyers> asked;
+  private final ShowsPart shows;
 
   public EventEndpoints(
       ShardRouter shards,
@@ -76,7 +79,9 @@ public final class EventEndpoints {
       SetupListener setups,
       SaleWitness witness,
       DeletedPapers papers,
-      PaperFolder<AskedOfBuyers> asked) {
+      PaperFolder<AskedOfBuyers> asked,
+      ShowsPart shows) {
+    this.shows = shows;
     this.papers = papers;
     this.asked = asked;
     this.shards = shards;
@@ -240,7 +245,12 @@ public final class EventEndpoints {
   }
 
   private Event described(Seen seen, String workspace, Mode mode) {
-    return seen.described(mode, witness, asked.of(workspace, seen.key()).record());
+    return seen.described(
+        mode,
+        witness,
+        asked.of(workspace, seen.key()).record(),
+        ShowTimes.of(shows.book.of(workspace, seen.key()).record()),
+        shows.calledOff.of(workspace, seen.key()) != null);
   }
 
   private static Seen seen(Shard shard, int number, String key) {
@@ -291,7 +301,9 @@ public final class EventEndpoints {
           event.settings());
     }
 
-    Event described(Mode mode, SaleWitness witness, AskedOfBuyers asked) {
+    Event described(
+        Mode mode, SaleWitness witness, AskedOfBuyers asked, ShowTimes times, boolean calledOff) {
+      Instant starts = times.starts();
       return new Event(
           key,
           name,
@@ -307,7 +319,10 @@ public final class EventEndpoints {
           SaleDocuments.word(saleState),
           saleStopped,
           witness.soldTwice(number),
-          EventRules.of(settings, asked.mailOptional()));
+          EventRules.of(settings, asked.mailOptional()),
+          starts == null ? null : starts.toString(),
+          starts == null ? null : times.zone().getId(),
+          calledOff ? true : null);
     }
   }
 }

@@ -33,6 +33,11 @@ public final class EventPlaces {
     this.copies = new ShardCopies(asker);
   }
 
+  /** Sends commands that repeat harmlessly. */
+  Asker asker() {
+    return asker;
+  }
+
   /** Where an event is to be created, pinned to a version of its chart. */
   record Place(Shard shard, int chartVersion) {}
 

@@ -15,6 +15,9 @@ import java.util.List;
 
 /** Events as a whole, with all that other parts keep about them. */
 public final class EventsPart extends ApiPart {
+  public final EventCopier copier;
+  public final DeletedPapers deleted;
+
   /**
    * @param others all parts below: what they keep about events is copied and goes with them
    */
@@ -25,15 +28,22 @@ public final class EventsPart extends ApiPart {
     Sender sender = ground.sender();
     SetupListener setups = ground.setups();
     List<EventPapers> papers = others.stream().flatMap(each -> each.papers().stream()).toList();
-    DeletedPapers deleted = new DeletedPapers(shards, events, sender, papers);
+    deleted = new DeletedPapers(shards, events, sender, papers);
     repeats(deleted::start);
     answers(
         new EventEndpoints(
-                shards, events, sender, setups, ground.meters().witness(), deleted, part.asked)
+                shards,
+                events,
+                sender,
+                setups,
+                ground.meters().witness(),
+                deleted,
+                part.asked,
+                shows)
             .routes());
     answers(new DeletionEndpoints(shards, events, sender, shows.book, deleted).routes());
     answers(new SaleEndpoints(events, sender, terms.sales).routes());
-    EventCopier copier =
+    copier =
         new EventCopier(
             new EventPlaces(shards, sender, setups),
             sender,
@@ -41,8 +51,7 @@ public final class EventsPart extends ApiPart {
             shows.book,
             terms.codes,
             papers);
-    answers(
-        new ShowEndpoints(events, shows.book, shows.calledOff, shows.pictures, copier).routes());
+    answers(new ShowEndpoints(events, shows, copier).routes());
     answers(new OtherDates(shards, part.orders, shows.book, shows.calledOff).route());
     answers(new ReportEndpoint(ground.past()).routes());
     answers(new AuditEndpoint(events, shards).routes());

@@ -8,12 +8,16 @@ import io.seatkeeper.server.api.ask.PaperFolder.Kept;
 import io.seatkeeper.server.api.shows.CallOffBook;
 import io.seatkeeper.server.api.shows.CallOffDocuments.CalledOff;
 import io.seatkeeper.server.api.shows.PictureBook;
+import io.seatkeeper.server.api.shows.ProfileBook;
+import io.seatkeeper.server.api.shows.ShowBoard;
 import io.seatkeeper.server.api.shows.ShowBook;
 import io.seatkeeper.server.api.shows.ShowRequests.Copied;
 import io.seatkeeper.server.api.shows.ShowRequests.Copies;
+import io.seatkeeper.server.api.shows.ShowRequests.FurtherDate;
 import io.seatkeeper.server.api.shows.ShowRequests.KeptShow;
 import io.seatkeeper.server.api.shows.ShowRequests.Show;
 import io.seatkeeper.server.api.shows.ShowTimes;
+import io.seatkeeper.server.api.shows.ShowsPart;
 import io.seatkeeper.server.api.shows.VenueZone;
 import io.seatkeeper.server.exchange.Access;
 import io.seatkeeper.server.exchange.Answer;
@@ -25,35 +29,32 @@ import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.text.Letterhead;
 import io.seatkeeper.server.text.TypedAddress;
 import io.vertx.core.http.HttpMethod;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** What people read of shows, and further dates of them. */
 public final class ShowEndpoints {
   private static final JsonBody<Copies> COPIES = JsonBody.of(Copies.class);
-  private static final Set<String> COUNTRIES = Set.of(Locale.getISOCountries());
 
   private final EventDirectory events;
   private final ShowBook book;
   private final CallOffBook calledOff;
   private final PictureBook pictures;
+  private final ProfileBook profiles;
+  private final ShowBoard board;
   private final EventCopier copier;
 
-  public ShowEndpoints(
-      EventDirectory events,
-      ShowBook book,
-      CallOffBook calledOff,
-      PictureBook pictures,
-      EventCopier copier) {
-    this.calledOff = calledOff;
+  ShowEndpoints(EventDirectory events, ShowsPart shows, EventCopier copier) {
     this.events = events;
-    this.book = book;
-    this.pictures = pictures;
+    this.book = shows.book;
+    this.calledOff = shows.calledOff;
+    this.pictures = shows.pictures;
+    this.profiles = shows.profiles;
+    this.board = shows.board;
     this.copier = copier;
   }
 
@@ -103,14 +104,8 @@ public final class ShowEndpoints {
           .at("/website")
           .thrown();
     }
-    String country = show.place() == null ? null : show.place().country();
-    if (country != null && !country.isEmpty() && !COUNTRIES.contains(country)) {
-      throw Problem.of(
-              ProblemCode.VALUE_INVALID,
-              "Give the country by the two capital letters of ISO 3166, such as DE.")
-          .at("/place/country")
-          .thrown();
-    }
+    ProfileBook.checkCountry(
+        show.place() == null ? null : show.place().country(), "/place/country");
   }
 
   private Answer shown(Exchange exchange, KnownEvent event, Kept<Show> kept) {
@@ -122,11 +117,20 @@ public final class ShowEndpoints {
                   EventView seen = view.event(event.number());
                   return seen == null ? null : seen.name();
                 });
+    Letterhead house = profiles.letterhead(event.workspace());
+    List<FurtherDate> others = board.otherDates(event.key(), nameOf(event, name));
     return Answer.json(
         200,
         Json.type(KeptShow.class),
         new KeptShow(
-            event.key(), nameOf(event, name), kept.revision(), kept.record(), note(event)));
+            event.key(),
+            nameOf(event, name),
+            kept.revision(),
+            kept.record(),
+            note(event),
+            house.name().isEmpty() ? null : house.name(),
+            house.logo().isEmpty() ? null : house.logo(),
+            others.isEmpty() ? null : others));
   }
 
   /** The organiser's word to buyers where the show was called off; null where it takes place. */

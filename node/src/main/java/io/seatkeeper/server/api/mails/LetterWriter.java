@@ -7,6 +7,7 @@ import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.orders.OrderBook;
 import io.seatkeeper.server.api.orders.OrderDocuments.Order;
 import io.seatkeeper.server.api.shows.CallOffDocuments.CalledOff;
+import io.seatkeeper.server.api.shows.ProfileBook;
 import io.seatkeeper.server.api.terms.PriceDocuments;
 import io.seatkeeper.server.api.tickets.Evenings;
 import io.seatkeeper.server.api.tickets.Evenings.Evening;
@@ -38,6 +39,7 @@ public final class LetterWriter {
   private final PageTexts texts;
   private final MailSettings settings;
   private final OrdersLetter ofLostOrders;
+  private final ProfileBook profiles;
 
   public LetterWriter(
       OrderBook orders,
@@ -46,7 +48,9 @@ public final class LetterWriter {
       PeopleBook people,
       PageTexts texts,
       MailSettings settings,
-      OrdersLetter ofLostOrders) {
+      OrdersLetter ofLostOrders,
+      ProfileBook profiles) {
+    this.profiles = profiles;
     this.orders = orders;
     this.tickets = new TicketLetters(tickets, evenings, settings);
     this.evenings = evenings;
@@ -58,6 +62,14 @@ public final class LetterWriter {
 
   /** The mail; null when nobody needs it any more. */
   @Nullable Letter write(Waiting waiting) {
+    Letter letter = worded(waiting);
+    if (letter != null) {
+      letter.text().from(profiles.letterhead(waiting.workspace()));
+    }
+    return letter;
+  }
+
+  private @Nullable Letter worded(Waiting waiting) {
     UnsentMail mail = waiting.mail();
     Kept kept = people.buyer(waiting.workspace(), waiting.group(), mail.order());
     if (kept == null || kept.buyer().mail().isEmpty()) {

@@ -7,6 +7,7 @@ import io.seatkeeper.server.api.orders.OrderBook;
 import io.seatkeeper.server.api.orders.OrderBook.Found;
 import io.seatkeeper.server.api.orders.OrderWords;
 import io.seatkeeper.server.api.tickets.PlaceBook;
+import io.seatkeeper.server.mail.MailChoice;
 import io.seatkeeper.server.payment.LostDisputes;
 import io.seatkeeper.server.people.Buyer;
 import io.seatkeeper.server.people.BuyerMail;
@@ -41,23 +42,23 @@ public final class MailDesk {
   private final PeopleBook people;
   private final MailBook mail;
   private final BuyerTimes times;
-  private final boolean sends;
+  private final MailChoice server;
 
   /**
-   * @param sends whether this node has a mail server; without one nothing waits for it
+   * @param server the mail server; without one nothing waits for it
    */
   public MailDesk(
-      OrderBook orders, PeopleBook people, MailBook mail, BuyerTimes times, boolean sends) {
+      OrderBook orders, PeopleBook people, MailBook mail, BuyerTimes times, MailChoice server) {
     this.orders = orders;
     this.people = people;
     this.mail = mail;
     this.times = times;
-    this.sends = sends;
+    this.server = server;
   }
 
   /** Whether buyers get mail. */
   public boolean sends() {
-    return sends;
+    return server.sends();
   }
 
   /**
@@ -66,18 +67,18 @@ public final class MailDesk {
    * @throws ProblemException when this node has none
    */
   public void requireServer() {
-    if (!sends) {
+    if (!sends()) {
       throw Problem.of(
               ProblemCode.MAIL_NOT_POSSIBLE,
-              "This node sends no mail. The operator names a mail server under 'mail' in its"
-                  + " configuration.")
+              "This node sends no mail. Name a mail server in the box office's settings, or under"
+                  + " 'mail' in the configuration.")
           .thrown();
     }
   }
 
   /** Has the buyer of an order get what its state calls for, once. */
   public void look(Found found) throws InterruptedException {
-    boolean done = !sends;
+    boolean done = !sends();
     while (!done) {
       Kept kept = buyerOf(found);
       Due due = kept == null ? null : due(found.order(), kept.buyer());

@@ -79,16 +79,14 @@ public final class MailRound implements AutoCloseable {
   /** An order that has a new state. */
   private record Heard(Shard shard, int event, String order) {}
 
-  /** Who sends the mails. */
-  public Postman postman() {
-    return postman;
-  }
-
   public Upkeep start() {
     return Upkeep.every(EVERY_MILLIS, "mail-round", this::look);
   }
 
   private void hear(Shard shard, List<Change> changes) {
+    if (!desk.sends()) {
+      return;
+    }
     for (Change change : changes) {
       if (change instanceof OrderChanged order
           && switch (order.state()) {
@@ -102,7 +100,7 @@ public final class MailRound implements AutoCloseable {
   }
 
   private void look() throws InterruptedException {
-    if (!people.isLeader()) {
+    if (!people.isLeader() || !desk.sends()) {
       leading = false;
       forgetHeard();
       postman.rest();

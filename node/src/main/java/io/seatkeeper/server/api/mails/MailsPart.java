@@ -9,13 +9,10 @@ import io.seatkeeper.server.api.shows.ShowsPart;
 import io.seatkeeper.server.api.texts.TextsPart;
 import io.seatkeeper.server.api.tickets.Evenings;
 import io.seatkeeper.server.api.tickets.TicketsPart;
-import io.seatkeeper.server.mail.MailServer;
-import io.seatkeeper.server.mail.MailSettings;
 import io.seatkeeper.server.people.MailBook;
 import io.seatkeeper.server.people.MailRequests.Reminder;
 import io.seatkeeper.server.people.PeopleBook;
 import java.time.Duration;
-import org.jspecify.annotations.Nullable;
 
 /** Mails to buyers. */
 public final class MailsPart extends ApiPart {
@@ -25,7 +22,6 @@ public final class MailsPart extends ApiPart {
   /**
    * The part that sends mails.
    *
-   * @param settings how buyers get mail; null for not at all
    * @param handover how long a node that begins to send mail leaves it to the one before
    */
   public MailsPart(
@@ -34,35 +30,35 @@ public final class MailsPart extends ApiPart {
       TextsPart texts,
       OrdersPart part,
       TicketsPart tickets,
-      @Nullable MailSettings settings,
       Duration handover) {
     OrderBook orders = part.orders;
     PeopleBook people = ground.people();
     MailBook book = new MailBook(people);
-    desk = new MailDesk(orders, people, book, part.times, settings != null);
+    desk = new MailDesk(orders, people, book, part.times, ground.mail());
     PaperFolder<Reminder> hours = ground.papers("reminder/", Reminder.class, new Reminder(0));
     keeps(hours);
     Reminders reminders =
         new Reminders(ground.events(), shows.book, shows.calledOff, people, desk, hours);
     answers(new MailEndpoints(orders, shows.book, desk, reminders).routes());
     lost = new LostOrders(ground.shards(), orders, people, book);
-    MailRound round = null;
-    if (settings != null) {
-      LetterWriter writer =
-          new LetterWriter(
-              orders,
-              tickets.tickets,
-              new Evenings(ground.past(), shows.book, shows.calledOff),
-              people,
-              texts.texts.pages(),
-              settings,
-              new OrdersLetter(lost, shows.book, texts.texts.pages(), settings));
-      Postman postman = new Postman(book, writer, new MailServer(settings), handover);
-      round = new MailRound(ground.shards(), orders, people, desk, reminders, postman);
-      ends(round::close);
-      repeats(round::start);
-      repeats(lost::start);
-    }
-    MailMeters.watch(ground.meters(), round);
+    Outbox outbox =
+        new Outbox(
+            ground.mail(),
+            settings ->
+                new LetterWriter(
+                    orders,
+                    tickets.tickets,
+                    new Evenings(ground.past(), shows.book, shows.calledOff),
+                    people,
+                    texts.texts.pages(),
+                    settings,
+                    new OrdersLetter(lost, shows.book, texts.texts.pages(), settings),
+                    shows.profiles));
+    Postman postman = new Postman(book, outbox, handover);
+    MailRound round = new MailRound(ground.shards(), orders, people, desk, reminders, postman);
+    ends(round::close);
+    repeats(round::start);
+    repeats(lost::start);
+    MailMeters.watch(ground.meters(), postman);
   }
 }

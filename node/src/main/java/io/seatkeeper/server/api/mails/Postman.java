@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -49,8 +50,7 @@ public final class Postman implements AutoCloseable {
           .formatted(MailLimit.MOST_AN_HOUR);
 
   private final MailBook book;
-  private final LetterWriter writer;
-  private final MailServer server;
+  private final Outbox outbox;
   private final Duration handover;
   private final MailLimit limit = new MailLimit();
   private final Semaphore slots = new Semaphore(MailServer.AT_ONCE);
@@ -63,6 +63,7 @@ public final class Postman implements AutoCloseable {
   /** The rest of all mails, while the server takes none. */
   private volatile Rest all = Rest.NONE;
 
+  private Outbox.@Nullable Way tried;
   private volatile long leadsSinceNanos;
   private volatile boolean leads;
   private volatile int waiting;
@@ -76,10 +77,9 @@ public final class Postman implements AutoCloseable {
    * @param handover how long a node that begins to lead leaves mails to the one before it, which
    *     may just be sending them
    */
-  public Postman(MailBook book, LetterWriter writer, MailServer server, Duration handover) {
+  Postman(MailBook book, Outbox outbox, Duration handover) {
     this.book = book;
-    this.writer = writer;
-    this.server = server;
+    this.outbox = outbox;
     this.handover = handover;
   }
 
@@ -141,6 +141,12 @@ public final class Postman implements AutoCloseable {
       leads = true;
       leadsSinceNanos = System.nanoTime();
     }
+    Outbox.Way way = outbox.way();
+    if (!Objects.equals(way, tried)) {
+      // What one server refused, the next one may take at once.
+      tried = way;
+      all = Rest.NONE;
+    }
     if (!all.isOver()) {
       return;
     }
@@ -200,10 +206,11 @@ public final class Postman implements AutoCloseable {
 
   /** Sends a mail that may have been sent since it was read; gives its rest before the next try. */
   private Rest send(Waiting mail, Rest before) throws InterruptedException {
-    if (!book.waits(mail)) {
+    Outbox.Way way = outbox.way();
+    if (way == null || !book.waits(mail)) {
       return Rest.NONE;
     }
-    Letter letter = writer.write(mail);
+    Letter letter = way.writer().write(mail);
     if (letter == null) {
       book.settle(mail, BuyerMail.DROPPED, "", null);
       return Rest.NONE;
@@ -213,7 +220,7 @@ public final class Postman implements AutoCloseable {
       tooMany.incrementAndGet();
       return Rest.NONE;
     }
-    Answer answer = server.send(letter);
+    Answer answer = way.server().send(letter);
     switch (answer.delivery()) {
       case SENT -> {
         all = Rest.NONE;
@@ -290,6 +297,6 @@ public final class Postman implements AutoCloseable {
 
   @Override
   public void close() {
-    server.close();
+    outbox.close();
   }
 }

@@ -213,7 +213,9 @@ final class TicketLetters {
     private @Nullable Buffer paper() {
       return its.tickets().size() > MOST_ATTACHED
           ? null
-          : Buffer.buffer(new TicketPaper(words.ofTickets()).print(its.tickets()));
+          : Buffer.buffer(
+              new TicketPaper(words.ofTickets(), tickets.letterhead(found.event()))
+                  .print(its.tickets()));
     }
 
     private void links(boolean each) {

@@ -17,19 +17,16 @@ import java.time.Duration;
 /** How orders are paid, and how money goes back. */
 public final class MoneyPart extends ApiPart {
   public final PaymentWays ways;
+  public final TillBook tills;
 
-  /**
-   * @param sendsMail whether buyers can get mail
-   */
-  public MoneyPart(
-      Ground ground, ShowsPart shows, OrdersPart part, ReceiptsPart receipts, boolean sendsMail) {
+  public MoneyPart(Ground ground, ShowsPart shows, OrdersPart part, ReceiptsPart receipts) {
     OrderBook orders = part.orders;
     Payments payments = part.payments;
     PaymentSettings money = ground.money();
     ways =
         new PaymentWays(
             ground.papers("ways/", Ways.class, Ways.NONE), shows.book, ground.pageSale());
-    TillBook tills = new TillBook(ground.shards(), ground.sender());
+    tills = new TillBook(ground.shards(), ground.sender());
     keeps(ways.folder());
     keeps(tills);
     answers(new CallOffEndpoints(ground.events(), shows.calledOff).routes());
@@ -44,7 +41,7 @@ public final class MoneyPart extends ApiPart {
                 ways,
                 receipts.sellers,
                 event ->
-                    sendsMail
+                    ground.mail().sends()
                         && !part.asked.of(event.workspace(), event.key()).record().mailOptional())
             .routes());
     answers(new TillEndpoints(orders, tills).routes());

@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.money;
 
 import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.ask.EventPapers;
@@ -15,7 +16,9 @@ import io.seatkeeper.server.api.money.TillRequests.NewTill;
 import io.seatkeeper.server.api.money.TillRequests.Till;
 import io.seatkeeper.server.api.money.TillRequests.TillSums;
 import io.seatkeeper.server.api.orders.AwaitedOrders;
+import io.seatkeeper.server.api.orders.PaidBy;
 import io.seatkeeper.server.api.terms.PriceDocuments;
+import io.seatkeeper.server.payment.HousePayment;
 import io.seatkeeper.server.payment.HousePayment.Way;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
@@ -50,12 +53,23 @@ public final class TillBook implements EventPapers {
   }
 
   /** All tills, the latest first. */
-  List<Till> all(String workspace) {
+  public List<Till> all(String workspace) {
     Map<String, TillSums> sums = count.of(workspace);
     return tills.all(workspace).entrySet().stream()
         .map(till -> document(till.getKey(), till.getValue().record(), sums))
         .sorted(Comparator.comparing(Till::openedAt).reversed())
         .toList();
+  }
+
+  /**
+   * How an order's own payment came, in a word of the API: also where it was paid later, at a till.
+   */
+  public String paidBy(OrderView order) {
+    Kept<Collected> claim =
+        HousePayment.later(order) == null
+            ? null
+            : collected.of(order.workspace(), TillCount.name(order));
+    return claim == null || claim.revision() == 0 ? PaidBy.of(order) : claim.record().way();
   }
 
   private static Till document(String id, KeptTill till, Map<String, TillSums> living) {

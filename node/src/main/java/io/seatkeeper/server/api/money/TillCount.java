@@ -1,6 +1,7 @@
 package io.seatkeeper.server.api.money;
 
 import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.state.OrderCorrections.FurtherPayment;
 import io.seatkeeper.core.state.OrderLedger.Refund;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Shard;
@@ -78,7 +79,10 @@ final class TillCount {
   }
 
   private static boolean concernsTill(OrderView order, @Nullable Kept<Collected> claim) {
-    return claim != null || atTill(order.payment()) != null || !order.refunds().isEmpty();
+    return claim != null
+        || AtTill.of(order.payment()) != null
+        || !order.refunds().isEmpty()
+        || order.isCorrected();
   }
 
   private static void count(
@@ -90,10 +94,16 @@ final class TillCount {
       Way way = Objects.requireNonNull(Way.named(claim.record().way()));
       add(sums, claim.record().till(), taken(way, order.charged()));
     }
+    for (FurtherPayment further : order.corrections().payments()) {
+      AtTill at = AtTill.of(further.payment());
+      if (at != null) {
+        add(sums, at.till(), taken(at.way(), further.amount()));
+      }
+    }
     for (Refund refund : order.refunds()) {
-      String[] parts = atTill(refund.refund());
-      if (parts != null) {
-        add(sums, parts[1], returned(parts[0], refund.amount()));
+      AtTill at = AtTill.of(refund.refund());
+      if (at != null) {
+        add(sums, at.till(), returned(at.way(), refund.amount()));
       }
     }
   }
@@ -102,21 +112,12 @@ final class TillCount {
     return TAKEN.contains(state) && state != OrderState.CONFIRMED;
   }
 
-  /** The way and the till that a reference names; null when it names none. */
-  private static String @Nullable [] atTill(String reference) {
-    String[] parts = reference.split("/", 3);
-    Way way = parts.length == 3 ? Way.named(parts[0]) : null;
-    return way == null || way.isLater() ? null : parts;
-  }
-
   private static TillSums taken(Way way, long amount) {
     return way == Way.CASH ? new TillSums(1, amount, 0, 0, 0) : new TillSums(1, 0, amount, 0, 0);
   }
 
-  private static TillSums returned(String way, long amount) {
-    return way.equals(Way.CASH.word())
-        ? new TillSums(0, 0, 0, amount, 0)
-        : new TillSums(0, 0, 0, 0, amount);
+  private static TillSums returned(Way way, long amount) {
+    return way == Way.CASH ? new TillSums(0, 0, 0, amount, 0) : new TillSums(0, 0, 0, 0, amount);
   }
 
   private static void add(Map<String, TillSums> sums, String till, TillSums more) {

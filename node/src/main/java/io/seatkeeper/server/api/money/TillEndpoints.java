@@ -5,6 +5,7 @@ import io.seatkeeper.core.command.OrderCommand.RecordPayment;
 import io.seatkeeper.core.command.OrderCommand.RecordRefund;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.OrderCorrections.FurtherPayment;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.ask.Sender;
@@ -107,12 +108,34 @@ public final class TillEndpoints {
     } else if (order.state() == OrderState.CONFIRMED && HousePayment.later(order) != null) {
       tills.collect(event.workspace(), TillCount.name(order), till, way);
       record(event, order, order.payment());
+    } else if (order.owed() > 0 || isLastPaidAt(order, wanted)) {
+      takeDifference(event, order, wanted);
     } else if (wanted.equals(its)) {
       record(event, order, order.payment());
     } else {
       throw Problem.of(Rejection.ORDER_STEP_NOT_POSSIBLE, order.state().name()).thrown();
     }
     return shown(exchange, event, till, reference);
+  }
+
+  /** Whoever asks again finds the difference paid. */
+  private static boolean isLastPaidAt(OrderView order, HousePayment wanted) {
+    List<FurtherPayment> further = order.corrections().payments();
+    return !further.isEmpty() && further.getLast().payment().startsWith(wanted.reference() + "/");
+  }
+
+  /** What an order costs more since it was changed. */
+  private void takeDifference(KnownEvent event, OrderView order, HousePayment wanted)
+      throws InterruptedException {
+    String payment = wanted.reference() + "/" + (order.corrections().payments().size() + 1);
+    if (order.owed() > 0) {
+      book.take(
+          event.key(),
+          order.reference(),
+          null,
+          where ->
+              new RecordPayment(where.number(), order.reference(), payment, true, order.owed()));
+    }
   }
 
   /** If the node dies in between, the settler has the log hear of the money. */

@@ -78,7 +78,7 @@ public final class AwaitedOrders {
     List<String> places = found.keySet().stream().limit(limit).toList();
     List<Order> items = found.values().stream().limit(limit).toList();
     String next = found.size() > limit ? places.getLast() : null;
-    return Answer.json(200, Json.type(OrderPage.class), new OrderPage(items, next));
+    return Answer.json(200, Json.type(OrderPage.class), new OrderPage(items, next, null));
   }
 
   /**

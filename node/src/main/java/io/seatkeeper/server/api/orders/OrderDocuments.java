@@ -195,9 +195,19 @@ public final class OrderDocuments {
   @Json
   @Answered
   public record OrderPage(
-      @Says("Orders by reference; refunds that are due by placement group and reference.")
+      @Says(
+              "Orders by reference, or the newest first; refunds that are due by placement group"
+                  + " and reference.")
           List<Order> items,
-      @Says("Send it as after for the next page; absent at the end.") @Nullable String next) {}
+      @Says("Send it as after for the next page; absent at the end.") @Nullable String next,
+      @Says("Who bought them, where a name is kept; absent for the role reader, and when none is.")
+          @Nullable List<BuyerName> names) {}
+
+  /** Who bought an order. */
+  @Json
+  @Answered
+  public record BuyerName(
+      @Says("The order's reference.") String order, @Says("As it was typed.") String name) {}
 
   /** An order to open; nothing named stands for all that the token holds. */
   @Json
@@ -216,7 +226,9 @@ public final class OrderDocuments {
               "A code of the event that opens ticket types or makes tickets cheaper, typed in any"
                   + " way that reads the same.")
           @Bounds(least = 1, most = SaleRequests.CODE)
-          @Nullable String code) {}
+          @Nullable String code,
+      @Says("Whether it has no booking fees, as at a counter; with a secret key only.")
+          @Nullable Boolean withoutFees) {}
 
   /** Tickets of one type for one object. */
   @Json

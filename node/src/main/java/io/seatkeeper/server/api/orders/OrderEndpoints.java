@@ -32,6 +32,7 @@ import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,6 +75,14 @@ public final class OrderEndpoints {
     HoldToken token = exchange.holdToken(body.holdToken());
     KnownEvent event = book.events().find(exchange.param("event"));
     event.permit(exchange.credential());
+    boolean withoutFees = Boolean.TRUE.equals(body.withoutFees());
+    if (withoutFees && !exchange.credential().secret()) {
+      throw Problem.of(
+              ProblemCode.SECRET_KEY_NEEDED,
+              "Only the organiser leaves fees out. Use a secret key.")
+          .at("/withoutFees")
+          .thrown();
+    }
     List<OrderItem> items = items(event, body.items());
     RequestKey key = exchange.requestKey(event.group(), token);
     OrderKeys keys = book.keysOf(event);
@@ -105,7 +114,8 @@ public final class OrderEndpoints {
                       where.shard().leastLogMillis() + payMillis,
                       naming.idempotencyId(),
                       caller,
-                      taken));
+                      taken,
+                      withoutFees));
       if (reply.outcome() instanceof OrderOpened opened) {
         return shown(exchange, 201, event.key(), opened.order(), reply);
       }

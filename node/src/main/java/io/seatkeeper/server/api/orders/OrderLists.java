@@ -2,31 +2,37 @@ package io.seatkeeper.server.api.orders;
 
 import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.outcome.OrderState;
-import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.api.ask.Ground;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.ask.PastEvents;
+import io.seatkeeper.server.api.orders.OrderDocuments.BuyerName;
 import io.seatkeeper.server.api.orders.OrderDocuments.Order;
 import io.seatkeeper.server.api.orders.OrderDocuments.OrderPage;
+import io.seatkeeper.server.api.shows.ShowBook;
 import io.seatkeeper.server.api.table.Csv;
 import io.seatkeeper.server.api.table.Spreadsheet;
 import io.seatkeeper.server.api.table.Table;
 import io.seatkeeper.server.api.table.TableDownload;
 import io.seatkeeper.server.api.terms.SaleDocuments;
 import io.seatkeeper.server.auth.OrderKeys;
+import io.seatkeeper.server.auth.Secret;
 import io.seatkeeper.server.exchange.Access;
 import io.seatkeeper.server.exchange.Answer;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.people.PeopleBook;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
 import java.time.ZoneId;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
@@ -42,21 +48,30 @@ public final class OrderLists {
   private static final int LARGEST_PAGE = 1000;
   private static final int MOST_DOWNLOADS = 4;
 
+  private static final Comparator<OrderView> NEWEST_FIRST =
+      Comparator.comparingLong(OrderView::openedWallMillis)
+          .reversed()
+          .thenComparing(OrderView::reference);
+
   private final OrderBook book;
   private final PastEvents past;
   private final ShardRouter shards;
+  private final PeopleBook people;
+  private final ShowBook shows;
   private final Semaphore downloads = new Semaphore(MOST_DOWNLOADS);
 
-  public OrderLists(OrderBook book, PastEvents past, ShardRouter shards) {
+  public OrderLists(OrderBook book, Ground ground, ShowBook shows) {
     this.book = book;
-    this.past = past;
-    this.shards = shards;
+    this.past = ground.past();
+    this.shards = ground.shards();
+    this.people = ground.people();
+    this.shows = shows;
   }
 
   public List<Route> routes() {
     return List.of(
         Route.read("/v1/events/{event}/orders", Access.SECRET, Endpoint.blocking(this::list))
-            .taking("state", "after", "limit"),
+            .taking("state", "direction", "after", "limit"),
         Route.read("/v1/refunds-due", Access.SECRET, Endpoint.blocking(this::refundsDue))
             .taking("after", "limit"),
         Route.read(
@@ -73,13 +88,16 @@ public final class OrderLists {
     int limit = limit(exchange);
     String after = exchange.query(Route.AFTER);
     OrderState state = state(exchange.query("state"));
+    boolean newest = isNewestFirst(exchange.query("direction"));
+    Function<OrderView, String> place = newest ? OrderLists::placeByAge : OrderView::reference;
     Predicate<OrderView> wanted =
         order ->
             (state == null || order.state() == state)
-                && (after == null || order.reference().compareTo(after) > 0);
+                && (after == null || place.apply(order).compareTo(after) > 0);
     Stream<OrderView> all =
         past.read(exchange.param("event"), exchange.credential(), (_, orders) -> orders.get());
-    List<OrderView> found = all.filter(wanted).limit(limit + 1L).toList();
+    Stream<OrderView> left = all.filter(wanted);
+    List<OrderView> found = (newest ? left.sorted(NEWEST_FIRST) : left).limit(limit + 1L).toList();
     OrderKeys keys = book.keysOf(shards.catalogue(), exchange.credential().workspace());
     // A deleted event has no order whose time goes on.
     Shard home = home(exchange);
@@ -90,8 +108,45 @@ public final class OrderLists {
             .limit(limit)
             .map(order -> words.document(order, keys, now, true, exchange.buyersOrigin()))
             .toList();
-    String next = found.size() > limit ? items.getLast().order() : null;
-    return Answer.json(200, Json.type(OrderPage.class), new OrderPage(items, next));
+    String next = found.size() > limit ? place.apply(found.get(limit - 1)) : null;
+    Map<String, String> names = names(found.subList(0, items.size()), Secret.BUYER.isShown());
+    List<BuyerName> named =
+        items.stream()
+            .map(order -> new BuyerName(order.order(), names.getOrDefault(order.order(), "")))
+            .filter(buyer -> !buyer.name().isEmpty())
+            .toList();
+    return Answer.json(
+        200,
+        Json.type(OrderPage.class),
+        new OrderPage(items, next, named.isEmpty() ? null : named));
+  }
+
+  private static boolean isNewestFirst(@Nullable String direction) {
+    if (direction != null && !direction.equals("newest")) {
+      throw Problem.of(
+              ProblemCode.QUERY_INVALID, "The parameter direction must be newest, or left out.")
+          .about("direction")
+          .thrown();
+    }
+    return direction != null;
+  }
+
+  /** Sorts as {@link #NEWEST_FIRST} does. */
+  private static String placeByAge(OrderView order) {
+    return (Long.MAX_VALUE - order.openedWallMillis()) + "/" + order.reference();
+  }
+
+  /**
+   * The names of some orders of one event, by their references. Orders are listed without them,
+   * too.
+   */
+  private Map<String, String> names(List<OrderView> orders, boolean shown) {
+    if (!shown || orders.isEmpty() || !people.isOpen()) {
+      return Map.of();
+    }
+    OrderView first = orders.getFirst();
+    return people.names(
+        first.workspace(), first.group(), orders.stream().map(OrderView::reference).toList());
   }
 
   private Answer refundsDue(Exchange exchange) {
@@ -120,7 +175,7 @@ public final class OrderLists {
     List<String> places = found.keySet().stream().limit(limit).toList();
     List<Order> items = found.values().stream().limit(limit).toList();
     String next = found.size() > limit ? places.getLast() : null;
-    return Answer.json(200, Json.type(OrderPage.class), new OrderPage(items, next));
+    return Answer.json(200, Json.type(OrderPage.class), new OrderPage(items, next, null));
   }
 
   /** Where the event that is asked about is; null where it was deleted. */
@@ -172,15 +227,28 @@ public final class OrderLists {
           }
           OrderRows table = null;
           try {
-            table =
+            Listed listed =
                 past.read(
                     exchange.param("event"),
                     exchange.credential(),
                     (event, orders) ->
-                        new OrderRows(
-                            orders.get().iterator(),
-                            new OrderWords(past, home),
-                            format.apply(timeZone(event))));
+                        new Listed(
+                            event.key(),
+                            SaleDocuments.timeZone(event.sale().schedule()),
+                            orders.get()));
+            String told =
+                shows.of(exchange.credential().workspace(), listed.key).record().timeZone();
+            boolean named = Secret.BUYER.isShown();
+            table =
+                new OrderRows(
+                    listed.orders.iterator(),
+                    new OrderWords(past, home),
+                    some -> names(some, named),
+                    format.apply(
+                        ZoneId.of(
+                            told == null || told.isEmpty() || home == null
+                                ? listed.zoneOfSale
+                                : told)));
             return table;
           } finally {
             if (table == null) {
@@ -193,7 +261,6 @@ public final class OrderLists {
                 exchange, "orders-" + exchange.param("event"), table, downloads::release));
   }
 
-  private static ZoneId timeZone(EventView event) {
-    return ZoneId.of(SaleDocuments.timeZone(event.sale().schedule()));
-  }
+  /** What is read of an event for its table. */
+  private record Listed(String key, String zoneOfSale, Stream<OrderView> orders) {}
 }

@@ -6,7 +6,11 @@ import io.seatkeeper.server.api.table.Table;
 import io.seatkeeper.server.api.table.TableRows;
 import io.seatkeeper.server.api.terms.PriceDocuments;
 import io.seatkeeper.server.auth.Secret;
+import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 
 /**
  * Orders as a table: a row for each line of an order; what is of the order is in its first, so that
@@ -17,6 +21,7 @@ final class OrderRows implements TableRows {
 
   private final Iterator<OrderView> orders;
   private final OrderWords words;
+  private final Function<List<OrderView>, Map<String, String>> names;
   private final Table table;
 
   /** Asked once, for who asks for the table: its rows are made later. */
@@ -24,8 +29,17 @@ final class OrderRows implements TableRows {
 
   private boolean finished;
 
-  /** A table to be filled. */
-  OrderRows(Iterator<OrderView> orders, OrderWords words, Table table) {
+  /**
+   * A table to be filled.
+   *
+   * @param names finds who bought some orders, by their references
+   */
+  OrderRows(
+      Iterator<OrderView> orders,
+      OrderWords words,
+      Function<List<OrderView>, Map<String, String>> names,
+      Table table) {
+    this.names = names;
     this.orders = orders;
     this.words = words;
     this.table =
@@ -58,7 +72,9 @@ final class OrderRows implements TableRows {
             "allowance",
             "still to pay",
             "code",
-            "saved");
+            "saved",
+            "name",
+            "paid by");
   }
 
   @Override
@@ -73,14 +89,17 @@ final class OrderRows implements TableRows {
 
   @Override
   public byte[] next() {
-    for (int count = 0; count < ORDERS_A_PART && orders.hasNext(); count++) {
-      add(orders.next());
+    List<OrderView> part = new ArrayList<>();
+    while (part.size() < ORDERS_A_PART && orders.hasNext()) {
+      part.add(orders.next());
     }
+    Map<String, String> named = names.apply(part);
+    part.forEach(order -> add(order, named.getOrDefault(order.reference(), "")));
     finished = !orders.hasNext();
     return finished ? table.finish() : table.take();
   }
 
-  private void add(OrderView order) {
+  private void add(OrderView order, String name) {
     int digits = PriceDocuments.digits(order.currency());
     boolean first = true;
     for (Line line : words.lines(order)) {
@@ -123,7 +142,7 @@ final class OrderRows implements TableRows {
       } else {
         table.cell("").cell("").cell("").cell("").cell("").cell("").cell("").cell("").cell("");
       }
-      table.end();
+      table.cell(name).cell(order.payment().isEmpty() ? "" : PaidBy.of(order)).end();
       first = false;
     }
   }

@@ -20,14 +20,14 @@ public final class OrdersPart extends ApiPart {
     orders = new OrderBook(ground.shards(), ground.events(), ground.past(), ground.sender());
     OrderLookout lookout = new OrderLookout(ground.catalogue(), ground.shards().ofEvents());
     ends(lookout::close);
-    ground.money().providers().all().forEach(provider -> provider.follow(lookout));
+    ground.money().providers().follow(lookout);
     payments = new Payments(orders, ground.money());
     ends(payments::close);
     times = new BuyerTimes(ground.people(), shows.book);
     asked = ground.papers("asked/", AskedOfBuyers.class, AskedOfBuyers.USUAL);
     keeps(asked);
     answers(new OrderEndpoints(orders, terms.codeDesk, new PaymentLines(payments)).routes());
-    answers(new OrderLists(orders, ground.past(), ground.shards()).routes());
+    answers(new OrderLists(orders, ground, shows.book).routes());
     answers(new CorrectionEndpoints(orders, times).route());
     answers(new OrderStepEndpoints(orders, payments).routes());
     answers(new AwaitedOrders(orders, ground.past(), ground.shards()).route());

@@ -13,7 +13,11 @@ public final class PaidBy {
     if (payment != null) {
       return payment.way().word();
     }
-    boolean byNode = order.payment().startsWith("pi_") || order.payment().startsWith("test_");
-    return byNode ? "card" : "shop";
+    return ofOthers(order.payment());
+  }
+
+  /** The same of a payment that the house has not taken itself. */
+  public static String ofOthers(String payment) {
+    return payment.startsWith("pi_") || payment.startsWith("test_") ? "card" : "shop";
   }
 }

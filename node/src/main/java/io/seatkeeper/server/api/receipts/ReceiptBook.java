@@ -10,6 +10,7 @@ import io.seatkeeper.server.api.orders.OrderBook.Shown;
 import io.seatkeeper.server.api.orders.OrderDocuments.Line;
 import io.seatkeeper.server.api.orders.OrderWords;
 import io.seatkeeper.server.api.orders.PaidBy;
+import io.seatkeeper.server.api.receipts.PaidOrders.ShowFacts;
 import io.seatkeeper.server.api.receipts.SellerRequests.Seller;
 import io.seatkeeper.server.api.shows.ShowBook;
 import io.seatkeeper.server.api.shows.ShowRequests.Show;
@@ -98,15 +99,17 @@ public final class ReceiptBook {
     List<Receipt> receipts = maker.receipts(order, trail.of(order));
     boolean awaited = order.state() == OrderState.OPEN || order.state() == OrderState.CONFIRMED;
     boolean unpaid = awaited && !order.isFree();
-    Facts event = maker.facts(order.event());
+    ShowFacts event = maker.facts(order.event());
     Taxes told = maker.rates(order, order.event()).taxes();
     String link =
         page(
             OrderWords.link(
-                event.key, order.reference(), shown.keys().key(order.group(), order.reference())));
+                event.key(),
+                order.reference(),
+                shown.keys().key(order.group(), order.reference())));
     return new Receipts(
         order.reference(),
-        event.key,
+        event.key(),
         unpaid ? "unpaid" : receipts.isEmpty() ? "none" : "paid",
         unpaid ? order.total() : order.owed(),
         order.currency(),
@@ -150,15 +153,12 @@ public final class ReceiptBook {
     return new Maker(workspace, home, new OrderWords(past, home));
   }
 
-  /** What of an event is on receipts. */
-  record Facts(String key, String name, @Nullable String startsAt, ZoneId zone) {}
-
   /** What was read of events for one answer. */
   final class Maker {
     private final String workspace;
     private final @Nullable Shard home;
     private final OrderWords words;
-    private final Map<Integer, Facts> events = new HashMap<>();
+    private final Map<Integer, ShowFacts> events = new HashMap<>();
 
     Maker(String workspace, @Nullable Shard home, OrderWords words) {
       this.workspace = workspace;
@@ -166,26 +166,26 @@ public final class ReceiptBook {
       this.words = words;
     }
 
-    Facts facts(int event) {
+    ShowFacts facts(int event) {
       return events.computeIfAbsent(event, this::find);
     }
 
-    private Facts find(int event) {
-      Facts living = past.living(home, event, this::living);
+    private ShowFacts find(int event) {
+      ShowFacts living = past.living(home, event, this::living);
       if (living != null) {
         return living;
       }
-      Facts deleted = past.deleted(event, seen -> facts(seen, Show.NONE));
-      return deleted == null ? new Facts("", "", null, ZoneId.of("UTC")) : deleted;
+      ShowFacts deleted = past.deleted(event, seen -> facts(seen, Show.NONE));
+      return deleted == null ? new ShowFacts("", "", null, ZoneId.of("UTC")) : deleted;
     }
 
-    private Facts living(EventView event) {
+    private ShowFacts living(EventView event) {
       return facts(event, shows.of(workspace, event.key()).record());
     }
 
-    private static Facts facts(EventView event, Show show) {
+    private static ShowFacts facts(EventView event, Show show) {
       String zone = NewSchedule.timeZone(show.timeZone());
-      return new Facts(
+      return new ShowFacts(
           event.key(),
           event.name(),
           show.startsAt(),
@@ -207,11 +207,10 @@ public final class ReceiptBook {
         return List.of();
       }
       Taxes told = rates(order, order.event()).taxes();
-      boolean included = told == null || told.included();
       List<Statement> statements =
-          OrderAccount.statements(order, turns, event -> rates(order, event), included);
-      Facts event = facts(order.event());
-      String first = numbers.of(order, event.key);
+          OrderAccount.statements(order, turns, event -> rates(order, event), isIncluded(order));
+      ShowFacts event = facts(order.event());
+      String first = numbers.of(order, event.key());
       List<Receipt> receipts = new ArrayList<>();
       for (Statement statement : statements) {
         int count = receipts.size();
@@ -220,7 +219,7 @@ public final class ReceiptBook {
                 count == 0 ? first : ReceiptNumbers.correction(first, count),
                 count == 0 ? null : first,
                 Instant.ofEpochMilli(statement.wallMillis())
-                    .atZone(event.zone)
+                    .atZone(event.zone())
                     .toLocalDate()
                     .toString(),
                 lines(statement, told),
@@ -232,6 +231,16 @@ public final class ReceiptBook {
       return receipts;
     }
 
+    /** What the receipts of an order are made of; there is at least one turn. */
+    List<Statement> changes(OrderView order, List<PaidTurn> turns) {
+      return OrderAccount.changes(order, turns, event -> rates(order, event), isIncluded(order));
+    }
+
+    private boolean isIncluded(OrderView order) {
+      Taxes told = rates(order, order.event()).taxes();
+      return told == null || told.included();
+    }
+
     private List<ReceiptLine> lines(Statement statement, @Nullable Taxes told) {
       return statement.charges().stream().map(charge -> line(charge, told)).toList();
     }
@@ -240,13 +249,13 @@ public final class ReceiptBook {
       boolean onTop = told != null && !told.included();
       long price = onTop ? charge.rate().net(charge.each()) : charge.each();
       Line named = charge.line() == null ? null : words.lines(List.of(charge.line())).getFirst();
-      Facts event = charge.line() == null ? null : facts(charge.line().event());
+      ShowFacts event = charge.line() == null ? null : facts(charge.line().event());
       return new ReceiptLine(
           charge.kind().name().toLowerCase(Locale.ROOT),
-          event == null ? "" : event.key,
-          event == null ? "" : event.name,
-          event == null ? null : event.startsAt,
-          event == null ? "" : event.zone.getId(),
+          event == null ? "" : event.key(),
+          event == null ? "" : event.name(),
+          event == null ? null : event.startsAt(),
+          event == null ? "" : event.zone().getId(),
           named == null ? "" : named.displayedLabel(),
           named == null ? "" : named.ticketTypeName(),
           charge.quantity(),

@@ -1,12 +1,5 @@
 package io.seatkeeper.server.api.receipts;
 
-import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.replication.Shard;
-import io.seatkeeper.replication.ShardRouter;
-import io.seatkeeper.server.api.ask.EventDirectory;
-import io.seatkeeper.server.api.ask.KnownEvent;
-import io.seatkeeper.server.api.ask.PastEvents;
-import io.seatkeeper.server.api.orders.AwaitedOrders;
 import io.seatkeeper.server.api.receipts.ReceiptRows.Source;
 import io.seatkeeper.server.api.table.Csv;
 import io.seatkeeper.server.api.table.Spreadsheet;
@@ -19,16 +12,12 @@ import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** All receipts of an event, or of a month, for bookkeepers. */
 public final class ReceiptLists {
@@ -36,32 +25,27 @@ public final class ReceiptLists {
   private static final Pattern MONTHS = Pattern.compile("\\d{4}-(0[1-9]|1[0-2])");
   private static final int MOST_DOWNLOADS = 2;
 
-  private final PastEvents past;
-  private final ShardRouter shards;
-  private final EventDirectory events;
+  private final PaidOrders paid;
   private final ReceiptBook book;
   private final Semaphore downloads = new Semaphore(MOST_DOWNLOADS);
 
-  public ReceiptLists(
-      PastEvents past, ShardRouter shards, EventDirectory events, ReceiptBook book) {
-    this.past = past;
-    this.shards = shards;
-    this.events = events;
+  ReceiptLists(PaidOrders paid, ReceiptBook book) {
+    this.paid = paid;
     this.book = book;
   }
 
   public List<Route> routes() {
     Supplier<Table> csv = Csv::new;
     Supplier<Table> sheet = () -> new Spreadsheet("Receipts", ZoneOffset.UTC);
+    Function<Exchange, List<Source>> one =
+        each -> paid.ofEvent(each.param("event"), each.credential());
+    Function<Exchange, List<Source>> all = each -> paid.ofAll(each.credential().workspace());
     String ofEvent = "/v1/events/{event}/receipts";
     return List.of(
-        Route.read(ofEvent + ".csv", Access.SECRET, each -> send(each, csv, this::ofEvent))
-            .taking(MONTH),
-        Route.read(ofEvent + ".xlsx", Access.SECRET, each -> send(each, sheet, this::ofEvent))
-            .taking(MONTH),
-        Route.read("/v1/receipts.csv", Access.SECRET, each -> send(each, csv, this::ofAll))
-            .taking(MONTH),
-        Route.read("/v1/receipts.xlsx", Access.SECRET, each -> send(each, sheet, this::ofAll))
+        Route.read(ofEvent + ".csv", Access.SECRET, each -> send(each, csv, one)).taking(MONTH),
+        Route.read(ofEvent + ".xlsx", Access.SECRET, each -> send(each, sheet, one)).taking(MONTH),
+        Route.read("/v1/receipts.csv", Access.SECRET, each -> send(each, csv, all)).taking(MONTH),
+        Route.read("/v1/receipts.xlsx", Access.SECRET, each -> send(each, sheet, all))
             .taking(MONTH));
   }
 
@@ -97,35 +81,5 @@ public final class ReceiptLists {
     return "receipts"
         + (all ? "" : "-" + exchange.param("event"))
         + (month(exchange).isEmpty() ? "" : "-" + month(exchange));
-  }
-
-  private List<Source> ofEvent(Exchange exchange) {
-    KnownEvent living = events.known(exchange.param("event"));
-    Shard home = living == null ? null : living.shard();
-    return past.read(
-        exchange.param("event"),
-        exchange.credential(),
-        (event, orders) -> {
-          Stream<OrderView> its = orders.get();
-          return List.of(new Source(event.event(), home, () -> its));
-        });
-  }
-
-  private List<Source> ofAll(Exchange exchange) {
-    String workspace = exchange.credential().workspace();
-    List<Source> all = new ArrayList<>();
-    Set<Integer> listed = new HashSet<>();
-    for (PastEvents.Past event : past.of(workspace)) {
-      listed.add(event.name().number());
-      all.add(new Source(event.name().number(), null, () -> event.orders().map(past::latest)));
-    }
-    for (Shard shard : shards.ofEvents()) {
-      for (int event : AwaitedOrders.events(shard, workspace)) {
-        if (listed.add(event)) {
-          all.add(new Source(event, shard, () -> shard.read(view -> view.orders(event)).stream()));
-        }
-      }
-    }
-    return all;
   }
 }

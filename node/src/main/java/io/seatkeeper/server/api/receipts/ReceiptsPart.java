@@ -13,6 +13,7 @@ public final class ReceiptsPart extends ApiPart {
   public final TaxBook taxes;
   public final SellerEndpoints sellers;
   public final ReceiptBook receipts;
+  public final PaidOrders paid;
 
   public ReceiptsPart(Ground ground, ShowsPart shows, TextsPart texts, OrdersPart orders) {
     taxes = new TaxBook(ground.papers("taxes/", TaxHistory.class, TaxHistory.NONE));
@@ -32,6 +33,7 @@ public final class ReceiptsPart extends ApiPart {
         new ReceiptEndpoints(
                 orders.orders, receipts, ground.people(), orders.times, texts.texts.pages())
             .routes());
-    answers(new ReceiptLists(ground.past(), ground.shards(), ground.events(), receipts).routes());
+    paid = new PaidOrders(ground, receipts);
+    answers(new ReceiptLists(paid, receipts).routes());
   }
 }

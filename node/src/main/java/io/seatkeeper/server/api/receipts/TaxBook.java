@@ -52,9 +52,15 @@ public final class TaxBook implements EventPapers {
 
   @Override
   public void copy(KnownEvent event, NewDate date) throws InterruptedException {
-    TaxVersion latest = of(event.workspace(), event.number()).latest();
-    if (latest != null && of(event.workspace(), date.event()).latest() == null) {
-      tell(event.workspace(), date.event(), latest.taxes());
+    hand(event.workspace(), event.number(), event.workspace(), date.event());
+  }
+
+  /** Has an event of another workspace begin with the taxes of this one. */
+  public void hand(String workspace, int event, String toWorkspace, int toEvent)
+      throws InterruptedException {
+    TaxVersion latest = of(workspace, event).latest();
+    if (latest != null && of(toWorkspace, toEvent).latest() == null) {
+      tell(toWorkspace, toEvent, latest.taxes());
     }
   }
 

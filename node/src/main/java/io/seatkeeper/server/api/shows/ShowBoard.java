@@ -1,20 +1,26 @@
 package io.seatkeeper.server.api.shows;
 
+import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.state.EventSale;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.PlaceCounts;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.server.api.ask.EventDirectory;
+import io.seatkeeper.server.api.ask.Ground;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.ask.PaperFolder.Kept;
 import io.seatkeeper.server.api.shows.CallOffDocuments.CalledOff;
+import io.seatkeeper.server.api.shows.ShowRequests.FurtherDate;
 import io.seatkeeper.server.api.shows.ShowRequests.Show;
 import io.seatkeeper.server.api.terms.CodeBook;
 import io.seatkeeper.server.page.ListedShow;
 import io.seatkeeper.server.page.ShowList;
 import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.text.Letterhead;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -39,6 +45,8 @@ public final class ShowBoard implements ShowList {
   /** So long after its beginning a show is listed whose end nobody told. */
   private static final Duration LASTS = Duration.ofHours(3);
 
+  private static final int MOST_OTHER_DATES = 60;
+
   private static final Comparator<ListedShow> NEXT_FIRST =
       Comparator.comparing(
               ListedShow::starts, Comparator.nullsLast(Comparator.<Instant>naturalOrder()))
@@ -48,11 +56,16 @@ public final class ShowBoard implements ShowList {
   private final ShowBook book;
   private final CallOffBook calledOff;
   private final CodeBook codes;
+  private final ProfileBook profiles;
+  private final Shard catalogue;
   private @Nullable CompletableFuture<List<ListedShow>> read;
   private long readNanos;
 
-  public ShowBoard(EventDirectory events, ShowBook book, CallOffBook calledOff, CodeBook codes) {
-    this.events = events;
+  ShowBoard(
+      Ground ground, ShowBook book, CallOffBook calledOff, CodeBook codes, ProfileBook profiles) {
+    this.events = ground.events();
+    this.catalogue = ground.catalogue();
+    this.profiles = profiles;
     this.book = book;
     this.calledOff = calledOff;
     this.codes = codes;
@@ -72,9 +85,11 @@ public final class ShowBoard implements ShowList {
   private List<ListedShow> readAll() {
     Instant now = Instant.now();
     List<ListedShow> shows = new ArrayList<>();
+    boolean real =
+        catalogue.read(ShardView::workspaces).stream().anyMatch(each -> each.mode() == Mode.LIVE);
     for (Map.Entry<String, Kept<Show>> told : book.all().entrySet()) {
       try {
-        ListedShow show = read(told.getKey(), told.getValue());
+        ListedShow show = read(told.getKey(), told.getValue(), real);
         if (show != null && !isOver(show, now)) {
           shows.add(show);
         }
@@ -93,9 +108,39 @@ public final class ShowBoard implements ShowList {
     return ends != null && ends.isBefore(now);
   }
 
-  /** A show; null for a draft, of which nobody is told. */
-  private @Nullable ListedShow read(String key, Kept<Show> told) {
+  /** The other evenings of a show that buyers can find; may block. */
+  public List<FurtherDate> otherDates(String event, String name) {
+    List<FurtherDate> others = new ArrayList<>();
+    for (ListedShow show : shows().toCompletableFuture().join()) {
+      Instant starts = show.starts();
+      boolean toBeHad =
+          show.sale() != ListedShow.Sale.CALLED_OFF && show.sale() != ListedShow.Sale.OVER;
+      if (starts != null
+          && toBeHad
+          && show.listed()
+          && show.name().equals(name)
+          && !show.event().equals(event)) {
+        others.add(
+            new FurtherDate(
+                show.event(),
+                starts.toString(),
+                show.zone().getId(),
+                show.sale() == ListedShow.Sale.SOLD_OUT));
+      }
+    }
+    return others.subList(0, Math.min(others.size(), MOST_OTHER_DATES));
+  }
+
+  /**
+   * A show; null for a draft, of which nobody is told.
+   *
+   * @param real whether real tickets are sold here: then no trial is listed between them
+   */
+  private @Nullable ListedShow read(String key, Kept<Show> told, boolean real) {
     KnownEvent event = events.find(key);
+    boolean listed =
+        Boolean.TRUE.equals(told.record().listed()) && (!real || event.mode() == Mode.LIVE);
+    Letterhead house = profiles.letterhead(event.workspace());
     List<String> hidden = codes.of(event).hidden();
     CalledOff off = calledOff.of(event.workspace(), key);
     return event
@@ -105,12 +150,17 @@ public final class ShowBoard implements ShowList {
               EventView seen = view.event(event.number());
               return seen == null || seen.sale().state() == SaleState.DRAFT
                   ? null
-                  : listed(seen, told, off, hidden);
+                  : listed(seen, told, off, hidden, listed, house);
             });
   }
 
   private static ListedShow listed(
-      EventView event, Kept<Show> told, @Nullable CalledOff off, List<String> hidden) {
+      EventView event,
+      Kept<Show> told,
+      @Nullable CalledOff off,
+      List<String> hidden,
+      boolean listed,
+      Letterhead house) {
     Show show = told.record();
     ShowTimes times = ShowTimes.of(show);
     EventSale sale = event.sale();
@@ -132,9 +182,10 @@ public final class ShowBoard implements ShowList {
         opensAt == Long.MAX_VALUE ? null : Instant.ofEpochMilli(opensAt),
         least(CodeBook.without(event.prices(), hidden)),
         event.prices().currency(),
-        Boolean.TRUE.equals(show.listed()),
+        listed,
         Instant.ofEpochMilli(event.createdWallMillis()),
-        changed(event, told, off));
+        changed(event, told, off),
+        house);
   }
 
   private static Instant changed(EventView event, Kept<Show> told, @Nullable CalledOff off) {
@@ -162,8 +213,10 @@ public final class ShowBoard implements ShowList {
     return counts.free() == 0 && counts.held() == 0;
   }
 
+  /** Nobody gets a ticket without its fees, so the law of many countries wants them in it. */
   private static long least(Prices prices) {
-    return prices.prices().stream().mapToLong(Prices.Price::amount).min().orElse(-1);
+    long least = prices.prices().stream().mapToLong(Prices.Price::amount).min().orElse(-1);
+    return least > 0 ? least + prices.feePerTicket() + prices.feePerOrder() : least;
   }
 
   private static ListedShow.Place place(ShowRequests.@Nullable Place place) {

@@ -79,6 +79,23 @@ public final class ShowRequests {
       @Says("The country's code of two letters, ISO 3166.") @Bounds(most = 2)
           @Nullable String country) {}
 
+  /** What a house says of itself. */
+  @Json
+  @Says("Everything may be left out.")
+  public record Profile(
+      @Says("What the house is called on lists, tickets and mails.") @Bounds(most = LINE)
+          @Nullable String name,
+      @Says("A JPEG or PNG of up to 200 KB, by the name that POST /v1/pictures gave it.")
+          @Bounds(most = 80)
+          @Nullable String logo,
+      @Says("The language of the box office.") @Bounds(words = {"en", "de", "fr", "es", "it"})
+          @Nullable String language,
+      @Says("The country's code of two letters, ISO 3166.") @Bounds(most = 2)
+          @Nullable String country) {
+    /** Nothing is said. */
+    public static final Profile NONE = new Profile(null, null, null, null);
+  }
+
   /** Further dates of a show. */
   @Json
   @Says("Each date becomes an event with the same chart, prices, channels, blocks and rules.")
@@ -115,7 +132,20 @@ public final class ShowRequests {
       @Says(
               "Only when the show does not take place: the organiser's word to buyers, which may be"
                   + " empty.")
-          @Nullable String calledOff) {}
+          @Nullable String calledOff,
+      @Says("What the house calls itself; absent where it has not said it.") @Nullable String house,
+      @Says("The name of the house's logo among the pictures.") @Nullable String logo,
+      @Says("The listed shows of the same name that are to come; absent when there are none.")
+          @Nullable List<FurtherDate> otherDates) {}
+
+  /** Another evening of the same show. */
+  @Json
+  @Answered
+  public record FurtherDate(
+      @Says("The event's key.") String event,
+      @Says(value = "When it begins.", format = "date-time") String startsAt,
+      @Says("In which its time is told.") String timeZone,
+      @Says("Whether nothing is left.") boolean soldOut) {}
 
   /** The events that were made of dates. */
   @Json

@@ -79,6 +79,24 @@ public final class Spreadsheet implements Table {
     return head();
   }
 
+  /** Adds a row that stands out, for sheets with several tables. Call {@link #head} first. */
+  public Spreadsheet heading(String... texts) {
+    for (String each : texts) {
+      cell(each);
+    }
+    sheet.range(row, 0, row, texts.length - 1).style().bold().set();
+    return end();
+  }
+
+  /** Has the sheet printed across, as wide as one page. */
+  public Spreadsheet onOnePage() {
+    sheet.pageOrientation("landscape");
+    sheet.setFitToPage(true);
+    sheet.fitToWidth((short) 1);
+    sheet.fitToHeight((short) 0);
+    return this;
+  }
+
   private Spreadsheet head() {
     for (String each : names) {
       cell(each);

@@ -1,6 +1,10 @@
 package io.seatkeeper.server.api.texts;
 
+import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.WorkspaceView;
+import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.ask.PaperFolder;
 import io.seatkeeper.server.api.ask.PaperFolder.Kept;
 import io.seatkeeper.server.api.texts.TextRequests.OwnText;
@@ -18,10 +22,12 @@ import org.jspecify.annotations.Nullable;
 /** What organisers say in their own words, a paper for each language, and how pages learn it. */
 public final class TextBook {
   private final PaperFolder<OwnTexts> papers;
+  private final Shard catalogue;
   private final PageTexts pages = new PageTexts();
   private List<Long> told = List.of();
 
-  TextBook(PaperFolder<OwnTexts> papers) {
+  TextBook(PaperFolder<OwnTexts> papers, Shard catalogue) {
+    this.catalogue = catalogue;
     this.papers = papers;
   }
 
@@ -32,7 +38,16 @@ public final class TextBook {
 
   /** Tells the pages what has changed since the last time. */
   public synchronized void refresh() {
-    List<Kept<OwnTexts>> all = papers.all();
+    // All pages say the same: once there are real buyers, a trial has no say in it.
+    List<String> real =
+        catalogue.read(ShardView::workspaces).stream()
+            .filter(workspace -> workspace.mode() == Mode.LIVE)
+            .map(WorkspaceView::workspace)
+            .toList();
+    List<Kept<OwnTexts>> all =
+        papers.all().stream()
+            .filter(kept -> real.isEmpty() || real.contains(kept.workspace()))
+            .toList();
     List<Long> revisions = all.stream().map(Kept::revision).toList();
     if (!revisions.equals(told)) {
       Map<String, Map<String, Map<String, String>>> own = new HashMap<>();

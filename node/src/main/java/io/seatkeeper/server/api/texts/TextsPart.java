@@ -10,7 +10,9 @@ public final class TextsPart extends ApiPart {
   public final TextBook texts;
 
   public TextsPart(Ground ground) {
-    texts = new TextBook(ground.papers("text/", OwnTexts.class, new OwnTexts(List.of())));
+    texts =
+        new TextBook(
+            ground.papers("text/", OwnTexts.class, new OwnTexts(List.of())), ground.catalogue());
     answers(new TextEndpoints(texts).routes());
   }
 }

@@ -13,7 +13,9 @@ import io.seatkeeper.server.api.ask.Trail;
 import io.seatkeeper.server.api.orders.BookedPlaces;
 import io.seatkeeper.server.api.orders.OrderBook;
 import io.seatkeeper.server.api.orders.OrderWords;
+import io.seatkeeper.server.api.shows.ProfileBook;
 import io.seatkeeper.server.api.shows.ShowBook;
+import io.seatkeeper.server.api.shows.ShowsPart;
 import io.seatkeeper.server.api.tickets.TicketedEvent.Named;
 import io.seatkeeper.server.auth.HoldTokens;
 import io.seatkeeper.server.auth.OrderKeys;
@@ -22,6 +24,7 @@ import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.text.Letterhead;
 import io.seatkeeper.server.ticket.CodePicture;
 import io.seatkeeper.server.ticket.TicketCode;
 import io.seatkeeper.server.ticket.TicketDocuments.Ticket;
@@ -47,15 +50,17 @@ public final class TicketBook {
   private final OrderBook orders;
   private final PastEvents past;
   private final ShowBook shows;
+  private final ProfileBook profiles;
   private final BookedPlaces booked;
   private final PlaceBook places;
   private final Map<String, TicketKey> keys = new ConcurrentHashMap<>();
 
   public TicketBook(
-      OrderBook orders, PastEvents past, ShowBook shows, Trail trail, PlaceBook places) {
+      OrderBook orders, PastEvents past, ShowsPart shows, Trail trail, PlaceBook places) {
     this.orders = orders;
     this.past = past;
-    this.shows = shows;
+    this.shows = shows.book;
+    this.profiles = shows.profiles;
     this.booked = new BookedPlaces(trail);
     this.places = places;
   }
@@ -157,6 +162,7 @@ public final class TicketBook {
             ? Secret.ORDER_KEY.shown(orders.keysOf(event).key(event.group(), booking.reference))
             : null;
     String link = key == null ? null : OrderWords.link(event.key(), booking.reference, key);
+    Letterhead house = letterhead(event);
     return new Tickets(
         booking.reference,
         event.key(),
@@ -166,7 +172,18 @@ public final class TicketBook {
         key,
         link,
         link == null ? null : origin + link,
-        more ? Integer.toString(after + MOST) : null);
+        more ? Integer.toString(after + MOST) : null,
+        house.name().isEmpty() ? null : house.name(),
+        house.logo().isEmpty() ? null : house.logo());
+  }
+
+  /** Whose an event's tickets are. */
+  public Letterhead letterhead(KnownEvent event) {
+    return profiles.letterhead(event.workspace());
+  }
+
+  Letterhead letterhead(String event) {
+    return letterhead(orders.events().findKept(event));
   }
 
   /** Orders that were opened here have references of one form; others keep their own. */

@@ -47,7 +47,7 @@ public final class TicketEndpoints {
                 "/v1/events/{event}/orders/{order}/tickets.pdf",
                 Access.OPTIONAL,
                 Endpoint.blocking(this::print))
-            .taking("key", "ticket", Route.AFTER, "lang"),
+            .taking("key", "ticket", Route.AFTER, "lang", "paper"),
         Route.get("/v1/ticket-key", Access.PUBLIC, Endpoint.blocking(this::publicKey)));
   }
 
@@ -64,7 +64,9 @@ public final class TicketEndpoints {
           .thrown();
     }
     String language = Objects.requireNonNullElse(exchange.query("lang"), "en");
-    byte[] paper = new TicketPaper(new TicketWords(texts, language)).print(tickets.tickets());
+    byte[] paper =
+        new TicketPaper(new TicketWords(texts, language), book.letterhead(tickets.event()))
+            .print(tickets.tickets(), isForRoll(exchange));
     return Answer.of(200, "application/pdf", paper)
         .with("content-disposition", "inline; filename=\"tickets.pdf\"");
   }
@@ -76,5 +78,15 @@ public final class TicketEndpoints {
         200,
         Json.type(PublicTicketKey.class),
         new PublicTicketKey(ALGORITHM, Base64.getEncoder().encodeToString(key)));
+  }
+
+  private static boolean isForRoll(Exchange exchange) {
+    String paper = Objects.requireNonNullElse(exchange.query("paper"), "a4");
+    if (!paper.equals("a4") && !paper.equals("roll")) {
+      throw Problem.of(ProblemCode.QUERY_INVALID, "The parameter paper must be a4 or roll.")
+          .about("paper")
+          .thrown();
+    }
+    return paper.equals("roll");
   }
 }

@@ -17,7 +17,7 @@ public final class TicketsPart extends ApiPart {
     Trail trail = ground.trail();
     places = new PlaceBook(ground.past(), trail);
     scans = new ScanBook(ground.shards(), ground.sender());
-    tickets = new TicketBook(orders.orders, ground.past(), shows.book, trail, places);
+    tickets = new TicketBook(orders.orders, ground.past(), shows, trail, places);
     keeps(scans);
     answers(
         new DoorEndpoints(

@@ -19,6 +19,7 @@ import io.seatkeeper.server.payment.PaymentClock;
 import io.seatkeeper.server.payment.PaymentNews;
 import io.seatkeeper.server.payment.PaymentProvider;
 import io.seatkeeper.server.payment.PaymentSettings;
+import io.seatkeeper.server.payment.ProviderChoice;
 import io.seatkeeper.server.payment.Providers;
 import io.seatkeeper.server.payment.Standing;
 import io.seatkeeper.server.payment.Standing.Authorised;
@@ -106,6 +107,11 @@ public final class StripeProvider implements PaymentProvider {
             : new Providers(provider, null);
     // A bank may take its time, and buyers approve with their phones.
     return PaymentSettings.with(providers).answeredWithin(StripeCalls.ANSWER);
+  }
+
+  /** A provider with the keys that the owner has given. */
+  public static ProviderChoice.Chosen chosen(StripeSettings settings) {
+    return new ProviderChoice.Chosen(new StripeProvider(settings), StripeCalls.ANSWER);
   }
 
   @Override

@@ -61,6 +61,11 @@ public record StripeSettings(
         keys.publishable(), script, scripts, frames, List.of("https://api.stripe.com"));
   }
 
+  /** The same with a stand-in in Stripe's place; an empty address leaves it as it is. */
+  public StripeSettings answeredBy(String standIn) {
+    return standIn.isEmpty() ? this : at(standIn, standIn + "/stripe.js");
+  }
+
   /** The same at another address, such as a stand-in's for tests. */
   public StripeSettings at(String otherApi, String otherScript) {
     return new StripeSettings(keys, otherApi, otherScript, callsPerSecond, sweepEvery, eventsEvery);

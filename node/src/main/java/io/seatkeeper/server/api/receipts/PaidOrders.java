@@ -1,0 +1,155 @@
+package io.seatkeeper.server.api.receipts;
+
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.state.OrderLine;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.api.ask.EventDirectory;
+import io.seatkeeper.server.api.ask.Ground;
+import io.seatkeeper.server.api.ask.KnownEvent;
+import io.seatkeeper.server.api.ask.PastEvents;
+import io.seatkeeper.server.api.orders.AwaitedOrders;
+import io.seatkeeper.server.api.orders.OrderDocuments.Line;
+import io.seatkeeper.server.api.orders.OrderWords;
+import io.seatkeeper.server.api.receipts.ReceiptRows.Source;
+import io.seatkeeper.server.auth.Credential;
+import io.seatkeeper.server.receipt.PaidTurn;
+import io.seatkeeper.server.receipt.Statement;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The orders that bookkeepers ask about, also those of deleted events. Not for event loops. */
+public final class PaidOrders {
+  private final PastEvents past;
+  private final ShardRouter shards;
+  private final EventDirectory events;
+  private final ReceiptBook book;
+
+  /** Tickets that cost nothing count from when they are booked. */
+  private final PaidTrail free;
+
+  PaidOrders(Ground ground, ReceiptBook book) {
+    this.past = ground.past();
+    this.shards = ground.shards();
+    this.events = ground.events();
+    this.book = book;
+    this.free =
+        new PaidTrail(ground.trail(), EnumSet.of(OrderState.CONFIRMED, OrderState.CAPTURED));
+  }
+
+  /** What people call an evening. */
+  public record ShowFacts(String key, String name, @Nullable String startsAt, ZoneId zone) {}
+
+  /**
+   * An order with all that it ever cost.
+   *
+   * @param changes what its receipts are made of, the first one first
+   * @param shows finds its events by their numbers
+   * @param lines words its lines
+   */
+  public record Account(
+      OrderView order,
+      List<Statement> changes,
+      IntFunction<ShowFacts> shows,
+      Function<OrderLine, Line> lines) {
+    /** The day of a change, as its receipt has it. */
+    public LocalDate dayOf(Statement change) {
+      return LocalDate.ofInstant(
+          Instant.ofEpochMilli(change.wallMillis()), shows.apply(order.event()).zone);
+    }
+  }
+
+  /**
+   * Tells of each order that has or had tickets of an event.
+   *
+   * @param listener is found by the event's number
+   */
+  public void tellOfEvent(String key, Credential asking, IntFunction<Consumer<Account>> listener) {
+    Source source = ofEvent(key, asking).getFirst();
+    tell(asking.workspace(), source, _ -> true, listener.apply(source.event()));
+  }
+
+  /** Tells of each order of a workspace that has or had tickets, once. */
+  public void tellOfAll(String workspace, Consumer<Account> listener) {
+    for (Source source : ofAll(workspace)) {
+      tell(workspace, source, order -> order.event() == source.event(), listener);
+    }
+  }
+
+  private void tell(
+      String workspace, Source source, Predicate<OrderView> wanted, Consumer<Account> listener) {
+    Map<Boolean, List<OrderView>> byPrice =
+        source
+            .orders()
+            .get()
+            .filter(wanted.and(PaidOrders::mayHaveCounted))
+            .collect(Collectors.partitioningBy(OrderView::isFree));
+    ReceiptBook.Maker maker = book.maker(workspace, source.home());
+    OrderWords words = new OrderWords(past, source.home());
+    IntFunction<ShowFacts> shows = maker::facts;
+    byPrice.forEach(
+        (isFree, orders) -> {
+          Map<String, List<PaidTurn>> turns = (isFree ? free : book.trail()).of(orders);
+          for (OrderView order : orders) {
+            List<PaidTurn> its = turns.getOrDefault(order.reference(), List.of());
+            if (!its.isEmpty()) {
+              listener.accept(
+                  new Account(
+                      order,
+                      maker.changes(order, its),
+                      shows,
+                      line -> words.lines(List.of(line)).getFirst()));
+            }
+          }
+        });
+  }
+
+  private static boolean mayHaveCounted(OrderView order) {
+    return order.isTaken()
+        || (order.isFree() && (order.state().isBooked() || order.state() == OrderState.CANCELLED));
+  }
+
+  List<Source> ofEvent(String key, Credential asking) {
+    KnownEvent living = events.known(key);
+    Shard home = living == null ? null : living.shard();
+    return past.read(
+        key,
+        asking,
+        (event, orders) -> {
+          Stream<OrderView> its = orders.get();
+          return List.of(new Source(event.event(), home, () -> its));
+        });
+  }
+
+  List<Source> ofAll(String workspace) {
+    List<Source> all = new ArrayList<>();
+    Set<Integer> listed = new HashSet<>();
+    for (PastEvents.Past event : past.of(workspace)) {
+      listed.add(event.name().number());
+      all.add(new Source(event.name().number(), null, () -> event.orders().map(past::latest)));
+    }
+    for (Shard shard : shards.ofEvents()) {
+      for (int event : AwaitedOrders.events(shard, workspace)) {
+        if (listed.add(event)) {
+          all.add(new Source(event, shard, () -> shard.read(view -> view.orders(event)).stream()));
+        }
+      }
+    }
+    return all;
+  }
+}

@@ -1,0 +1,271 @@
+package io.seatkeeper.server.api.setup;
+
+import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.server.api.ask.Ground;
+import io.seatkeeper.server.api.ask.PaperFolder;
+import io.seatkeeper.server.api.ask.Sender;
+import io.seatkeeper.server.api.setup.SetupDocuments.AddressState;
+import io.seatkeeper.server.api.setup.SetupDocuments.CardKeys;
+import io.seatkeeper.server.api.setup.SetupDocuments.CardState;
+import io.seatkeeper.server.api.setup.SetupDocuments.Connections;
+import io.seatkeeper.server.api.setup.SetupDocuments.MailAccount;
+import io.seatkeeper.server.api.setup.SetupDocuments.MailState;
+import io.seatkeeper.server.api.setup.SetupDocuments.WebAddress;
+import io.seatkeeper.server.auth.Credential;
+import io.seatkeeper.server.auth.KeyRing;
+import io.seatkeeper.server.certificate.AcmeSettings;
+import io.seatkeeper.server.certificate.CertificateKeeper;
+import io.seatkeeper.server.certificate.KeptCertificate.Failure;
+import io.seatkeeper.server.certificate.KeptCertificate.Issued;
+import io.seatkeeper.server.exchange.Access;
+import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.exchange.Endpoint;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.json.JsonBody;
+import io.seatkeeper.server.mail.MailSettings;
+import io.seatkeeper.server.payment.CardForm;
+import io.seatkeeper.server.payment.stripe.StripeKeys;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.text.TypedAddress;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** The owner connects the nodes to a mail server, to Stripe, and to an address. */
+final class ConnectionEndpoints {
+  static final String PATH = "/v1/connections";
+  private static final JsonBody<MailAccount> MAIL = JsonBody.of(MailAccount.class);
+  private static final JsonBody<CardKeys> CARDS = JsonBody.of(CardKeys.class);
+  private static final JsonBody<WebAddress> ADDRESS = JsonBody.of(WebAddress.class);
+  private static final Pattern HOST = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?");
+
+  private final Ground ground;
+  private final ConnectionBook book;
+  private final CertificateKeeper certificates;
+  private final TrialMove move;
+
+  ConnectionEndpoints(
+      Ground ground, ConnectionBook book, CertificateKeeper certificates, TrialMove move) {
+    this.ground = ground;
+    this.book = book;
+    this.certificates = certificates;
+    this.move = move;
+  }
+
+  List<Route> routes(KeyRing keys) {
+    return List.of(
+        Route.read(PATH, Access.SECRET, Endpoint.blocking(this::shown)),
+        Route.put(PATH + "/mail", Access.SECRET, Endpoint.blocking(this::setMail))
+            .forAllNodes(keys),
+        Route.delete(
+                PATH + "/mail",
+                Access.SECRET,
+                Endpoint.blocking(each -> keepMail(each, MailAccount.NONE)))
+            .forAllNodes(keys),
+        Route.put(PATH + "/cards", Access.SECRET, Endpoint.blocking(this::setCards)),
+        Route.delete(
+            PATH + "/cards",
+            Access.SECRET,
+            Endpoint.blocking(each -> keepCards(each, CardKeys.NONE))),
+        Route.put(PATH + "/address", Access.SECRET, Endpoint.blocking(this::setAddress))
+            .forAllNodes(keys));
+  }
+
+  private Answer setMail(Exchange exchange) throws InterruptedException {
+    MailAccount typed = exchange.body(MAIL);
+    require(
+        HOST.matcher(typed.host()).matches(),
+        "/host",
+        "Give the server's name alone, such as smtp.example.org.");
+    String address = "Give one mail address, such as tickets@example.org.";
+    require(typed.from().matches(MailSettings.ADDRESS), "/from", address);
+    String replyTo = ConnectionBook.text(typed.replyTo());
+    require(replyTo.isEmpty() || replyTo.matches(MailSettings.ADDRESS), "/replyTo", address);
+    require(
+        ConnectionBook.text(typed.fromName()).matches(MailSettings.NAME),
+        "/fromName",
+        "Write the name in one line, without < > ( ) @ and quotes.");
+    MailAccount account = typed.password() == null ? typed.with(passwordFor(typed)) : typed;
+    require(
+        ConnectionBook.text(account.user()).isEmpty()
+            == ConnectionBook.text(account.password()).isEmpty(),
+        "/password",
+        "User and password go together: give both or none. Another server or user needs the"
+            + " password again.");
+    requireUnfixed(ground.mail().isFixed(), "mail");
+    if (ground.mail().pages().isEmpty()) {
+      // Mails have links: they lead to where the owner is, until somebody says otherwise.
+      keep(
+          exchange,
+          book.address,
+          ConnectionBook.ADDRESS,
+          new WebAddress(exchange.buyersOrigin(), null));
+    }
+    return keepMail(exchange, account);
+  }
+
+  /** The password is sent to nobody but the server that it was given for, and no less privately. */
+  private @Nullable String passwordFor(MailAccount wanted) {
+    MailAccount kept = book.shared(book.mail, ConnectionBook.MAIL).record();
+    boolean same =
+        kept.host().equals(wanted.host())
+            && kept.port() == wanted.port()
+            && kept.security().equals(wanted.security())
+            && Objects.equals(kept.user(), wanted.user());
+    return same ? kept.password() : null;
+  }
+
+  private Answer keepMail(Exchange exchange, MailAccount account) throws InterruptedException {
+    requireUnfixed(ground.mail().isFixed(), "mail");
+    return keep(exchange, book.mail, ConnectionBook.MAIL, account);
+  }
+
+  private Answer setCards(Exchange exchange) throws InterruptedException {
+    CardKeys typed = exchange.body(CARDS);
+    StripeKeys keys;
+    try {
+      keys = ConnectionBook.stripeKeys(typed);
+    } catch (IllegalArgumentException e) {
+      throw Problem.of(ProblemCode.VALUE_INVALID, String.valueOf(e.getMessage()))
+          .at("/secret")
+          .thrown();
+    }
+    require(
+        keys.mode() == exchange.credential().mode(),
+        "/secret",
+        keys.mode() == Mode.LIVE
+            ? "These keys take real money, and this is a trial. Give them once you sell for real."
+            : "These are the keys of a sandbox, which takes no money. A real sale needs live"
+                + " keys.");
+    return keepCards(exchange, typed);
+  }
+
+  private Answer keepCards(Exchange exchange, CardKeys keys) throws InterruptedException {
+    requireUnfixed(ground.money().providers().isFixed(exchange.credential().mode()), "payments");
+    return keep(exchange, book.cards, ConnectionBook.CARDS, keys);
+  }
+
+  private Answer setAddress(Exchange exchange) throws InterruptedException {
+    WebAddress typed = exchange.body(ADDRESS);
+    AcmeSettings acme = certificates.settings();
+    String text = typed.address().strip();
+    String address =
+        typed.wantsCertificate()
+            ? AcmeSettings.nameOf(text)
+            : TypedAddress.origin(text.contains("://") ? text : "https://" + text);
+    require(
+        address != null, "/address", "Give the name of a site alone, such as tickets.example.org.");
+    // Who names what the configuration names asks for another try.
+    boolean again = typed.wantsCertificate() && acme.name().equals(address);
+    requireUnfixed(!again && !acme.name().isEmpty(), "https");
+    requireUnfixed(typed.wantsCertificate() && !acme.allowed(), "https' or 'http.tls");
+    requireUnfixed(!typed.wantsCertificate() && ground.mail().isFixed(), "mail.pages");
+    return keep(
+        exchange,
+        book.address,
+        ConnectionBook.ADDRESS,
+        new WebAddress(Objects.requireNonNull(address), typed.certificate()));
+  }
+
+  /** This node uses it before it answers; the others do within a second. */
+  private <T extends Record> Answer keep(
+      Exchange exchange, PaperFolder<T> folder, String name, T record) throws InterruptedException {
+    Reply reply =
+        folder.store(exchange.credential().workspace(), name, PaperCommand.ANY_REVISION, record);
+    book.refresh();
+    return Sender.stamped(shown(exchange), reply);
+  }
+
+  private static void require(boolean right, String place, String sentence) {
+    if (!right) {
+      throw Problem.of(ProblemCode.VALUE_INVALID, sentence).at(place).thrown();
+    }
+  }
+
+  private static void requireUnfixed(boolean fixed, String section) {
+    if (fixed) {
+      throw Problem.of(
+              ProblemCode.SET_IN_CONFIGURATION,
+              "The configuration file has '"
+                  + section
+                  + "', which goes first. Change it there, or take it out.")
+          .thrown();
+    }
+  }
+
+  private Answer shown(Exchange exchange) {
+    Credential asking = exchange.credential();
+    boolean real = book.workspaces().stream().anyMatch(workspace -> workspace.mode() == Mode.LIVE);
+    return Answer.json(
+        200,
+        Json.type(Connections.class),
+        new Connections(
+            mail(), cards(asking.mode()), address(), real, move.isUnderWay(asking.workspace())));
+  }
+
+  private static String setBy(boolean fixed, boolean set) {
+    return fixed ? "configuration" : set ? "owner" : "nobody";
+  }
+
+  private MailState mail() {
+    MailSettings now = ground.mail().settings();
+    return new MailState(
+        setBy(ground.mail().isFixed(), now != null),
+        now == null
+            ? null
+            : new MailAccount(
+                now.host(),
+                now.port(),
+                now.security().name().toLowerCase(Locale.ROOT),
+                now.user(),
+                null,
+                now.from(),
+                now.fromName(),
+                now.replyTo()));
+  }
+
+  private CardState cards(Mode mode) {
+    CardForm form = ground.pageSale().cardForm(mode);
+    return new CardState(
+        setBy(ground.money().providers().isFixed(mode), form != null),
+        form == null ? null : form.key(),
+        form == null ? null : form.script());
+  }
+
+  private AddressState address() {
+    AcmeSettings acme = certificates.settings();
+    String name = certificates.name();
+    String pages = ground.mail().pages();
+    String setBy =
+        setBy(
+            !acme.name().isEmpty() || (name.isEmpty() && ground.mail().isFixed()),
+            !pages.isEmpty());
+    if (name.isEmpty()) {
+      return new AddressState(
+          setBy, pages, acme.allowed() ? "unwanted" : "forbidden", null, null, null);
+    }
+    Issued issued = certificates.kept().issued();
+    Instant until =
+        issued != null
+                && issued.name().equals(name)
+                && issued.untilMillis() > System.currentTimeMillis()
+            ? Instant.ofEpochMilli(issued.untilMillis())
+            : null;
+    Failure failure = certificates.failure();
+    return new AddressState(
+        setBy,
+        acme.origin(name),
+        until == null ? "asked" : "valid",
+        until == null ? null : until.toString(),
+        failure == null ? null : failure.cause(),
+        failure == null ? null : failure.detail());
+  }
+}

@@ -1,0 +1,174 @@
+package io.seatkeeper.server.api.setup;
+
+import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.server.api.ask.Ground;
+import io.seatkeeper.server.api.setup.SetupDocuments.TestMail;
+import io.seatkeeper.server.api.setup.SetupDocuments.TestPayment;
+import io.seatkeeper.server.api.setup.SetupDocuments.Tried;
+import io.seatkeeper.server.api.shows.ProfileBook;
+import io.seatkeeper.server.api.terms.PriceDocuments;
+import io.seatkeeper.server.auth.KeyRing;
+import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.exchange.Access;
+import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.exchange.Endpoint;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.json.JsonBody;
+import io.seatkeeper.server.mail.Letter;
+import io.seatkeeper.server.mail.LetterText;
+import io.seatkeeper.server.mail.MailServer;
+import io.seatkeeper.server.mail.MailSettings;
+import io.seatkeeper.server.page.MailWords;
+import io.seatkeeper.server.page.PageTexts;
+import io.seatkeeper.server.payment.Card;
+import io.seatkeeper.server.payment.Charge;
+import io.seatkeeper.server.payment.NotDoneException;
+import io.seatkeeper.server.payment.OrderName;
+import io.seatkeeper.server.payment.PaymentProvider;
+import io.seatkeeper.server.payment.Standing;
+import io.seatkeeper.server.payment.UnansweredException;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Tries the mail server and the card keys, before a buyer does. */
+final class ConnectionTests {
+  private static final JsonBody<TestMail> MAIL = JsonBody.of(TestMail.class);
+  private static final JsonBody<TestPayment> PAYMENT = JsonBody.of(TestPayment.class);
+
+  /** Less than a browser waits for the answer. */
+  private static final Duration MAIL_PATIENCE = Duration.ofSeconds(15);
+
+  private static final long PAY_MILLIS = 600_000;
+
+  private final Ground ground;
+  private final PageTexts texts;
+  private final ProfileBook profiles;
+
+  ConnectionTests(Ground ground, PageTexts texts, ProfileBook profiles) {
+    this.ground = ground;
+    this.texts = texts;
+    this.profiles = profiles;
+  }
+
+  List<Route> routes(KeyRing keys) {
+    String path = ConnectionEndpoints.PATH;
+    return List.of(
+        Route.ask(path + "/mail/tests", Access.SECRET, Endpoint.blocking(each -> told(mail(each))))
+            .forAllNodes(keys),
+        Route.ask(
+            path + "/cards/tests", Access.SECRET, Endpoint.blocking(each -> told(pay(each)))));
+  }
+
+  private static Answer told(Tried tried) {
+    return Answer.json(200, Json.type(Tried.class), tried);
+  }
+
+  private Tried mail(Exchange exchange) throws InterruptedException {
+    TestMail wanted = exchange.body(MAIL);
+    MailSettings settings = ground.mail().settings();
+    if (settings == null) {
+      throw Problem.of(
+              ProblemCode.MAIL_NOT_POSSIBLE, "There is no mail server yet. Name one first.")
+          .thrown();
+    }
+    MailWords words = new MailWords(texts, ConnectionBook.text(wanted.language()));
+    LetterText text =
+        new LetterText()
+            .from(profiles.letterhead(exchange.credential().workspace()))
+            .link(words.test(), settings.pages());
+    String id = UUID.randomUUID() + settings.from().substring(settings.from().lastIndexOf('@'));
+    Letter letter =
+        new Letter(
+            id,
+            wanted.to().strip(),
+            words.testSubject(),
+            text,
+            words.language(),
+            null,
+            "",
+            null,
+            List.of());
+    try (MailServer server = new MailServer(settings)) {
+      MailServer.Answer answer = server.send(letter, MAIL_PATIENCE);
+      return new Tried(
+          switch (answer.delivery()) {
+            case SENT -> "works";
+            case AWAY -> "unreachable";
+            case LATER, REFUSED -> "refused";
+          },
+          answer.reason(),
+          null);
+    }
+  }
+
+  private Tried pay(Exchange exchange) throws InterruptedException {
+    TestPayment wanted = exchange.body(PAYMENT);
+    Mode mode = exchange.credential().mode();
+    PaymentProvider provider = ground.money().providers().of(mode);
+    if (provider == null) {
+      throw Problem.of(
+              ProblemCode.NO_PAYMENT_PROVIDER, "There are no card keys yet. Give them first.")
+          .thrown();
+    }
+    if (PriceDocuments.digits(wanted.currency()) < 0) {
+      throw Problem.of(
+              ProblemCode.VALUE_INVALID, "Give the currency as ISO 4217 has it, such as EUR.")
+          .at("/currency")
+          .thrown();
+    }
+    Card card = new Card(wanted.card());
+    String fault = provider.fault(card);
+    if (fault != null) {
+      throw Problem.of(ProblemCode.VALUE_INVALID, fault).at("/card").thrown();
+    }
+    // A token works once, so it names its payment, on whichever node the approval comes.
+    String id =
+        "test-"
+            + WorkspaceKeys.hash(wanted.card() + wanted.currency() + wanted.amount())
+                .substring(0, 24);
+    Charge charge =
+        new Charge(
+            new OrderName("test-payment", id),
+            mode,
+            id,
+            wanted.currency(),
+            wanted.amount(),
+            "",
+            PAY_MILLIS);
+    try {
+      return reserve(provider, charge, card, wanted.approval());
+    } catch (NotDoneException e) {
+      return new Tried("refused", String.valueOf(e.getMessage()), null);
+    } catch (UnansweredException e) {
+      return new Tried("unreachable", String.valueOf(e.getMessage()), null);
+    }
+  }
+
+  private static Tried reserve(
+      PaymentProvider provider, Charge charge, Card card, @Nullable String approval)
+      throws InterruptedException {
+    if (approval != null) {
+      provider.hearOfApproval(charge, approval);
+    }
+    Standing standing = provider.authorise(charge, card);
+    if (standing instanceof Standing.AwaitsBuyer(String secret) && approval == null) {
+      return new Tried("approve", "", secret);
+    }
+    String payment = standing instanceof Standing.Authorised(String its) ? its : "";
+    provider.giveUp(charge.reserved(payment));
+    return new Tried(
+        switch (standing) {
+          case Standing.Authorised _, Standing.GivenUp _ -> "works";
+          case Standing.Declined _, Standing.AwaitsBuyer _ -> "declined";
+          default -> "unreachable";
+        },
+        "",
+        null);
+  }
+}

@@ -1,0 +1,14 @@
+package io.seatkeeper.server.api.setup;
+
+import io.seatkeeper.server.certificate.AcmeSettings;
+
+/**
+ * What the configuration says of the services that the owner connects in the box office.
+ *
+ * @param stripeStandIn who answers in Stripe's place; empty for Stripe itself
+ * @param acme how the nodes get a certificate
+ */
+public record OutsideSettings(String stripeStandIn, AcmeSettings acme) {
+  /** Stripe and Let's Encrypt, once the owner asks for them. */
+  public static final OutsideSettings DEFAULT = new OutsideSettings("", AcmeSettings.DEFAULT);
+}

@@ -1,0 +1,125 @@
+package io.seatkeeper.server.api.setup;
+
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.DeleteEvent;
+import io.seatkeeper.core.command.Command.SetSaleState;
+import io.seatkeeper.core.command.GroupState;
+import io.seatkeeper.core.command.OrderCommand.CancelOrder;
+import io.seatkeeper.core.command.OrderCommand.RecordRefund;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.SaleState;
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.ask.Ground;
+import io.seatkeeper.server.api.ask.KnownEvent;
+import io.seatkeeper.server.api.events.EventsPart;
+import io.seatkeeper.server.api.receipts.TaxBook;
+import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.problem.Problems;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
+
+/** Turns the events of a trial into drafts of the real workspace, under the keys that they have. */
+final class TrialEvents {
+  private static final Duration CATCH_UP = Duration.ofSeconds(5);
+
+  private final Ground ground;
+  private final EventsPart events;
+  private final TaxBook taxes;
+
+  TrialEvents(Ground ground, EventsPart events, TaxBook taxes) {
+    this.ground = ground;
+    this.events = events;
+    this.taxes = taxes;
+  }
+
+  /** What another node has done of the move must be known here. */
+  void catchUp() {
+    try {
+      ground.shards().shards().forEach(shard -> shard.awaitLatest(CATCH_UP).join());
+    } catch (CompletionException e) {
+      throw Problems.of(e).thrown();
+    }
+  }
+
+  /** The numbers of a trial's events. */
+  List<Integer> of(String trial) {
+    return ground.shards().ofEvents().stream()
+        .flatMap(
+            shard ->
+                shard
+                    .read(view -> view.events(trial).stream().map(EventView::event).toList())
+                    .stream())
+        .distinct()
+        .toList();
+  }
+
+  /** Repeats harmlessly: a deleted event still has all that the new one is made of. */
+  void move(String trial, int number, String real) throws InterruptedException {
+    for (Shard shard : ground.shards().ofEvents()) {
+      String key = shard.read(view -> keyOf(view, number));
+      if (key != null) {
+        if (numberOf(shard, key) == number) {
+          end(ground.events().find(key));
+        }
+        int draft = events.copier.remake(shard, number, real, numberOf(shard, key));
+        taxes.hand(trial, number, real, draft);
+      }
+    }
+  }
+
+  private static @Nullable String keyOf(ShardView view, int number) {
+    EventView event = view.event(number);
+    return event == null || view.group(event.group()).state() == GroupState.MOVED
+        ? null
+        : event.key();
+  }
+
+  /** The event that has a key now; 0 for none. */
+  private static int numberOf(Shard shard, String key) {
+    return shard.read(
+        view -> {
+          EventView event = view.eventByKey(key);
+          return event == null ? 0 : event.event();
+        });
+  }
+
+  /** No money of a trial is real, so nobody has to return any before the event can go. */
+  private void end(KnownEvent event) throws InterruptedException {
+    Shard shard = event.shard();
+    SaleState state =
+        shard.read(view -> Objects.requireNonNull(view.event(event.number())).sale().state());
+    if (state == SaleState.ON_SALE || state == SaleState.SCHEDULED) {
+      send(event, new SetSaleState(event.number(), SaleState.PAUSED));
+    }
+    for (OrderView order : unsettled(event)) {
+      if (order.state() == OrderState.OPEN || order.state().isBooked()) {
+        send(event, new CancelOrder(event.number(), order.reference()));
+      }
+    }
+    for (OrderView order : unsettled(event)) {
+      for (String payment : order.paymentsDue()) {
+        String refund = "trial/" + WorkspaceKeys.hash(payment).substring(0, 16);
+        send(event, new RecordRefund(event.number(), order.reference(), refund, payment, 0));
+      }
+    }
+    send(event, new DeleteEvent(event.number(), true));
+    events.deleted.leave(event);
+  }
+
+  private static List<OrderView> unsettled(KnownEvent event) {
+    return event.shard().read(view -> view.orders(event.number())).stream()
+        .filter(OrderView::isUnsettled)
+        .toList();
+  }
+
+  private void send(KnownEvent event, Command command) throws InterruptedException {
+    ground.sender().sendAndWait(event.shard(), event, Request.unkeyed(command));
+  }
+}

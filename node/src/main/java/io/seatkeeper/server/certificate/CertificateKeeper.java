@@ -1,0 +1,143 @@
+package io.seatkeeper.server.certificate;
+
+import io.seatkeeper.server.certificate.KeptCertificate.Failure;
+import io.seatkeeper.server.certificate.KeptCertificate.Issued;
+import java.time.Duration;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+import org.shredzone.acme4j.exception.AcmeLazyLoadingException;
+import org.shredzone.acme4j.exception.AcmeProtocolException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gets a certificate, and the next one in time. The node that leads the catalogue talks to the
+ * authority; all nodes answer its proof and show the certificate, which are in the log.
+ */
+public final class CertificateKeeper {
+  private static final Logger LOG = LoggerFactory.getLogger(CertificateKeeper.class);
+
+  /** Let's Encrypt takes five failed proofs an hour for a name. */
+  private static final long PAUSE_MILLIS = Duration.ofMinutes(15).toMillis();
+
+  private final AcmeSettings settings;
+  private final Store store;
+
+  /** Why this node's ports are not open; empty when they are, null before it has tried. */
+  private volatile @Nullable String portFault;
+
+  /**
+   * What is asked for.
+   *
+   * @param name empty for no certificate
+   * @param revision rises when the owner asks again
+   */
+  public record Wish(String name, long revision) {
+    /** How a failure says which wish it was. */
+    public String word() {
+      return name + "/" + revision;
+    }
+  }
+
+  /** Where all nodes find the same. */
+  public interface Store {
+    Wish wish();
+
+    KeptCertificate kept();
+
+    void keep(KeptCertificate certificate) throws InterruptedException;
+
+    /** Whether this node is the one that talks to the authority. */
+    boolean leads();
+  }
+
+  public CertificateKeeper(AcmeSettings settings, Store store) {
+    this.settings = settings;
+    this.store = store;
+  }
+
+  public AcmeSettings settings() {
+    return settings;
+  }
+
+  /** For which name a certificate is wanted; empty for none. */
+  public String name() {
+    return store.wish().name();
+  }
+
+  public KeptCertificate kept() {
+    return store.kept();
+  }
+
+  /** Hears whether this node's ports are open: empty when they are, null when none is wanted. */
+  public void portsSay(@Nullable String fault) {
+    portFault = fault;
+  }
+
+  /** What keeps the certificate from browsers, as far as this node knows; null for nothing. */
+  public @Nullable Failure failure() {
+    Wish wish = store.wish();
+    String port = portFault;
+    if (port != null && !port.isEmpty()) {
+      return new Failure(wish.word(), CertificateFault.Cause.PORT.word(), port, 0);
+    }
+    Failure last = store.kept().failure();
+    return last != null && last.wish().equals(wish.word()) ? last : null;
+  }
+
+  /** Asks the authority, if that is due. */
+  public void look() throws InterruptedException {
+    Wish wish = store.wish();
+    if (wish.name().isEmpty() || !store.leads() || !"".equals(portFault)) {
+      return;
+    }
+    long now = System.currentTimeMillis();
+    KeptCertificate kept = store.kept();
+    Issued issued = kept.issued();
+    Failure failure = failure();
+    boolean due = issued == null || !issued.name().equals(wish.name()) || issued.isDue(now);
+    if (due && (failure == null || now - failure.wallMillis() > PAUSE_MILLIS)) {
+      order(wish, kept);
+    }
+  }
+
+  private void order(Wish wish, KeptCertificate before) throws InterruptedException {
+    String account =
+        before.accountKey().isEmpty() ? CertificateOrder.newAccountKey() : before.accountKey();
+    try {
+      Issued issued = place(new CertificateOrder(settings, account, wish.name()), before);
+      store.keep(new KeptCertificate(account, issued, null, null));
+      LOG.info(
+          "There is a certificate for {} until {}",
+          wish.name(),
+          Instant.ofEpochMilli(issued.untilMillis()));
+    } catch (CertificateFault fault) {
+      LOG.warn(
+          "No new certificate for {}. {} The next try is in 15 minutes",
+          wish.name(),
+          fault.advice());
+      Failure failure =
+          new Failure(
+              wish.word(),
+              fault.kind().word(),
+              String.valueOf(fault.getMessage()),
+              System.currentTimeMillis());
+      // Another leader may have got one meanwhile.
+      store.keep(new KeptCertificate(account, store.kept().issued(), null, failure));
+    }
+  }
+
+  /** Whatever the library makes of a strange answer, the authority is not asked again at once. */
+  private Issued place(CertificateOrder order, KeptCertificate before)
+      throws CertificateFault, InterruptedException {
+    try {
+      return order.place(
+          proof ->
+              store.keep(
+                  new KeptCertificate(
+                      order.accountKey(), store.kept().issued(), proof, before.failure())));
+    } catch (AcmeProtocolException | AcmeLazyLoadingException e) {
+      throw new CertificateFault(CertificateFault.Cause.AUTHORITY, e.toString());
+    }
+  }
+}

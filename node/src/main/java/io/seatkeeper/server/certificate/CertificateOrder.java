@@ -1,0 +1,174 @@
+package io.seatkeeper.server.certificate;
+
+import io.seatkeeper.server.certificate.CertificateFault.Cause;
+import io.seatkeeper.server.certificate.KeptCertificate.Issued;
+import io.seatkeeper.server.certificate.KeptCertificate.Proof;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.StringReader;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.net.http.HttpClient;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.KeyStore;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.security.spec.ECGenParameterSpec;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Objects;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+import org.shredzone.acme4j.AccountBuilder;
+import org.shredzone.acme4j.Authorization;
+import org.shredzone.acme4j.Certificate;
+import org.shredzone.acme4j.Order;
+import org.shredzone.acme4j.Problem;
+import org.shredzone.acme4j.Session;
+import org.shredzone.acme4j.Status;
+import org.shredzone.acme4j.challenge.Http01Challenge;
+import org.shredzone.acme4j.connector.NetworkSettings;
+import org.shredzone.acme4j.exception.AcmeException;
+import org.shredzone.acme4j.exception.AcmeServerException;
+import org.shredzone.acme4j.provider.GenericAcmeProvider;
+import org.shredzone.acme4j.util.KeyPairUtils;
+
+/** One talk with the authority, from the account to the certificate. */
+record CertificateOrder(AcmeSettings settings, String accountKey, String name) {
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+  /** Has all nodes answer a proof from now on. */
+  @FunctionalInterface
+  interface Prover {
+    void show(Proof proof) throws InterruptedException;
+  }
+
+  /** A key for a new account, as PEM. */
+  static String newAccountKey() {
+    StringWriter pem = new StringWriter();
+    try {
+      KeyPairUtils.writeKeyPair(KeyPairUtils.createKeyPair(), pem);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return pem.toString();
+  }
+
+  Issued place(Prover prover) throws CertificateFault, InterruptedException {
+    try (HttpClient client = client()) {
+      Order order =
+          new AccountBuilder()
+              .agreeToTermsOfService()
+              .useKeyPair(KeyPairUtils.readKeyPair(new StringReader(accountKey)))
+              .create(session(client))
+              .newOrder()
+              .domain(name)
+              .create();
+      for (Authorization authorization : order.getAuthorizations()) {
+        if (authorization.getStatus() != Status.VALID) {
+          prove(authorization, prover);
+        }
+      }
+      return finish(order);
+    } catch (AcmeServerException e) {
+      throw new CertificateFault(Cause.AUTHORITY, e.getProblem().toString());
+    } catch (AcmeException | IOException | GeneralSecurityException e) {
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+      throw new CertificateFault(
+          Cause.AUTHORITY, String.valueOf(Objects.requireNonNullElse(e.getCause(), e)));
+    }
+  }
+
+  private static void prove(Authorization authorization, Prover prover)
+      throws AcmeException, CertificateFault, InterruptedException {
+    Http01Challenge challenge =
+        authorization
+            .findChallenge(Http01Challenge.class)
+            .orElseThrow(
+                () -> new CertificateFault(Cause.AUTHORITY, "It takes no proof on port 80."));
+    prover.show(new Proof(challenge.getToken(), challenge.getAuthorization()));
+    challenge.trigger();
+    if (challenge.waitForCompletion(PATIENCE) != Status.VALID) {
+      throw fault(challenge.getError());
+    }
+  }
+
+  private Issued finish(Order order)
+      throws AcmeException,
+          CertificateFault,
+          GeneralSecurityException,
+          IOException,
+          InterruptedException {
+    KeyPairGenerator keys = KeyPairGenerator.getInstance("EC");
+    keys.initialize(new ECGenParameterSpec("secp256r1"));
+    KeyPair key = keys.generateKeyPair();
+    order.waitUntilReady(PATIENCE);
+    order.execute(key);
+    if (order.waitForCompletion(PATIENCE) != Status.VALID) {
+      throw fault(order.getError());
+    }
+    Certificate certificate = order.getCertificate();
+    certificate.download();
+    StringWriter chain = new StringWriter();
+    certificate.writeCertificate(chain);
+    X509Certificate own = certificate.getCertificate();
+    String lines =
+        Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(key.getPrivate().getEncoded());
+    return new Issued(
+        name,
+        chain.toString(),
+        "-----BEGIN PRIVATE KEY-----\n" + lines + "\n-----END PRIVATE KEY-----\n",
+        own.getNotBefore().toInstant().toEpochMilli(),
+        own.getNotAfter().toInstant().toEpochMilli());
+  }
+
+  private static CertificateFault fault(Optional<Problem> said) {
+    return said.map(CertificateFault::of)
+        .orElseGet(() -> new CertificateFault(Cause.AUTHORITY, "It gave no reason."));
+  }
+
+  private Session session(HttpClient client) {
+    return new Session(
+        settings.directory(),
+        new GenericAcmeProvider() {
+          @Override
+          public HttpClient createHttpClient(NetworkSettings unused) {
+            return client;
+          }
+        });
+  }
+
+  private HttpClient client() throws IOException, GeneralSecurityException {
+    HttpClient.Builder client = HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(30));
+    Path file = settings.authorities();
+    if (file == null) {
+      return client.build();
+    }
+    KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
+    trusted.load(null, null);
+    try (InputStream pem = Files.newInputStream(file)) {
+      for (var each : CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
+        trusted.setCertificateEntry("authority-" + trusted.size(), each);
+      }
+    }
+    TrustManagerFactory trust =
+        TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+    trust.init(trusted);
+    SSLContext tls = SSLContext.getInstance("TLS");
+    tls.init(null, trust.getTrustManagers(), null);
+    return client.sslContext(tls).build();
+  }
+
+  /** Keeps the key out of logs. */
+  @Override
+  public String toString() {
+    return "an order for " + name;
+  }
+}

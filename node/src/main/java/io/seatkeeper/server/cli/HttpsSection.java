@@ -1,0 +1,55 @@
+package io.seatkeeper.server.cli;
+
+import io.seatkeeper.server.certificate.AcmeSettings;
+import io.seatkeeper.server.text.TypedAddress;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** The setting {@code https} of a configuration file: a name, {@code off}, or a section. */
+final class HttpsSection {
+  private static final String KEY = "https";
+
+  private HttpsSection() {}
+
+  /**
+   * How the node gets a certificate by itself.
+   *
+   * @param possible false where it has one from the operator, or no log to keep one in
+   */
+  static AcmeSettings read(YamlSection root, boolean possible) {
+    if (root.isText(KEY) && List.of("off", "false").contains(root.text(KEY, ""))) {
+      return AcmeSettings.OFF;
+    }
+    AcmeSettings usual = AcmeSettings.DEFAULT;
+    YamlSection https = root.isText(KEY) ? YamlSection.empty() : root.section(KEY);
+    String typed = root.isText(KEY) ? root.text(KEY, "") : https.text("name", "");
+    String name = typed.isEmpty() ? "" : AcmeSettings.nameOf(typed);
+    if (name == null) {
+      throw root.wrong(KEY, "must name a site alone, such as tickets.example.org, or be off");
+    }
+    if (!possible && (https.isThere() || !name.isEmpty())) {
+      throw root.wrong(KEY, "is for nodes with data that have no 'http.tls': take one of them out");
+    }
+    String directory = https.text("directory", usual.directory().toString());
+    if (!TypedAddress.isPage(directory) || !directory.startsWith("https://")) {
+      throw https.wrong("directory", "must be the address of an ACME directory, with https://");
+    }
+    Path authorities = https.path("authorities", null);
+    if (authorities != null && !Files.isReadable(authorities)) {
+      throw https.wrong("authorities", "names a file that cannot be read: " + authorities);
+    }
+    AcmeSettings settings =
+        new AcmeSettings(
+            possible,
+            name,
+            https.text("host", usual.host()),
+            https.number("port", usual.port(), 1, 65_535),
+            https.number("challenge-port", usual.challengePort(), 1, 65_535),
+            URI.create(directory),
+            authorities);
+    https.end();
+    return settings;
+  }
+}

@@ -1,0 +1,19 @@
+package io.seatkeeper.server.text;
+
+import io.seatkeeper.core.command.Bytes;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What says whose a list, a ticket or a mail is.
+ *
+ * @param name of the house; empty where nobody has said it
+ * @param logo the name of a JPEG or PNG picture; empty for none
+ * @param picture its bytes; null for none
+ */
+public record Letterhead(String name, String logo, @Nullable Bytes picture) {
+  public static final Letterhead NONE = new Letterhead("", "", null);
+
+  public String pictureType() {
+    return "image/" + logo.substring(logo.indexOf('.') + 1);
+  }
+}

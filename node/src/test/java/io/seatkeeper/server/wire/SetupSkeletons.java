@@ -1,0 +1,61 @@
+package io.seatkeeper.server.wire;
+
+import io.seatkeeper.server.api.setup.SetupDocuments;
+import io.seatkeeper.server.api.shows.ShowRequests;
+
+/** What an owner sets. The last request ends the trial, so nothing can follow it. */
+final class SetupSkeletons {
+  private SetupSkeletons() {}
+
+  static void each(RoomSkeletons.Change change) {
+    String path = "/v1/connections";
+    change.add("GET", "/v1/profile", null, null);
+    change.add(
+        "PUT",
+        "/v1/profile",
+        """
+        {"name":"Old Harbour Theatre","language":"de","country":"CH"}
+        """,
+        ShowRequests.Profile.class);
+    change.add("GET", path, null, null);
+    change.add(
+        "POST",
+        path + "/mail/tests",
+        """
+        {"to":"office@example.org","language":"de"}
+        """,
+        SetupDocuments.TestMail.class);
+    change.add(
+        "POST",
+        path + "/cards/tests",
+        """
+        {"currency":"EUR","amount":100,"card":"4242424242424242"}
+        """,
+        SetupDocuments.TestPayment.class);
+    change.add(
+        "PUT",
+        path + "/address",
+        """
+        {"address":"https://tickets.example","certificate":false}
+        """,
+        SetupDocuments.WebAddress.class);
+    change.add(
+        "PUT",
+        path + "/mail",
+        """
+        {"host":"127.0.0.1","port":9,"security":"none","user":"tickets","password":"secret",
+         "from":"tickets@example.org","fromName":"Theatre","replyTo":"office@example.org"}
+        """,
+        SetupDocuments.MailAccount.class);
+    change.add("DELETE", path + "/mail", null, null);
+    change.add(
+        "PUT",
+        path + "/cards",
+        """
+        {"secret":"sk_test_1","publishable":"pk_test_1","webhook":"whsec_1"}
+        """,
+        SetupDocuments.CardKeys.class);
+    change.add("DELETE", path + "/cards", null, null);
+    change.add("POST", "/v1/real-workspace", "{\"endTrial\":true}", SetupDocuments.RealStart.class);
+  }
+}
