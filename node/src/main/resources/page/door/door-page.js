@@ -211,7 +211,7 @@ class DoorPage extends LitElement {
     const before = this.done?.event === event && !byHand ? this.done.places : [];
     this.verdict = {
       good: true, reason: this.goingOut ? 'out' : 'in', event, ticket: first,
-      label: [...before, ...places].map(({ object }) => event.places.labelOf(object)).join(', '),
+      label: [...before, ...places].map(({ object }) => event.places.labelOf(object)).join('; '),
       type: '', name: '', isNew: false, entry: null, entrance: '', place: '',
     };
     this.done = { event, places: [...before, ...places] };

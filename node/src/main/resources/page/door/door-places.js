@@ -1,9 +1,10 @@
 // @ts-check
+import { seatWords } from './door-words.js';
 
 /**
  * @typedef {{part: number, version: string, orders: number[], objects: number[], people: number[], ticketTypes: number[], names?: string[],
  *   ordinals?: number[] | null, former?: Former[] | null}} Part `ordinals`: the first ticket's of each line, where some are missing in between
- * @typedef {{chartVersion: number, labels: string[], section: number[], sections: {name: string, entrance: string}[]}} House
+ * @typedef {{chartVersion: number, labels: string[], rows?: string[], section: number[], sections: {name: string, entrance: string}[]}} House
  *
  * A ticket whose owner has another place; `toObject` is missing when that is at another event. Tickets of this name that were made since `reusedSeconds`
  * are the other place's; 0 for none.
@@ -123,7 +124,9 @@ export class DoorPlaces {
 
   /** What people call a place. @param {number} object */
   labelOf(object) {
-    return this.house?.labels[object] ?? '';
+    const { house } = this;
+    // A list that the phone has kept from an earlier release has no rows.
+    return house ? seatWords(house.labels[object] ?? '', house.sections[house.section[object]]?.name ?? '', house.rows?.[object] ?? '') : '';
   }
 
   /** The entrance that leads to a place; empty when the chart names none. @param {number} object */
@@ -159,13 +162,14 @@ export class DoorPlaces {
     }
     const words = typed.split(/\s+/).map(sounds).filter(Boolean);
     const isNamed = (/** @type {string} */ name) => name !== '' && words.every((word) => this.hear(name, sounds).includes(word));
-    const objects = new Map((this.house?.labels ?? []).flatMap((label, object) => {
+    const labels = this.house?.labels ?? [];
+    const objects = new Map(labels.flatMap((label, object) => {
       const at = this.hear(label, folded).indexOf(wanted);
       return at < 0 ? [] : [[object, label]];
     }));
     return this.parts
       .flatMap((part) => this.placesIn(part, (row) => objects.has(part.objects[row]) || isNamed(part.names?.[row] ?? '')))
-      .sort((one, other) => this.labelOf(one.object).length - this.labelOf(other.object).length
+      .sort((one, other) => labels[one.object].length - labels[other.object].length
         || one.object - other.object || one.ordinal - other.ordinal)
       .slice(0, MOST_FOUND);
   }

@@ -12,6 +12,18 @@ export const timeOf = (seconds) => timeAt(seconds * 1000, ZONE, { hour: '2-digit
 /** @param {string} at */
 export const dateOf = (at) => timeAt(at, ZONE, { weekday: 'short', day: 'numeric', month: 'short', hour: '2-digit', minute: '2-digit' });
 
+/**
+ * A seat as its ticket has it: "Stalls, row C, seat 5". What is in no row keeps its label.
+ * @param {string} label
+ * @param {string} section
+ * @param {string} row
+ */
+export function seatWords(label, section, row) {
+  const inSection = section !== '' && label.startsWith(`${section}-`);
+  const seat = label.slice((inSection ? section.length + 1 : 0) + row.length + 1);
+  return !row ? label : section ? text('seatOfSection', { section, row, seat }) : text('seatInRow', { row, seat });
+}
+
 /** When and where somebody came in. @param {import('./door-scans.js').Entry} entry */
 export function entryWords({ entrance, scan: { seconds, unsure } }) {
   const time = timeOf(seconds);

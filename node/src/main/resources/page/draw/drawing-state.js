@@ -9,7 +9,7 @@ import { changeSeats, moveSeats, removeSeats } from './house-seats.js';
 /** @typedef {import('./house-model.js').House} House */
 /** @typedef {import('./house-model.js').Thing} Thing */
 /** @typedef {import('./house-faults.js').Fault} Fault */
-/** @typedef {'choose' | 'block' | 'round' | 'long' | 'booth' | 'area' | 'stage' | 'wall' | 'text' | 'measure' | 'picture'} Tool */
+/** @typedef {'choose' | 'block' | 'round' | 'long' | 'booth' | 'area' | 'stage' | 'wall' | 'text' | 'best' | 'measure' | 'picture'} Tool */
 
 const COPY_ASIDE = 50;
 
@@ -288,6 +288,12 @@ export class DrawingState extends EventTarget {
     this.edit(withThings(this.house, this.floor, (things) => [...things, thing]));
     this.tool = 'choose';
     this.choose([thing.id]);
+  }
+
+  /** Marks the place that "best seats" are nearest to; without one, the stage decides. @param {{x: number, y: number}} [focus] */
+  markBest(focus) {
+    this.tool = 'choose';
+    this.edit({ ...this.house, floors: this.house.floors.map((floor, at) => (at === this.floor ? { ...floor, focus } : floor)) });
   }
 
   get isGrouped() {

@@ -247,7 +247,8 @@ export class DrawingTable extends OfficePart {
           : state.opened ? html`<seat-panel .state=${state}></seat-panel>` : html`<thing-panel .state=${state}></thing-panel>`}
         <category-panel .state=${state}></category-panel>
         <fault-list .state=${state}></fault-list>
-        <house-panel .state=${state} @brought=${(/** @type {CustomEvent} */ { detail }) => this.bring(detail)}></house-panel>
+        <house-panel .state=${state} @taken=${() => this.canvas.paper.focus()}
+          @brought=${(/** @type {CustomEvent} */ { detail }) => this.bring(detail)}></house-panel>
         <trace-panel .state=${state} .keeper=${this.keeper} .canvas=${() => this.canvas} @traced=${(/** @type {CustomEvent} */ { detail }) => (this.trace = detail)}></trace-panel>
       </aside>`;
   }

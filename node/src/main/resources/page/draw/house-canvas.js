@@ -7,7 +7,7 @@ import { DrawingState } from './drawing-state.js';
 import { TableGestures } from './table-gestures.js';
 import { TableKeys } from './table-keys.js';
 import { TableMaker } from './table-maker.js';
-import { paintDrawn, paintMarks } from './table-marks.js';
+import { paintBest, paintDrawn, paintMarks } from './table-marks.js';
 import { paintMetres } from './table-metres.js';
 import { TablePainter } from './table-painter.js';
 
@@ -254,6 +254,7 @@ export class HouseCanvas extends LitElement {
       faults: live ? [] : state.faults,
       things,
     }, view, this.painter.ink);
+    paintBest(pen, state.house.floors[state.floor].focus, view, this.painter.ink);
     paintDrawn(pen, { corners: this.maker.line, box: this.box, guides: this.guides }, view, this.painter.ink);
     if (waits) {
       this.wake();

@@ -45,6 +45,11 @@ export class HousePanel extends TablePart {
     }
   }
 
+  markBest() {
+    this.state?.take('best');
+    this.dispatchEvent(new Event('taken', { bubbles: true, composed: true }));
+  }
+
   addFloor() {
     const { state } = this;
     if (state) {
@@ -84,6 +89,8 @@ export class HousePanel extends TablePart {
       <div class="pair">${textField(text('floorName'), floors[state.floor].name, (name) => this.rename(name), { id: 'floor-name' })}
         <button id="add-floor" @click=${this.addFloor}>${text('addFloor')}</button>
         ${floors.length > 1 && state.things.length === 0 ? html`<button class="whole" id="remove-floor" @click=${this.removeFloor}>${text('removeFloor')}</button>` : nothing}</div>
+      <div class="row"><button id="mark-best" aria-pressed=${String(state.tool === 'best')} @click=${this.markBest}>${text('markBest')}</button>
+        ${floors[state.floor].focus ? html`<button id="unmark-best" @click=${() => state.markBest()}>${text('unmarkBest')}</button>` : nothing}</div>
       <div class="row"><button id="take-away" @click=${this.takeAway}>${text('takeAway')}</button>
         <input type="file" id="bring-back" accept=".json,application/json" @change=${this.bringBack}><label class="button" for="bring-back">${text('bringBack')}</label></div>
       ${this.refusal ? html`<p class="notice warn" role="alert">${this.refusal}</p>` : nothing}</section>`;

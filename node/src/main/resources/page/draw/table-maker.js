@@ -52,6 +52,10 @@ export class TableMaker {
    * @param {boolean} cornered
    */
   place(x, y, cornered) {
+    if (this.state.tool === 'best') {
+      this.state.markBest({ x: nearTen(x), y: nearTen(y) });
+      return;
+    }
     if (!cornered) {
       this.state.add(newThing(this.state, nearTen(x), nearTen(y)));
       return;

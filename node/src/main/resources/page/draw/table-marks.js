@@ -206,3 +206,23 @@ export function paintDrawn(pen, { corners, box, guides }, view, ink) {
     pen.globalAlpha = 1;
   }
 }
+
+/**
+ * The place that the organiser has marked as the best one.
+ * @param {CanvasRenderingContext2D} pen
+ * @param {{x: number, y: number} | undefined} best
+ * @param {View} view
+ * @param {Ink} ink
+ */
+export function paintBest(pen, best, view, ink) {
+  if (best) {
+    pen.font = `${30 * view.ratio}px sans-serif`;
+    pen.textAlign = 'center';
+    pen.textBaseline = 'middle';
+    pen.lineWidth = 5 * view.ratio;
+    pen.strokeStyle = ink.ground;
+    pen.fillStyle = ink.accent;
+    pen.strokeText('★', best.x * view.scale + view.x, best.y * view.scale + view.y);
+    pen.fillText('★', best.x * view.scale + view.x, best.y * view.scale + view.y);
+  }
+}

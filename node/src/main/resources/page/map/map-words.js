@@ -1,6 +1,6 @@
 // @ts-check
 import { listed } from './formats.js';
-import { AREA, BOOTH, SEAT, TABLE } from './map-chart.js';
+import { AREA, BOOTH, SEAT, TABLE, partsOf } from './map-chart.js';
 import { statusIn } from './map-status.js';
 import { textsOf } from './texts.js';
 
@@ -106,6 +106,15 @@ export function groupsOf(places) {
     groups.set(key, [...(groups.get(key) ?? []), place]);
   }
   return [...groups.values()];
+}
+
+/**
+ * What people call the place of an order's line.
+ * @param {{kind: string, section: string, row: string, label: string, displayedLabel?: string}} line
+ */
+export function lineParts({ kind, section, row, label, displayedLabel = label }) {
+  const before = section && displayedLabel.startsWith(`${section}-`) ? section.length + 1 : 0;
+  return partsOf(KINDS.indexOf(kind), section, displayedLabel, row ? before + row.length : undefined);
 }
 
 /**

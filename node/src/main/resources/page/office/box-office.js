@@ -2,25 +2,30 @@ import { css, html, nothing } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
 import './cluster-view.js';
 import './language-choice.js';
+import './office-books.js';
 import './office-event.js';
 import './office-events.js';
 import './office-keys.js';
-import './office-seller.js';
 import './office-texts.js';
 import './office-login.js';
 import './office-new-event.js';
 import './office-payments.js';
 import './office-refunds.js';
+import './order-search.js';
+import './setup-card-test.js';
+import './setup-connections.js';
+import './setup-profile.js';
+import './setup-real.js';
 import { LaterModule } from './later-module.js';
 import { OfficeDesk } from './office-desk.js';
 import { OfficePart } from './office-part.js';
+import { eventPlace, placeHere, renderAreas, renderViews } from './office-places.js';
 import { office } from './office-style.js';
+import { eveningOf } from './order-table.js';
 import { textsOf } from './texts.js';
+import { dropUnsavedWork, hasUnsavedWork } from './unsaved-work.js';
 
 const text = textsOf('office');
-const ownWords = textsOf('words');
-const moneyWords = textsOf('money');
-const CLUSTER = '/admin/cluster';
 const SAID_MILLIS = 7000;
 const UNDO_MILLIS = 20_000;
 /** Room for what is said at the bottom. */
@@ -40,21 +45,22 @@ export class BoxOffice extends OfficePart {
 
   static styles = [office, css`
     :host { min-height: 100dvh; display: grid; grid-template-rows: auto minmax(0, 1fr) auto; }
-    header { display: flex; flex-wrap: wrap; gap: 6px 22px; align-items: center; padding: 10px 26px; background: var(--panel);
+    header { display: flex; gap: 22px; align-items: center; min-height: 58px; padding: 8px 26px; background: var(--panel);
       box-shadow: 0 1px 0 var(--line); position: sticky; top: 0; z-index: 4; }
     .brand { display: flex; gap: 10px; align-items: center; font-weight: 680; letter-spacing: -.015em; color: var(--text); text-decoration: none; }
     .brand svg { width: 22px; height: 22px; }
-    nav { display: flex; gap: 2px; }
-    nav a { padding: 8px 13px; border-radius: 9px; color: var(--muted); text-decoration: none; font-weight: 560; font-size: 14.5px; }
-    nav a:hover { color: var(--text); background: var(--raised); }
-    nav a[aria-current] { color: var(--text); background: var(--raised); box-shadow: inset 0 0 0 1px var(--line); }
-    .who { margin-left: auto; display: flex; gap: 10px; align-items: center; font-size: 13.5px; color: var(--muted); }
-    .mode { padding: 2px 9px; border-radius: 6px; font-size: 12px; font-weight: 700; letter-spacing: .05em; box-shadow: inset 0 0 0 1px currentColor; }
-    .mode.live { color: var(--warn); }
+    header nav { display: flex; gap: 2px; }
+    header nav a { padding: 8px 13px; border-radius: 9px; color: var(--muted); text-decoration: none; font-weight: 560; font-size: 14.5px; }
+    header nav a:hover { color: var(--text); background: var(--raised); }
+    header nav a[aria-current] { color: var(--text); background: var(--raised); box-shadow: inset 0 0 0 1px var(--line); }
+    .who { position: fixed; z-index: 5; top: 11px; right: 26px; display: flex; gap: 10px; align-items: center; }
+    .mode { padding: 2px 9px; border-radius: 6px; font-size: 12px; font-weight: 700; letter-spacing: .05em; text-transform: uppercase; color: var(--warn);
+      box-shadow: inset 0 0 0 1px currentColor; text-decoration: none; }
     .who button { min-height: 36px; }
     main { width: 100%; max-width: 1480px; margin: 0 auto; padding: 26px 26px 22px; min-width: 0; }
     main[tabindex]:focus-visible { outline: none; }
-    footer { width: 100%; max-width: 1480px; margin: 0 auto; padding: 0 26px 52px; }
+    footer.drawing { padding: 0; }
+    footer { display: flex; flex-wrap: wrap; gap: 10px; justify-content: space-between; width: 100%; max-width: 1480px; margin: 0 auto; padding: 0 26px 52px; }
     footer select { width: auto; }
     .told { position: fixed; z-index: 9; left: 50%; bottom: 26px; transform: translateX(-50%); display: flex; gap: 16px; align-items: center;
       width: max-content; max-width: min(640px, 92vw); padding: 12px 14px 12px 20px; border-radius: 14px; background: var(--tip); font-size: 14.5px;
@@ -65,14 +71,17 @@ export class BoxOffice extends OfficePart {
     .skip { position: absolute; left: 50%; top: 8px; transform: translate(-50%, -90px); z-index: 6; }
     .skip:focus { transform: translate(-50%, 0); }
     @media (max-width: 1300px) { .wide { display: none; } }
-    @media (max-width: 700px) {
-      header { padding: 8px 14px; }
-      main { padding: 14px 14px 22px; }
+    @media (max-width: 900px) {
+      header { position: static; gap: 6px; min-height: 48px; padding: 4px 10px; }
+      main { padding: 12px 14px 22px; }
       footer { padding: 0 14px 76px; }
-      .brand span, .workspace { display: none; }
-      nav { order: 3; width: 100%; flex-wrap: wrap; }
-      nav a { flex: 1 0 30%; padding: 8px 2px; text-align: center; font-size: 13.5px; white-space: nowrap; }
+      footer.drawing, header:has(nav) .brand { display: none; }
+      .who { position: static; }
+      header nav { flex: 1; min-width: 0; overflow-x: auto; }
+      header nav a { flex: 1 0 auto; padding: 10px 5px; text-align: center; font-size: 13.5px; white-space: nowrap; }
+      .mode { padding: 4px 5px; font-size: 10.5px; }
     }
+    @media print { header, footer, .told, .skip { display: none; } main { padding: 0; } :host { display: block; } }
   `];
 
   constructor() {
@@ -83,8 +92,12 @@ export class BoxOffice extends OfficePart {
     /** Why the last session is over, unless it was logged out of. */
     this.ended = '';
     this.said = null;
-    this.place = placeOf(location.hash);
-    this.moved = () => this.go(placeOf(location.hash));
+    this.place = placeHere();
+    /** Where somebody wanted to go who was asked about unsaved work. */
+    this.wanted = '';
+    this.moved = ({ oldURL }) => (hasUnsavedWork() ? this.askToLeave(oldURL) : this.go(placeHere()));
+    this.leaving = (event) => hasUnsavedWork() && event.preventDefault();
+    this.addEventListener('logged-in', ({ detail }) => this.loggedIn(detail));
     this.addEventListener('say', ({ detail }) => this.show(detail));
     this.addEventListener('turn-to', () => this.leaveUnsaid());
   }
@@ -92,6 +105,7 @@ export class BoxOffice extends OfficePart {
   async connectedCallback() {
     super.connectedCallback();
     addEventListener('hashchange', this.moved);
+    addEventListener('beforeunload', this.leaving);
     forgetLanguageInLink();
     this.session = await this.desk.resume();
     this.known = true;
@@ -100,6 +114,7 @@ export class BoxOffice extends OfficePart {
   disconnectedCallback() {
     super.disconnectedCallback();
     removeEventListener('hashchange', this.moved);
+    removeEventListener('beforeunload', this.leaving);
     this.bar?.disconnect();
   }
 
@@ -129,6 +144,18 @@ export class BoxOffice extends OfficePart {
     await this.desk.logOut();
     this.session = null;
     location.hash = '';
+  }
+
+  /** Stays where somebody has typed, until they say that it may go. */
+  askToLeave(here) {
+    this.wanted = location.hash;
+    history.replaceState(null, '', here);
+    this.renderRoot.querySelector('#unsaved').showModal();
+  }
+
+  leave() {
+    dropUnsavedWork();
+    location.hash = this.wanted;
   }
 
   /** Goes somewhere, and has those who listen begin there. */
@@ -180,30 +207,25 @@ export class BoxOffice extends OfficePart {
     return html`
       ${this.session ? html`<button class="skip go" @click=${() => this.renderRoot.querySelector('main').focus()}>${text('skip')}</button>` : nothing}
       ${this.renderHeader()}
-      <main tabindex="-1" aria-label=${text('title')} class=${drawing ? 'drawing' : ''}>${this.session ? this.renderView() : html`
-        <office-login .desk=${this.desk} .why=${this.ended} @logged-in=${({ detail }) => this.loggedIn(detail)}></office-login>`}</main>
-      ${drawing ? nothing : html`<footer><language-choice></language-choice></footer>`}
+      <main tabindex="-1" aria-label=${text('title')} class=${drawing ? 'drawing' : ''}>${this.session ? html`${renderViews(this.place, this.session.role)}${this.renderView()}`
+        : html`<office-login .desk=${this.desk} .why=${this.ended}></office-login>`}</main>
+      <footer class=${drawing ? 'drawing' : ''}>${drawing ? nothing : html`<language-choice></language-choice>`}<div class="who">
+        <button class="plain small" aria-label=${text('lightOrDark')} @click=${this.restyle}><span aria-hidden="true">◐</span><span class="wide">${text('light')}</span></button>
+        ${this.session ? html`<button class="plain small" id="log-out" @click=${this.logOut}>${text('logOut')}</button>` : nothing}</div></footer>
+      <dialog id="unsaved" aria-labelledby="leaving"><form method="dialog" class="stack"><h2 id="leaving">${text('unsaved')}</h2>
+        <div class="line"><button class="go" id="stay" autofocus>${text('stay')}</button><button class="plain" id="leave-unsaved" @click=${this.leave}>${text('leave')}</button></div></form></dialog>
       <div aria-live="polite" role="status">${this.said?.tone === 'warn' ? nothing : this.renderTold()}</div>
       <div role="alert">${this.said?.tone === 'warn' ? this.renderTold() : nothing}</div>`;
   }
 
   renderHeader() {
     const { session, place } = this;
-    const owner = session?.role === 'owner';
-    const link = (view, href, words) => html`<a href=${href} aria-current=${place.view === view ? 'page' : nothing}>${words}</a>`;
     return html`<header>
       <a class="brand" href="/admin#/" aria-label=${text('title')}><svg viewBox="0 0 32 32" aria-hidden="true"><rect width="32" height="32" rx="8" fill="var(--accent)"/>
         <path d="M9 8v9h14V8M9 17v7M23 17v7M9 20h14" fill="none" stroke="var(--accent-text)" stroke-width="2.6" stroke-linecap="round"/></svg>
         <span>${text('title')}</span></a>
-      ${session ? html`<nav aria-label=${text('title')}>
-        ${link('events', '/admin#/', text('events'))} ${owner ? link('new', '/admin#/new', text('newEvent')) : nothing} ${link('payments', '/admin#/payments', moneyWords('due.link'))}
-        ${link('refunds', '/admin#/refunds', text('refundsDue'))}
-        ${owner ? html`${link('keys', '/admin#/keys', text('keys'))} ${link('texts', '/admin#/texts', ownWords('title'))}` : nothing} ${link('cluster', CLUSTER, text('cluster'))}</nav>` : nothing}
-      <div class="who">
-        ${session ? html`<span class="workspace">${session.workspace}</span><span class="mode ${session.mode}">${session.mode.toUpperCase()}</span>` : nothing}
-        <button class="plain small" aria-label=${text('lightOrDark')} @click=${this.restyle}><span aria-hidden="true">◐</span><span class="wide">${text('light')}</span></button>
-        ${session ? html`<button class="plain small" id="log-out" @click=${this.logOut}>${text('logOut')}</button>` : nothing}
-      </div></header>`;
+      ${session ? html`<nav aria-label=${text('title')}>${renderAreas(place, session.role)}</nav>` : nothing}
+      ${session?.mode === 'test' ? html`<a class="mode" href=${session.role === 'owner' ? '/admin#/real' : nothing}>${text('trial')}</a>` : nothing}</header>`;
   }
 
   renderView() {
@@ -220,7 +242,20 @@ export class BoxOffice extends OfficePart {
       case 'keys':
         return html`<office-keys .desk=${this.desk}></office-keys>`;
       case 'texts':
-        return html`<office-texts .desk=${this.desk}><office-seller .desk=${this.desk}></office-seller></office-texts>`;
+        return html`<office-texts .desk=${this.desk}></office-texts>`;
+      case 'find':
+        return html`<div class="stack"><h1>${text('area.orders')}</h1><order-search .desk=${this.desk}
+          @found=${({ detail }) => (location.hash = eventPlace(eveningOf(detail), 'orders', detail.order))}></order-search></div>`;
+      case 'books':
+        return html`<office-books .desk=${this.desk}></office-books>`;
+      case 'profile':
+        return html`<setup-profile .desk=${this.desk}></setup-profile>`;
+      case 'connections':
+        return html`<setup-connections .desk=${this.desk}></setup-connections>`;
+      case 'cards':
+        return html`<setup-card-test .desk=${this.desk}><slot name="card" slot="card"></slot></setup-card-test>`;
+      case 'real':
+        return html`<setup-real .desk=${this.desk} ?now=${event === 'now'}></setup-real>`;
       case 'house':
         // Only who draws loads what one draws with.
         DRAWING_TABLE.need();
@@ -255,15 +290,6 @@ function forgetLanguageInLink() {
   if (new URLSearchParams(location.search).has('lang')) {
     history.replaceState(null, '', location.pathname + location.hash);
   }
-}
-
-/** `#/event/show/map` and so on, taken apart; the cluster has an address of its own. */
-function placeOf(hash) {
-  if (location.pathname === CLUSTER) {
-    return { view: 'cluster', event: '', tab: '', about: '' };
-  }
-  const [view = '', event = '', tab = '', about = ''] = hash.replace(/^#\/?/, '').split('/').map(decodeURIComponent);
-  return { view: view || 'events', event, tab: tab || 'live', about };
 }
 
 customElements.define('box-office', BoxOffice);

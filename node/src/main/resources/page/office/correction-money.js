@@ -1,6 +1,6 @@
 // @ts-check
 
-/** @typedef {{event: string, label: string, quantity: number, ticketType: string, ticketTypeName: string, category: string, price: number, fee: number, total: number}} Line */
+/** @typedef {import('./seat-words.js').Line & {ticketType: string, ticketTypeName: string, category: string, price: number, fee: number, total: number}} Line */
 /**
  * @typedef {{order: string, state: string, event: string, lines: Line[], total: number, currency: string, currencyDigits: number, refundDue: number,
  *   corrected?: {times: number, kept: number, owed: number}}} Order
@@ -34,7 +34,9 @@ export function newPlaces(places, returned, prices, asBefore) {
   const taken = places.map(({ label, category, quantity }) => {
     const [old] = tickets.splice(0, quantity);
     const now = priceNow(prices, category, old?.ticketType ?? '');
-    const same = asBefore && old ? old.price + old.fee : undefined;
+    // Who bought without fees, as at the counter, pays none for another seat.
+    const bare = old?.price > 0 && old.fee === 0 && now.price > 0 && prices.feePerTicket > 0 ? now.price - prices.feePerTicket : undefined;
+    const same = asBefore && old ? old.price + old.fee : bare;
     cost += quantity * (same ?? now.price);
     return { label, quantity, ...(now.ticketType ? { ticketType: now.ticketType } : {}), ...(same === undefined ? {} : { price: same }) };
   });

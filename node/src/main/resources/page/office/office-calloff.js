@@ -18,13 +18,14 @@ const STEPS = ['refunded', 'refundDue', 'cancelled', 'left'];
 
 /** Calls a show off, once and for good, and then shows how far its orders are. */
 export class OfficeCallOff extends OfficePart {
-  static properties = { event: {}, zone: {}, figures: { attribute: false }, progress: { state: true } };
+  static properties = { event: {}, evening: {}, zone: {}, figures: { attribute: false }, progress: { state: true } };
 
   static styles = office;
 
   constructor() {
     super();
     this.event = '';
+    this.evening = '';
     this.zone = 'UTC';
     /** @type {{booked: number} | null} */
     this.figures = null;
@@ -83,7 +84,7 @@ export class OfficeCallOff extends OfficePart {
   renderAsking() {
     return html`<section class="card line ends"><div><h2>${text('callOff')}</h2><p class="hint">${text('callOffHint')}</p></div>
       <button class="stop" id="call-off" ?disabled=${this.busy || !this.progress} @click=${() => this.dialog.showModal()}>${text('callOffAsk')}</button></section>
-      <dialog aria-labelledby="calling"><form class="stack" @submit=${this.callOff}><h2 id="calling">${text('callOffSure', { event: this.event })}</h2>
+      <dialog aria-labelledby="calling"><form class="stack" @submit=${this.callOff}><h2 id="calling">${text('callOffSure', { event: this.evening })}</h2>
         <p>${text('soldSeats', { count: this.figures?.booked ?? 0 })} ${text('callOffMeans')}</p>
         <label>${text('callOffNote')} <small>${text('callOffNoteHint')}</small><textarea name="note" rows="3" maxlength="1000"></textarea></label>
         <label class="check"><input type="checkbox" name="return" checked> ${text('callOffReturn')}</label>

@@ -10,6 +10,7 @@ import { OfficePart } from './office-part.js';
 import { office } from './office-style.js';
 import { majorText, minorUnits, money } from './office-words.js';
 import { PriceList } from './price-list.js';
+import { chosenName, linesName } from './seat-words.js';
 import { textsOf } from './texts.js';
 
 /** @typedef {import('./correction-money.js').Order} Order */
@@ -109,6 +110,14 @@ export class OfficeCorrection extends OfficePart {
     });
   }
 
+  /** Who moves a buyer, and has named no seats, means all of them. */
+  move() {
+    this.moving = !this.moving;
+    if (this.moving && ![...this.returned.values()].some(Boolean)) {
+      this.returned = new Map(this.order.lines.map(({ quantity }, at) => [at, quantity]));
+    }
+  }
+
   /** @param {CustomEvent} event */
   picked(event) {
     event.preventDefault();
@@ -121,10 +130,10 @@ export class OfficeCorrection extends OfficePart {
     const clear = Number.isFinite(wish.kept) && Number.isFinite(wish.allowance);
     const nothingYet = (wish.returned.length === 0 && wish.taken.length === 0 && !(wish.allowance > 0)) || (this.moving && wish.taken.length === 0);
     return html`<form class="stack" id="correction" @submit=${this.change} @input=${() => this.requestUpdate()}>
-      <h2>${text('changeTitle')}</h2>
+      <h2>${text('changeTitle')}: ${this.desk.names.evening(this.event)}</h2>
       <fieldset class="seats"><legend class="label">${text('giveBack')}</legend>${order.lines.map((line, at) => this.renderLine(line, at, price))}</fieldset>
-      <label class="check"><input id="moving" type="checkbox" .checked=${this.moving} @change=${() => (this.moving = !this.moving)}> ${text('otherSeats')}</label>
-      ${this.moving ? this.renderMap(wish.taken) : nothing}
+      <label class="check"><input id="moving" type="checkbox" .checked=${this.moving} @change=${this.move}> ${text('otherSeats')}</label>
+      ${this.moving ? this.renderMap() : nothing}
       <div class="fields"><label>${text('keptFee')} <input id="kept" inputmode="decimal" autocomplete="off" placeholder=${majorText(0, order.currencyDigits)}></label>
         <label>${text('allowance')} <input id="allowance" inputmode="decimal" autocomplete="off" placeholder=${majorText(0, order.currencyDigits)}></label></div>
       ${nothingYet ? nothing : html`<p class="notice ${wish.back < 0 || !clear ? 'warn' : ''}" id="outcome" role="status">${clear ? outcome(wish, price) : text('amountUnclear')}</p>`}
@@ -139,20 +148,19 @@ export class OfficeCorrection extends OfficePart {
    */
   renderLine(line, at, price) {
     const take = (/** @type {number} */ quantity) => (this.returned = new Map(this.returned).set(at, quantity));
-    const name = `${line.label} ${line.ticketTypeName}, ${price(line.price + line.fee)}`;
+    const name = [linesName([line]), line.ticketTypeName, price(line.price + line.fee)].filter(Boolean).join(' · ');
     return line.quantity === 1
-      ? html`<label class="check"><input type="checkbox" name="returned" value=${line.label}
+      ? html`<label class="check"><input type="checkbox" name="returned" value=${line.label} .checked=${Boolean(this.returned.get(at))}
           @change=${(/** @type {any} */ { target }) => take(target.checked ? 1 : 0)}> ${name}</label>`
-      : html`<label class="check"><input type="number" name="returned" min="0" max=${line.quantity} value="0"
+      : html`<label class="check"><input type="number" name="returned" min="0" max=${line.quantity} .value=${String(this.returned.get(at) ?? 0)}
           @change=${(/** @type {any} */ { target }) => take(Math.min(line.quantity, Math.max(0, Math.round(Number(target.value)))))}> ${text('ofTickets', { count: line.quantity, name })}</label>`;
   }
 
-  /** @param {{label: string, quantity: number}[]} taken */
-  renderMap(taken) {
+  renderMap() {
+    const { chart, selected } = this.choice;
     return html`<office-other-date .desk=${this.desk} .event=${this.event} .order=${this.order.order}
         @date=${(/** @type {CustomEvent<string>} */ { detail }) => this.go(detail)}></office-other-date>
-      <p id="new-seats">${taken.length > 0
-        ? taken.map(({ label, quantity }) => (quantity > 1 ? `${quantity} × ${label}` : label)).join(', ') : text('chooseNew')}</p>
+      <p id="new-seats">${selected.size > 0 ? html`<b>${this.desk.names.evening(this.where)}</b>: ${chosenName(chart, selected)}` : text('chooseNew')}</p>
       <div class="house">${keyed(this.where, html`<seatkeeper-map event=${this.where} selectable .shop=${this.choice} @pick=${this.picked}
         @failed=${(/** @type {CustomEvent} */ { detail }) => this.say(detail.message, 'warn')}></seatkeeper-map>`)}</div>
       <label>${text('newPrice')} <select id="new-price" @change=${(/** @type {any} */ { target }) => (this.asBefore = target.value === 'before')}>

@@ -1,10 +1,12 @@
 // @ts-check
 import { html, nothing } from 'lit';
 import { WishOnce, eventPath } from './office-desk.js';
+import { dateOf } from './office-names.js';
 import { OfficePart } from './office-part.js';
+import { eventPlace } from './office-places.js';
 import { office } from './office-style.js';
+import { toLocal } from './office-time.js';
 import { datesOf, timesOf } from './show-dates.js';
-import { timeAt } from './formats.js';
 import { language } from './language.js';
 import { textsOf } from './texts.js';
 
@@ -18,6 +20,7 @@ export class OfficeDates extends OfficePart {
   static properties = {
     event: {},
     zone: {},
+    startsAt: {},
     first: { state: true },
     last: { state: true },
     times: { state: true },
@@ -32,6 +35,8 @@ export class OfficeDates extends OfficePart {
     super();
     this.event = '';
     this.zone = 'UTC';
+    /** @type {string | undefined} */
+    this.startsAt = undefined;
     this.first = '';
     this.last = '';
     this.times = '';
@@ -40,6 +45,11 @@ export class OfficeDates extends OfficePart {
     /** @type {{key: string, startsAt: string}[]} */
     this.made = [];
     this.wish = new WishOnce();
+  }
+
+  /** Most shows begin at the same time on all their days. */
+  firstUpdated() {
+    this.times ||= toLocal(this.startsAt, this.zone).slice(11);
   }
 
   get dates() {
@@ -70,20 +80,21 @@ export class OfficeDates extends OfficePart {
     const value = (/** @type {'first' | 'last' | 'times'} */ name) => (/** @type {{target: HTMLInputElement}} */ { target }) => {
       this[name] = target.value;
     };
-    return html`<form class="card stack" @submit=${this.make}>
+    return html`<form class="card stack work" @submit=${this.make}>
       <h2>${text('dates')}</h2><p class="hint">${text('datesHint')}</p>
       <div class="fields">
         <label>${text('first')} <input id="first" type="date" required .value=${this.first} @input=${value('first')}></label>
-        <label>${text('last')} <input id="last" type="date" min=${this.first} .value=${this.last} @input=${value('last')}></label>
+        <label>${text('last')} <small>${text('lastHint')}</small><input id="last" type="date" min=${this.first} .value=${this.last} @input=${value('last')}></label>
         <label>${text('times')} <small>${text('timesHint')}</small><input id="times" required autocomplete="off" placeholder="19:30" .value=${this.times} @input=${value('times')}></label>
       </div>
       ${this.last > this.first ? html`<div class="line" role="group" aria-label=${text('weekdays')}>${WEEKDAYS.map((one) => html`
         <label class="check"><input type="checkbox" .checked=${this.weekdays.includes(one)} @change=${() => this.turn(one)}>${day.format(Date.UTC(2023, 0, 1 + one))}</label>`)}</div>` : nothing}
       <label class="check"><input id="same" type="checkbox" .checked=${this.same} @change=${() => (this.same = !this.same)}> ${text('sameSale')}</label>
+      ${this.same ? nothing : html`<p class="hint">${text('asDrafts')}</p>`}
       ${dates.length > MOST_DATES ? html`<p class="notice warn">${text('tooMany', { most: MOST_DATES })}</p>` : nothing}
-      <div class="line"><button class="go" id="make" ?disabled=${this.busy || dates.length === 0 || dates.length > MOST_DATES}>${text('make', { count: dates.length })}</button></div>
+      <div class="line"><button class="go" id="make" ?disabled=${this.busy || dates.length === 0 || dates.length > MOST_DATES}>${dates.length > 0 ? text('make', { count: dates.length }) : text('addDates')}</button></div>
       ${this.made.length > 0 ? html`<ul>${this.made.map(({ key, startsAt }) => html`
-        <li><a href="#/event/${encodeURIComponent(key)}">${timeAt(startsAt, this.zone, { dateStyle: 'medium', timeStyle: 'short' })}</a></li>`)}</ul>` : nothing}</form>`;
+        <li><a href=${eventPlace(key)}>${dateOf({ startsAt, timeZone: this.zone })}</a></li>`)}</ul>` : nothing}</form>`;
   }
 }
 

@@ -20,8 +20,9 @@ const EVERY_MILLIS = 10_000;
  */
 export async function bringBack(part, event, key) {
   await part.desk.put(`/v1/deleted-events/${encodeURIComponent(event)}`, { deleted: false });
+  await part.desk.names.read();
   part.tell('back', { event: key });
-  part.say(text('broughtBack', { event: key }));
+  part.say(text('broughtBack', { event: part.desk.names.evening(key) }));
 }
 
 /** The events that can be brought back; nothing is shown while there are none. */
@@ -73,7 +74,7 @@ export class OfficeDeleted extends OfficePart {
   renderEvent(deleted) {
     const { key, name, keyTaken, until, booked } = deleted;
     // The button comes early: a phone shows the first columns only.
-    return html`<tr><td>${name || key}<br><small>${key}</small></td>
+    return html`<tr><td>${name || key}<br><small>/e/${key}</small></td>
       <td>${keyTaken ? html`<span class="hint">${text('deletedTaken', { event: key })}</span>`
         : html`<button class="small" ?disabled=${this.busy} @click=${() => this.back(deleted)}
           aria-label=${text('bringBackEvent', { event: name || key })}>${text('bringBack')}</button>`}</td>

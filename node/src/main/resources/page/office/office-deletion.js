@@ -11,7 +11,7 @@ const text = textsOf('office');
 
 /** The way to delete an event: says what is in it first, and asks whether it is over when tickets are paid for. */
 export class OfficeDeletion extends OfficePart {
-  static properties = { event: {}, figures: { attribute: false } };
+  static properties = { event: {}, evening: {}, figures: { attribute: false } };
 
   static styles = office;
 
@@ -29,8 +29,8 @@ export class OfficeDeletion extends OfficePart {
     return this.attempt(async () => {
       await this.desk.delete(`${eventPath(this.event)}${over ? '?over=true' : ''}`);
       this.tell('changed', { known: null });
-      const { event } = this;
-      this.say(text('deleted', { event }), 'good', () => this.attempt(() => bringBack(this, event, event)));
+      const { event, evening } = this;
+      this.say(text('deleted', { event: evening }), 'good', () => this.attempt(() => bringBack(this, event, evening)));
     });
   }
 
@@ -48,7 +48,7 @@ export class OfficeDeletion extends OfficePart {
     return html`<section class="card line ends"><div><h2>${text('delete')}</h2>
         <p class="hint">${text('deleteHint')}</p></div>
       <button class="stop" id="delete" ?disabled=${this.busy || !this.figures} @click=${() => this.dialog.showModal()}>${text('deleteAsk')}</button></section>
-      <dialog aria-labelledby="deleting"><div class="stack"><h2 id="deleting">${text('deleteSure', { event: this.event })}</h2>
+      <dialog aria-labelledby="deleting"><div class="stack"><h2 id="deleting">${text('deleteSure', { event: this.evening })}</h2>
         <p id="inside">${text('soldSeats', { count: this.figures?.booked ?? 0 })} ${paid ? text('paidByBuyers', { money: paid }) : text('noMoney')}</p>
         ${due ? html`<p class="notice warn">${text('unsettled')}</p>` : nothing}
         ${selling && !due ? html`<p class="notice warn">${text('deleteSelling')}</p>` : nothing}

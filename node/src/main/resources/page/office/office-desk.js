@@ -1,4 +1,5 @@
 import { OwnWrites } from './own-writes.js';
+import { OfficeNames } from './office-names.js';
 import { refusalWords } from './office-refusals.js';
 import { PageMemory } from './page-memory.js';
 import { pause, retryAfterMillis, waitMillis } from './patience.js';
@@ -30,6 +31,7 @@ export class OfficeRefusal extends Refusal {
     /** What would make them go away. */
     this.question = problem?.question ?? null;
     this.field = problem?.field ?? '';
+    this.problem = problem;
     this.message = refusalWords(this, problem);
   }
 }
@@ -40,6 +42,7 @@ export class OfficeDesk {
     this.loggedOut = loggedOut;
     this.session = null;
     this.own = new OwnWrites();
+    this.names = new OfficeNames(this);
     this.memory = new PageMemory('localStorage');
   }
 
@@ -62,6 +65,7 @@ export class OfficeDesk {
       throw new OfficeRefusal(401, { detail: text('noCookie') });
     }
     this.session = session;
+    this.names = new OfficeNames(this);
     this.memory.write(LOGGED_IN, 'yes');
     return session;
   }
@@ -120,6 +124,7 @@ export class OfficeDesk {
       }
       this.noteEnd(refusal);
       if (!again || attempt >= TRIES) {
+        refusal.message = refusalWords(refusal, refusal.problem, (name) => this.names.of(name));
         throw refusal;
       }
       await pause(waitMillis(attempt - 1, askedMillis));

@@ -48,7 +48,8 @@ export class OfficeDisputes extends OfficePart {
   connectedCallback() {
     super.connectedCallback();
     this.repeat(EVERY_MILLIS, async () => {
-      this.disputes = (await this.desk.get('/v1/disputes')).items;
+      const [{ items }] = await Promise.all([this.desk.get('/v1/disputes'), this.desk.names.learn()]);
+      this.disputes = items;
     });
   }
 
@@ -63,7 +64,7 @@ export class OfficeDisputes extends OfficePart {
 
   /** @param {Dispute} dispute */
   renderDispute({ event, order, state, reason, amount, currency, currencyDigits, answerBy }) {
-    return html`<tr><td><a href="#/event/${encodeURIComponent(event)}/orders/${encodeURIComponent(order)}"><code>${order}</code></a></td>
+    return html`<tr><td><a href="#/event/${encodeURIComponent(event)}/orders/${encodeURIComponent(order)}"><code>${order}</code></a><br><small>${this.desk.names.evening(event)}</small></td>
       <td>${answerBy ? when(answerBy, ownZone()) : nothing}</td><td class="number">${money(amount, currency, currencyDigits)}</td>
       <td>${pill((STATES[state] ?? STATES.open)())}</td><td>${REASONS[reason]?.() ?? reason.replaceAll('_', ' ')}</td></tr>`;
   }

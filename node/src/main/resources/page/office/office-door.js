@@ -2,6 +2,7 @@
 import { css, html, nothing, svg } from 'lit';
 import { number, timeAt } from './formats.js';
 import { eventPath } from './office-desk.js';
+import { eveningName, isOver } from './office-names.js';
 import { OfficePart } from './office-part.js';
 import { office, tiles } from './office-style.js';
 import { clock } from './office-time.js';
@@ -18,11 +19,12 @@ const text = textsOf('sell');
 
 const EVERY_MILLIS = 2000;
 const BORDER = 4;
+const MOST_OTHERS = 100;
 
 /** The doors of an event: opens the page of an entrance on the staff's phones, and shows how the house fills. */
 export class OfficeDoor extends OfficePart {
   static properties = {
-    event: {}, zone: {}, figures: { state: true }, pass: { state: true }, entrances: { state: true }, others: { state: true },
+    event: {}, evening: {}, zone: {}, figures: { state: true }, pass: { state: true }, entrances: { state: true }, others: { state: true },
   };
 
   static styles = [office, tiles, css`
@@ -36,6 +38,7 @@ export class OfficeDoor extends OfficePart {
   constructor() {
     super();
     this.event = '';
+    this.evening = '';
     this.zone = 'UTC';
     /** @type {Figures | null} */
     this.figures = null;
@@ -43,19 +46,17 @@ export class OfficeDoor extends OfficePart {
     this.pass = null;
     /** The entrances that the chart's sections name. @type {string[]} */
     this.entrances = [];
-    /** @type {{key: string, name: string}[]} */
+    /** @type {import('./office-names.js').Evening[]} */
     this.others = [];
   }
 
   async connectedCallback() {
     super.connectedCallback();
     this.repeat(EVERY_MILLIS, async () => (this.figures = await this.desk.get(eventPath(this.event, 'door'))));
-    const [chart, events] = await Promise.all([
-      this.desk.get(eventPath(this.event, 'chart')).catch(() => null),
-      this.desk.get('/v1/events?limit=100').catch(() => null),
-    ]);
+    const { names } = this.desk;
+    const [chart] = await Promise.all([names.learnSeats(this.event), names.learn()]);
     this.entrances = [...new Set((chart?.sections ?? []).map((/** @type {{entrance: string}} */ { entrance }) => entrance).filter(Boolean))];
-    this.others = (events?.items ?? []).filter((/** @type {{key: string}} */ { key }) => key !== this.event);
+    this.others = [...names.evenings.values()].filter((other) => other.key !== this.event && !other.calledOff && !isOver(other)).slice(0, MOST_OTHERS);
   }
 
   /** @param {SubmitEvent} event */
@@ -93,12 +94,12 @@ export class OfficeDoor extends OfficePart {
             <button class="go" id="open-door" ?disabled=${this.busy}>${text('door.show')}</button></div>
           <datalist id="entrances">${this.entrances.map((entrance) => html`<option value=${entrance}></option>`)}</datalist>
           ${this.others.length > 0 ? html`<details><summary>${text('door.others')}</summary><fieldset aria-label=${text('door.others')}>
-            ${this.others.map(({ key, name }) => html`<label class="check"><input type="checkbox" name="other" value=${key}>${name || key}</label>`)}</fieldset></details>` : nothing}
+            ${this.others.map((other) => html`<label class="check"><input type="checkbox" name="other" value=${other.key}>${eveningName(other)}</label>`)}</fieldset></details>` : nothing}
         </form>
         ${this.pass ? this.renderPass(this.pass) : nothing}</section>
       <section class="card line ends"><div><h2>${text('door.end')}</h2><p class="hint">${text('door.endHint')}</p></div>
         <button class="stop" id="end-doors" ?disabled=${this.busy} @click=${() => this.dialog.showModal()}>${text('door.endAsk')}</button></section>
-      <dialog aria-labelledby="ending"><div class="stack"><h2 id="ending">${text('door.endSure')}</h2><p>${text('door.endMeans')}</p>
+      <dialog aria-labelledby="ending"><div class="stack"><h2 id="ending">${text('door.endSure', { event: this.evening })}</h2><p>${text('door.endMeans')}</p>
         <div class="line"><button class="stop" id="end-doors-now" @click=${this.endAll}>${text('door.endNow')}</button>
           <button class="plain" autofocus @click=${() => this.dialog.close()}>${text('door.endNot')}</button></div></div></dialog></div>`;
   }
@@ -130,7 +131,7 @@ export class OfficeDoor extends OfficePart {
           <td class="number">${number(each.byHand)}</td><td class="number">${number(each.phones)}</td>
           <td class="number">${each.lastAt ? clock(Date.parse(each.lastAt), this.zone) : nothing}</td></tr>`)}</tbody></table></div></section>` : nothing}
       ${twice.length > 0 ? html`<section class="card stack" id="twice"><div><h2>${text('door.twice')}</h2><p class="hint">${text('door.twiceHint')}</p></div>
-        <ul>${twice.map(({ label, first, second }) => html`<li><b>${label}</b>: ${this.entered(first)}; ${this.entered(second)}</li>`)}</ul></section>` : nothing}`;
+        <ul>${twice.map(({ label, first, second }) => html`<li><b>${this.desk.names.seat(label)}</b>: ${this.entered(first)}; ${this.entered(second)}</li>`)}</ul></section>` : nothing}`;
   }
 
   /** @param {Entered} entered */

@@ -1,7 +1,9 @@
 import { css, html, nothing } from 'lit';
+import './office-books.js';
 import './office-calloff.js';
 import './office-chart.js';
 import './office-codes.js';
+import './office-dates.js';
 import './office-deleted.js';
 import './office-deletion.js';
 import './office-door.js';
@@ -16,18 +18,22 @@ import './office-seat.js';
 import './office-show.js';
 import './office-till.js';
 import './office-ways.js';
+import './sale-brake.js';
+import { firstTab, lacksOf, pathStyle, renderLacks, renderOnward, renderTabs } from './event-path.js';
 import { eventPath } from './office-desk.js';
+import { dateOf, eveningName } from './office-names.js';
 import { OfficePart, pill } from './office-part.js';
+import { eventPlace } from './office-places.js';
 import { office } from './office-style.js';
 import { zoneOf } from './office-time.js';
 import { lasting, saleWords, stateOf } from './office-words.js';
 import { linked } from './text-link.js';
 import { textsOf } from './texts.js';
+import { saveUnsavedWork } from './unsaved-work.js';
 
 const text = textsOf('office');
 
 const EVERY_MILLIS = 2000;
-const TABS = ['live', 'show', 'map', 'till', 'orders', 'seat', 'sale', 'room', 'prices', 'codes', 'rules', 'door'];
 
 /** One event: what it is called, where its sale stands, the button that stops it, and its parts. */
 export class OfficeEvent extends OfficePart {
@@ -40,29 +46,31 @@ export class OfficeEvent extends OfficePart {
     show: { state: true },
     prices: { state: true },
     figures: { state: true },
+    ways: { state: true },
+    mails: { state: true },
     failure: { state: true },
     past: { state: true },
     kept: { state: true },
   };
 
-  static styles = [office, css`
-    .head { display: flex; flex-wrap: wrap; gap: 12px 18px; align-items: center; margin-bottom: 16px; }
-    h1 { font-size: 26px; letter-spacing: -.022em; }
-    .head p { color: var(--muted); font-size: 13.5px; }
-    .acts { margin-left: auto; display: flex; gap: 10px; align-items: center; }
-    .big { min-height: 54px; padding: 0 26px; font-size: 17px; border-radius: 14px; }
-    nav { display: flex; flex-wrap: wrap; gap: 2px; margin: 0 -4px 18px; padding: 4px; }
-    nav a { padding: 9px 15px; border-radius: 10px; color: var(--muted); text-decoration: none; font-weight: 580; font-size: 14.5px; white-space: nowrap; }
-    nav a:hover { background: var(--raised); color: var(--text); }
-    nav a[aria-current] { background: var(--panel); color: var(--text); box-shadow: 0 0 0 1px var(--line), inset 0 -2px 0 var(--accent); }
+  static styles = [office, pathStyle, css`
+    .head { display: flex; flex-wrap: wrap; gap: 10px 18px; align-items: center; margin-bottom: 12px; }
+    .title { flex: 1 1 0; min-width: 170px; }
+    h1 { font-size: 26px; letter-spacing: -.022em; overflow-wrap: anywhere; }
+    h1 span, h1 i { font-style: normal; font-weight: 450; }
+    .links { display: flex; flex-wrap: wrap; gap: 4px 14px; align-items: center; margin-top: 6px; color: var(--muted); font-size: 13.5px; }
+    .links a { padding: 3px 0; }
     .notice { margin-bottom: 16px; }
     #standstill { font-size: 16px; box-shadow: 0 0 0 1px var(--warn), inset 4px 0 0 var(--warn); }
-    @media (max-width: 640px) { h1 { font-size: 21px; } .acts { margin-left: 0; width: 100%; } .big { flex: 1; min-height: 50px; } }
+    @media (max-width: 640px) { .head { gap: 6px 10px; margin-bottom: 6px; } h1 { font-size: 19px; } h1 span { display: block; font-size: 15px; } h1 i, .zone { display: none; }
+      .title { display: contents; } h1 { flex: 1 1 0; min-width: 150px; } .links { order: 1; flex-basis: 100%; margin: 0; } }
+    @media print { .head, .notice { display: none; } }
   `];
 
   constructor() {
     super();
-    this.tab = 'live';
+    /** Empty for the one that comes first. */
+    this.tab = '';
     this.about = '';
     this.changes = 0;
     this.known = null;
@@ -71,6 +79,10 @@ export class OfficeEvent extends OfficePart {
     this.show = null;
     this.prices = null;
     this.figures = null;
+    /** Who sells, and how buyers can pay. */
+    this.ways = null;
+    /** Whether buyers get mail. */
+    this.mails = true;
     this.failure = '';
     /** Whether it was deleted, and its orders are all that is left. */
     this.past = false;
@@ -83,6 +95,52 @@ export class OfficeEvent extends OfficePart {
     this.repeat(EVERY_MILLIS, () => this.load());
   }
 
+  get role() {
+    return this.desk.session?.role;
+  }
+
+  get draft() {
+    return (this.sale?.state ?? this.known.saleState) === 'draft';
+  }
+
+  /** The evening by its name and date. */
+  get evening() {
+    return eveningName({ name: this.known.name, ...this.show });
+  }
+
+  get lacks() {
+    const { known, show, prices, ways, mails } = this;
+    return !ways ? [] : lacksOf({
+      dated: Boolean(show?.startsAt), priced: prices?.prices.length > 0, real: known.mode === 'live', seller: ways.seller, payable: ways.offered.length > 0, mails,
+    });
+  }
+
+  /** Who names no tab gets the first one; that stays, whatever happens to the sale meanwhile. */
+  willUpdate(changed) {
+    if (changed.has('tab')) {
+      this.first = null;
+    }
+    if (this.known) {
+      this.first ??= firstTab(this.draft, this.lacks);
+    }
+  }
+
+  /** On a phone the tab that is shown may lie outside its line. */
+  updated(changed) {
+    if (changed.has('tab') || (changed.has('known') && !changed.get('known'))) {
+      const link = this.renderRoot.querySelector('.rest [aria-current]');
+      link?.parentElement.scrollTo(link.offsetLeft - link.parentElement.offsetLeft - 60, 0);
+    }
+  }
+
+  /** The button that leads on saves what was typed. */
+  async goOn(next) {
+    if (await saveUnsavedWork()) {
+      location.hash = eventPlace(this.event, next);
+      scrollTo(0, 0);
+    }
+  }
+
   path(...rest) {
     return eventPath(this.event, ...rest);
   }
@@ -92,15 +150,19 @@ export class OfficeEvent extends OfficePart {
     const { changes } = this;
     try {
       const known = await this.desk.get(this.path());
-      const [sale, prices, figures, told] = await Promise.all([
+      this.desk.names.take(known);
+      const setUp = known.saleState === 'draft' || known.saleState === 'scheduled';
+      const [sale, prices, figures, told, ways, rule] = await Promise.all([
         this.desk.get(this.path('sale')).catch(unlessGone),
         this.desk.get(this.path('prices')).catch(unlessGone),
-        this.desk.get(this.path('figures')),
+        this.role === 'door' ? null : this.desk.get(this.path('figures')),
         this.desk.get(this.path('show')).catch(unlessGone),
+        setUp ? this.desk.get(this.path('payment-ways')) : null,
+        setUp && this.role === 'owner' ? this.desk.get('/v1/mails/reminder') : null,
       ]);
       this.past = false;
       if (this.changes === changes) {
-        Object.assign(this, { known, sale, figures, show: sameOr(this.show, told?.show), prices: sameOr(this.prices, prices), failure: '' });
+        Object.assign(this, { known, sale, figures, ways, mails: rule?.sends ?? true, show: sameOr(this.show, told?.show), prices: sameOr(this.prices, prices), failure: '' });
       }
     } catch (error) {
       this.past = error.code === 'EVENT_UNKNOWN'
@@ -110,26 +172,6 @@ export class OfficeEvent extends OfficePart {
       this.failure = error.message;
       throw error;
     }
-  }
-
-  /** Takes the sale to a state; what undoes it, if anything does, is offered afterwards. */
-  turn(state, said, undo) {
-    return this.attempt(async () => {
-      this.take({ sale: await this.desk.put(this.path('sale', 'state'), { state }) });
-      this.say(said, 'good', undo ? () => this.turn(...undo) : null);
-    });
-  }
-
-  pause() {
-    const before = this.sale.state;
-    const back = before === 'on-sale' ? ['on-sale', text('salesGoOn')] : [before, text('asBefore')];
-    return this.turn('paused', text('salesPaused'), back);
-  }
-
-  resume() {
-    const to = this.sale.opened ? 'on-sale' : 'scheduled';
-    const stopped = stateOf(this.sale) === 'stopped';
-    return this.turn(to, text('salesGoOn'), stopped ? ['stopped', text('stoppedAgain')] : ['paused', text('pausedAgain')]);
   }
 
   /** Something was changed here: what came of it is known at once. */
@@ -145,20 +187,23 @@ export class OfficeEvent extends OfficePart {
     if (!this.known) {
       return this.failure ? html`<p class="notice warn" role="alert">${this.failure}</p>` : html`<p class="hint">${text('moment')}</p>`;
     }
-    return html`
+    const tab = this.role === 'door' ? 'door' : this.tab || this.first;
+    const lacks = this.draft && tab !== 'sale' ? this.lacks.filter(({ step }) => step === tab) : [];
+    return html`<div @changed=${({ detail }) => this.take(detail)}>
       ${this.renderHead()}
-      <nav aria-label=${text('parts')}>${TABS.map((tab) => html`
-        <a href="#/event/${encodeURIComponent(this.event)}/${tab}" aria-current=${this.tab === tab ? 'page' : nothing}>${text(`tab.${tab}`)}</a>`)}</nav>
+      ${this.role === 'door' ? nothing : renderTabs(this.event, tab, this.draft, this.lacks)}
+      ${lacks.length > 0 ? html`<div class="notice warn" id="lacks">${renderLacks(lacks, this.event, tab)}</div>` : nothing}
       ${this.failure ? html`<p class="notice warn" role="alert">${this.failure}</p>` : nothing}
       ${this.known.fenced ? html`<p class="notice warn"><b>${text('fenced')}</b>
         ${text('fencedMeans')}</p>` : nothing}
       ${this.renderStandstill()}
-      <div @changed=${({ detail }) => this.take(detail)}>${this.renderTab()}</div>`;
+      ${this.renderTab(tab)}
+      ${this.draft ? renderOnward(tab, (next) => this.goOn(next)) : nothing}</div>`;
   }
 
   renderPast() {
-    return html`<div class="head"><div><h1>${this.event}</h1><p>${text('past')}</p></div>
-        <div class="acts"><a class="button small" href="${this.path('report.xlsx')}" download="${this.event}-report.xlsx">${text('report')}</a></div></div>
+    return html`<div class="head"><div class="title"><h1>${this.desk.names.evening(this.event)}</h1><p class="hint">${text('past')}</p></div>
+        <div><a class="button small" href="${this.path('report.xlsx')}" download="${this.event}-report.xlsx">${text('report')}</a></div></div>
       <office-deleted .desk=${this.desk} .only=${this.event} @back=${this.load}></office-deleted>
       <office-orders ?past=${!this.kept} .desk=${this.desk} .event=${this.event} .about=${this.tab === 'orders' ? this.about : ''}></office-orders>`;
   }
@@ -174,38 +219,37 @@ export class OfficeEvent extends OfficePart {
       <p>${onSale > 0
         ? text('standstillFree', { time, count: onSale })
         : text('standstillHeld', { time, count: held })}
-        ${linked(text('standstillHelp'), '#/cluster')}</p></div>`;
+        ${linked(text('standstillHelp'), '/admin/cluster')}</p></div>`;
   }
 
   renderHead() {
-    const { known, sale, show } = this;
-    const state = sale?.state ?? known.saleState ?? 'on-sale';
-    const opens = sale?.opensInMillis ? text('opensIn', { time: lasting(sale.opensInMillis) }) : '';
-    return html`<div class="head">
-      <div><h1>${known.name || known.key}</h1><p>${known.key} · <a href="/e/${encodeURIComponent(known.key)}" target="_blank" rel="noopener">${text('buyersPage')}</a> · ${text('timesIn', { zone: zoneOf(sale, show) })}</p></div>
-      ${pill(saleWords(sale ? stateOf(sale) : state))} ${opens ? html`<span class="hint">${opens}</span>` : nothing}
-      <div class="acts">
-        ${state === 'on-sale' || state === 'scheduled' ? html`<button class="stop big" id="pause" ?disabled=${this.busy} @click=${this.pause}>
-          <span aria-hidden="true">❚❚</span> ${text('pause')}</button>` : nothing}
-        ${state === 'paused' ? html`<button class="go big" id="resume" ?disabled=${this.busy} @click=${this.resume}>
-          <span aria-hidden="true">▶</span> ${text('resume')}</button>` : nothing}
-      </div></div>`;
+    const { known, sale, show, event } = this;
+    const state = known.calledOff ? 'called-off' : sale ? stateOf(sale) : known.saleState ?? 'on-sale';
+    const owns = this.role === 'owner';
+    return html`<div class="head"><div class="title"><h1>${known.name} <span><i aria-hidden="true">· </i>${dateOf(show ?? {}) || text('noDate')}</span></h1>
+        <p class="links">${pill(saleWords(state))} ${sale?.opensInMillis ? html`<span>${text('opensIn', { time: lasting(sale.opensInMillis) })}</span>` : nothing}
+          <a href="/e/${encodeURIComponent(event)}" id="buyers-page" target="_blank" rel="noopener">${text('buyersPage')}</a>
+          ${owns ? html`<a href=${eventPlace(event, 'dates')} id="to-dates">${text('copy')}</a>
+            ${known.calledOff || this.draft ? nothing : html`<a href=${eventPlace(event, 'end')} id="to-end">${text('callOffAsk')}</a>`}` : nothing}
+          <span class="zone">${text('timesIn', { zone: zoneOf(sale, show) })}</span></p></div>
+      ${owns && sale && !known.calledOff ? html`<sale-brake .desk=${this.desk} .event=${event} .evening=${this.evening} .sale=${sale}></sale-brake>` : nothing}</div>`;
   }
 
-  renderTab() {
-    const { desk, known, sale, prices, figures, event, about } = this;
+  renderTab(tab) {
+    const { desk, known, sale, prices, figures, event, about, evening } = this;
     const zone = zoneOf(sale, this.show);
-    switch (this.tab) {
+    switch (tab) {
       case 'map':
-        return html`<office-map .desk=${desk} .event=${event} .prices=${prices}></office-map>`;
+        return html`<div class="stack"><office-map .desk=${desk} .event=${event} .prices=${prices}></office-map>
+          <office-chart .desk=${desk} .event=${event} .known=${known}></office-chart></div>`;
       case 'till':
-        return html`<office-till .desk=${desk} .event=${event} .zone=${zone} .prices=${prices}></office-till>`;
+        return html`<office-till .desk=${desk} .event=${event} .evening=${evening} .about=${about} .zone=${zone} .prices=${prices}></office-till>`;
       case 'orders':
         return html`<office-orders .desk=${desk} .event=${event} .zone=${zone} .about=${about}></office-orders>`;
       case 'seat':
         return html`<office-seat .desk=${desk} .event=${event} .zone=${zone} .about=${about}></office-seat>`;
       case 'sale':
-        return html`<office-sale .desk=${desk} .event=${event} .show=${this.show} .sale=${sale}></office-sale>`;
+        return html`<office-sale .desk=${desk} .event=${event} .evening=${evening} .show=${this.show} .sale=${sale} .lacks=${this.lacks}></office-sale>`;
       case 'room':
         return html`<office-room .desk=${desk} .event=${event} .sale=${sale} .zone=${zone}></office-room>`;
       case 'prices':
@@ -214,14 +258,18 @@ export class OfficeEvent extends OfficePart {
       case 'codes':
         return html`<office-codes .desk=${desk} .event=${event} .zone=${zone} .prices=${prices}></office-codes>`;
       case 'show':
-        return html`<office-show .desk=${desk} .event=${event} .zone=${zone}></office-show>`;
+        return html`<office-show .desk=${desk} .event=${event} .name=${known.name} .zone=${zone}></office-show>`;
       case 'door':
-        return html`<office-door .desk=${desk} .event=${event} .zone=${zone}></office-door>`;
+        return html`<office-door .desk=${desk} .event=${event} .evening=${evening} .zone=${zone}></office-door>`;
       case 'rules':
-        return html`<div class="stack"><office-rules .desk=${desk} .event=${event} .known=${known}></office-rules>
-          <office-chart .desk=${desk} .event=${event} .known=${known}></office-chart>
-          <office-calloff .desk=${desk} .event=${event} .zone=${zone} .figures=${figures}></office-calloff>
-          <office-deletion .desk=${desk} .event=${event} .figures=${figures}></office-deletion></div>`;
+        return html`<office-rules .desk=${desk} .event=${event} .known=${known}></office-rules>`;
+      case 'dates':
+        return html`<office-dates .desk=${desk} .event=${event} .zone=${this.show?.timeZone || zone} .startsAt=${this.show?.startsAt}></office-dates>`;
+      case 'books':
+        return html`<office-books .desk=${desk} .event=${event} .evening=${evening}></office-books>`;
+      case 'end':
+        return html`<div class="stack"><office-calloff .desk=${desk} .event=${event} .evening=${evening} .zone=${zone} .figures=${figures}></office-calloff>
+          <office-deletion .desk=${desk} .event=${event} .evening=${evening} .figures=${figures}></office-deletion></div>`;
       default:
         return html`<office-figures .desk=${desk} .event=${event} .zone=${zone} .figures=${figures}></office-figures>`;
     }

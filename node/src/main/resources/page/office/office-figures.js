@@ -2,6 +2,7 @@ import { css, html, nothing } from 'lit';
 import './office-plot.js';
 import { eventPath } from './office-desk.js';
 import { OfficePart } from './office-part.js';
+import { eventPlace } from './office-places.js';
 import { office, tiles } from './office-style.js';
 import { decimal } from './formats.js';
 import { money, number } from './office-words.js';
@@ -58,7 +59,8 @@ export class OfficeFigures extends OfficePart {
       ${moneys.length > 0 ? html`<p class="hint">${text('moneyHint')}</p>` : nothing}
       ${this.renderPlots(figures.series)}
       <section class="card line ends"><div><h2>${text('spreadsheets')}</h2><p class="hint">${text('spreadsheetsHint')}</p></div>
-        <div class="line"><a class="button small" id="orders-sheet" href="${eventPath(this.event, 'orders.xlsx')}" download="${this.event}-orders.xlsx">${text('tab.orders')}</a>
+        <div class="line"><a class="button small go" id="to-books" href=${eventPlace(this.event, 'books')}>${text('tab.books')}</a>
+          <a class="button small" id="orders-sheet" href="${eventPath(this.event, 'orders.xlsx')}" download="${this.event}-orders.xlsx">${text('tab.orders')}</a>
           <a class="button small" id="receipts-sheet" href="${eventPath(this.event, 'receipts.xlsx')}" download="${this.event}-receipts.xlsx">${text('receipts')}</a>
           <a class="button small" id="report-sheet" href="${eventPath(this.event, 'report.xlsx')}" download="${this.event}-report.xlsx">${text('report')}</a></div></section>
     </div>`;

@@ -85,6 +85,7 @@ export class OfficeHistory extends OfficePart {
       }
     }
     this.items = [...known, ...page.items];
+    this.desk.names.learnSeats(this.event).then(() => this.requestUpdate());
     this.next = page.next;
   }
 
@@ -92,8 +93,8 @@ export class OfficeHistory extends OfficePart {
     return this.attempt(() => this.load(this.next, this.items));
   }
 
-  place(path, name) {
-    return html`<a href="#/event/${encodeURIComponent(this.event)}/${path}/${encodeURIComponent(name)}"><code>${name}</code></a>`;
+  place(path, name, shown = html`<code>${name}</code>`) {
+    return html`<a href="#/event/${encodeURIComponent(this.event)}/${path}/${encodeURIComponent(name)}">${shown}</a>`;
   }
 
   render() {
@@ -112,7 +113,7 @@ export class OfficeHistory extends OfficePart {
     return html`<div class="scroll" tabindex="0" role="region" aria-label=${text('history')}><table id="history">
       <thead><tr><th>${text('when')}</th>${seats ? html`<th>${text('seat')}</th>` : nothing}<th>${text('what')}</th><th class="wide">${text('before')}</th><th>${text('after')}</th>${orders ? html`<th class="wide">${text('by')}</th>` : nothing}<th>${text('key')}</th></tr></thead>
       <tbody>${this.items.map((item) => html`<tr><td>${when(item.at, this.zone)}</td>
-        ${seats ? html`<td>${item.label ? this.place('seat', item.label) : ''}</td>` : nothing}
+        ${seats ? html`<td>${item.label ? this.place('seat', item.label, this.desk.names.seat(item.label)) : ''}</td>` : nothing}
         <td>${words(item)}</td><td class="wide">${statusOf(item.previousStatus)}</td><td>${statusOf(item.status)}${item.blocked ? ` · ${text('blocked')}` : ''}</td>
         ${orders ? html`<td class="wide">${item.order ? this.place('orders', item.order) : item.token ? html`<code>${item.token}</code>` : ''}</td>` : nothing}
         <td>${item.key ?? ''}</td></tr>`)}</tbody></table></div>`;

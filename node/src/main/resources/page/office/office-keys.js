@@ -22,7 +22,6 @@ export class OfficeKeys extends OfficePart {
   };
 
   static styles = [office, css`
-    h1 { font-size: 24px; letter-spacing: -.02em; }
     h1:focus { outline: none; }
     h3 { margin: 0; font-size: 15px; font-weight: 640; }
     ul { margin: 0; padding: 0 0 0 20px; display: grid; gap: 4px; }
@@ -87,14 +86,6 @@ export class OfficeKeys extends OfficePart {
     await this.focusOn(added ? '#new-key' : '#name');
   }
 
-  async copy() {
-    const field = this.renderRoot.querySelector('#new-key');
-    field.select();
-    // Pages that came unencrypted have no clipboard, only the older way.
-    const copied = (await navigator.clipboard?.writeText(field.value).then(() => true, () => false)) || document.execCommand('copy');
-    this.say(text(copied ? 'copied' : 'notCopied'), copied ? 'good' : 'warn');
-  }
-
   async consider(key) {
     this.leaving = key;
     await this.updateComplete;
@@ -157,7 +148,7 @@ export class OfficeKeys extends OfficePart {
     const { name, key } = this.added;
     return html`<label>${name} <textarea id="new-key" readonly rows="2" autocomplete="off" spellcheck="false" aria-describedby="once" .value=${key}></textarea></label>
       <p class="notice" id="once">${text('keys.once')}</p>
-      <div class="line"><button class="go" id="copy" @click=${this.copy}>${text('copy')}</button>
+      <div class="line"><button class="go" id="copy" @click=${() => this.copyField('#new-key')}>${text('copy')}</button>
         ${this.replaced ? nothing : html`<button class="plain" id="done" @click=${this.end}>${text('keys.haveIt')}</button>`}</div>`;
   }
 

@@ -1,5 +1,6 @@
 import { css, html, nothing } from 'lit';
 import './seatkeeper-map.js';
+import { namesOf } from './map-words.js';
 import { OfficeChoice } from './office-choice.js';
 import { eventPath } from './office-desk.js';
 import { OfficeOverlay, channelSigns } from './office-overlay.js';
@@ -13,6 +14,7 @@ import { textsOf } from './texts.js';
 const text = textsOf('office');
 
 const PLAN_MILLIS = 8000;
+const MOST_NAMED = 12;
 const TOOLS = ['look', 'block', 'channel', 'sell', 'release'];
 
 /** The map with the box office's tools: choose seats, then block, set aside, sell or release them. */
@@ -104,6 +106,7 @@ export class OfficeMap extends OfficePart {
 
   drawn({ detail }) {
     this.chart = detail.chart;
+    this.desk.names.takeSeats(this.event, detail.chart);
     this.overlay = new OfficeOverlay(this.map, this.renderRoot.querySelector('.over'));
     this.overlay.show(this.signs ?? []);
   }
@@ -217,7 +220,7 @@ export class OfficeMap extends OfficePart {
     return html`<div class="stack tight chosen">
       <div class="line ends"><b id="chosen">${text('chosen', { count: choice.size })}</b>
         ${choice.size > 0 ? html`<button class="plain small" id="clear" @click=${() => choice.clear()}>${text('chooseNone')}</button>` : nothing}</div>
-      <p>${choice.size > 0 ? firstOf(choice.labels, 12) : text('howToChoose')}</p>
+      <p>${choice.size > 0 ? choice.size > MOST_NAMED ? `${namesOf(chart, [...choice.selected.keys()].slice(0, MOST_NAMED))} …` : namesOf(chart, choice.selected.keys()) : text('howToChoose')}</p>
       <div class="fields">
         <label>${text('addSection')} <select id="add-section" @change=${(event) => this.add(event, (object, at) => chart.section[object] === at)}>
           <option value="">${text('choose')}</option>${chart.sections.map(({ label }, at) => html`<option value=${at}>${label || text('noSection')}</option>`)}</select></label>

@@ -102,7 +102,7 @@ export class OfficeNewCode extends OfficePart {
     /** @type {TicketType[]} */
     const types = this.prices?.ticketTypes ?? [];
     const hidden = types.filter(({ needsCode }) => needsCode);
-    return html`<form class="card stack" @submit=${this.make}><h2>${text('codes.new')}</h2>
+    return html`<form class="card stack work" @submit=${this.make}><h2>${text('codes.new')}</h2>
       <fieldset><legend class="unseen">${text('codes.kind')}</legend>
         <label class="check"><input type="radio" name="kind" id="one" ?checked=${!this.many} @change=${() => (this.many = false)}> ${text('codes.one')}</label>
         <label class="check"><input type="radio" name="kind" id="many" ?checked=${this.many} @change=${() => (this.many = true)}> ${text('codes.many')}</label></fieldset>

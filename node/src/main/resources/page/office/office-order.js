@@ -4,12 +4,15 @@ import './office-buyer.js';
 import './office-correction.js';
 import './office-history.js';
 import { OfficePart, pill } from './office-part.js';
+import { eventPlace } from './office-places.js';
 import { office } from './office-style.js';
-import { isHouseMoney, minorUnits, money, number, orderWords, when } from './office-words.js';
-import { printLinks } from './ticket-print.js';
+import { isHouseMoney, minorUnits, money, orderWords, when } from './office-words.js';
+import { linesName } from './seat-words.js';
+import { printTickets } from './till-printer.js';
 import { textsOf } from './texts.js';
 
 const text = textsOf('orders');
+const books = textsOf('books');
 
 const CANCELLABLE = ['open', 'confirmed', 'captured'];
 /** What is said of a cancelled order. */
@@ -74,6 +77,7 @@ export class OfficeOrder extends OfficePart {
 
   /** An order; or seats that were booked without an order of ours, by the reference that the shop gave. */
   async find(reference) {
+    await this.desk.names.learn();
     try {
       return { order: await this.desk.get(eventPath(this.event, 'orders', reference)) };
     } catch (error) {
@@ -85,6 +89,7 @@ export class OfficeOrder extends OfficePart {
       return { missing: true };
     }
     const owners = await this.desk.all(`${eventPath(this.event, 'owners')}?limit=10000`, 1_000_000);
+    await this.desk.names.learnSeats(this.event);
     const bookings = owners.filter(({ order }) => order === reference);
     // Behind the last ticket the node has none to make, and names the page all the same.
     const behind = `${eventPath(this.event, 'orders', reference, 'tickets')}?after=1000000000`;
@@ -198,7 +203,7 @@ export class OfficeOrder extends OfficePart {
   renderBookings() {
     return html`<section class="card stack tight"><h2><code>${this.reference}</code></h2>
       <p class="hint">${text('bookedHint')}</p>
-      <p>${this.bookings.map(({ label, quantity }) => (quantity > 1 ? `${quantity} × ${label}` : label)).join(', ')}</p>
+      <p>${this.bookings.map(({ label, quantity }) => `${quantity > 1 ? `${quantity} × ` : ''}${this.desk.names.seat(label)}`).join('; ')}</p>
       <div class="line">${this.renderPrint(this.bookings)}
         ${this.ticketPage ? html`<a href=${this.ticketPage} target="_blank" rel="noopener">${text('forBuyer')}</a>` : nothing}
         <button class="stop" id="release" ?disabled=${this.busy || this.bookings.length === 0} @click=${this.release}>${text('release')}</button></div></section>
@@ -213,7 +218,7 @@ export class OfficeOrder extends OfficePart {
       <div class="scroll" tabindex="0" role="region" aria-label=${text('lines')}><table>
         <thead><tr><th>${text('seat')}</th><th class="wide">${text('category')}</th><th>${text('ticket')}</th><th class="number wide">${text('price')}</th><th class="number wide">${text('fee')}</th><th class="number">${text('total')}</th></tr></thead>
         <tbody>${order.lines.map((line) => html`<tr>
-          <td><a href="#/event/${encodeURIComponent(line.event)}/seat/${encodeURIComponent(line.label)}">${line.quantity > 1 ? `${number(line.quantity)} × ` : ''}${line.label}</a>${line.event === this.event ? nothing : html` <small>${line.event}</small>`}</td>
+          <td><a href="#/event/${encodeURIComponent(line.event)}/seat/${encodeURIComponent(line.label)}">${linesName([line])}</a>${line.event === this.event ? nothing : html` <small>${this.desk.names.evening(line.event)}</small>`}</td>
           <td class="wide">${line.categoryName || line.category}</td><td>${line.ticketTypeName || line.ticketType}</td>
           <td class="number wide">${price(line.price * line.quantity)}</td><td class="number wide">${price(line.fee * line.quantity)}</td><td class="number">${price(line.total)}</td></tr>`)}</tbody>
         <tfoot>${order.orderFee > 0 ? html`<tr><td colspan="2">${text('orderFee')}</td><td class="wide" colspan="3"></td><td class="number">${price(order.orderFee)}</td></tr>` : nothing}
@@ -221,9 +226,9 @@ export class OfficeOrder extends OfficePart {
           <tr><td colspan="2">${text('total')}</td><td class="wide" colspan="3"></td><td class="number">${price(order.total)}</td></tr></tfoot></table></div>
       <dl><dt>${text('opened')}</dt><dd>${when(order.openedAt, this.zone)}</dd><dt>${text('lastChange')}</dt><dd>${when(order.changedAt, this.zone)}</dd>
         ${order.buyer ? html`<dt>${text('buyer')}</dt><dd><code>${order.buyer}</code></dd>` : nothing}
-        ${order.payment ? html`<dt>${text('payment')}</dt><dd><code>${order.payment}</code></dd>` : nothing}
-        ${(order.paymentsDue ?? []).map(({ payment, amount }) => html`<dt>${text('toBeReturned')}</dt><dd>${text('ofPayment', { amount: price(amount), payment })}</dd>`)}
-        ${(order.refunds ?? []).map(({ refund, amount }) => html`<dt>${text('refund')}</dt><dd>${price(amount)}: <code>${refund}</code></dd>`)}
+        ${order.payment ? html`<dt>${text('payment')}</dt><dd>${paymentName(order.payment)}</dd>` : nothing}
+        ${(order.paymentsDue ?? []).map(({ payment, amount }) => html`<dt>${text('toBeReturned')}</dt><dd>${order.paymentsDue.length > 1 ? text('ofPayment', { amount: price(amount), payment }) : price(amount)}</dd>`)}
+        ${(order.refunds ?? []).map(({ refund, amount }) => html`<dt>${text('refund')}</dt><dd>${price(amount)}: ${paymentName(refund)}</dd>`)}
         ${(order.failedRefunds ?? []).map((refund) => html`<dt>${text('refund')}</dt><dd class="failed">${text('cameBack')}: <code>${refund}</code></dd>`)}
         ${order.corrected ? this.renderCorrected(order.corrected, price) : nothing}
         ${order.code ? html`<dt>${text('code')}</dt><dd id="code"><code>${order.code}</code>${order.saved > 0 ? ` · ${text('savedBy', { amount: price(order.saved) })}` : ''}</dd>` : nothing}
@@ -236,8 +241,7 @@ export class OfficeOrder extends OfficePart {
 
   /** @param places lines of the order, or bookings: each with how many people it is for */
   renderPrint(places) {
-    const count = places.reduce((sum, { quantity }) => sum + quantity, 0);
-    return printLinks(this.path('tickets'), '', count, text('printTickets'), 'button');
+    return printTickets(this.path('tickets'), places, 'button');
   }
 
   /** What a changed order costs besides its lines, so that they add up. */
@@ -247,7 +251,7 @@ export class OfficeOrder extends OfficePart {
   }
 
   renderCorrected({ returned, kept, allowance, paid, owed }, price) {
-    const seats = returned.map(({ label, quantity }) => (quantity > 1 ? `${quantity} × ${label}` : label)).join(', ');
+    const seats = linesName(returned);
     const row = (name, amount) => (amount > 0 ? html`<dt>${name}</dt><dd>${price(amount)}</dd>` : nothing);
     return html`${seats ? html`<dt>${text('givenBack')}</dt><dd id="given-back">${seats}</dd>` : nothing}
       ${row(text('paidInAll'), paid)} ${row(text('keptOfIt'), kept)} ${row(text('allowed'), allowance)} ${row(text('stillToPay'), owed)}`;
@@ -271,7 +275,8 @@ export class OfficeOrder extends OfficePart {
         ${changeable ? html`<button class="plain" id="change" ?disabled=${this.busy} @click=${() => (this.changing = true)}>${text('changeAsk')}</button>` : nothing}
         ${CANCELLABLE.includes(state) ? html`<button class="stop" id="cancel" ?disabled=${this.busy}
           @click=${() => this.renderRoot.querySelector('dialog').showModal()}>${text('cancelAsk')}</button>` : nothing}
-        ${own ? html`<button class="go" id="refund" ?disabled=${this.busy} @click=${this.refund}>${text('returnMoney')}</button>` : nothing}</div>
+        ${own ? html`<button class="go" id="refund" ?disabled=${this.busy} @click=${this.refund}>${text('returnMoney')}</button>` : nothing}
+        ${refundDue > 0 || corrected?.owed > 0 ? html`<a class="button ${own ? '' : 'go'}" id="at-till" href=${eventPlace(this.event, 'till', order)}>${text('atTill')}</a>` : nothing}</div>
       ${refundDue > 0 ? html`<form class="line" @submit=${this.recordRefund}>
         <label class="grow">${text('returned')} <small>${text('returnedHint')}</small><input id="refund-reference" required maxlength="128" autocomplete="off"></label>
         ${paymentsDue.length > 1 ? html`<label>${text('payment')} <select id="refund-payment">${paymentsDue.map((due) => html`<option>${due.payment}</option>`)}</select></label>` : nothing}
@@ -281,11 +286,17 @@ export class OfficeOrder extends OfficePart {
         <label class="grow">${text('paidLater', { amount: money(corrected.owed, this.order.currency, this.order.currencyDigits) })} <small>${text('paidLaterHint')}</small><input id="paid-reference" required maxlength="128" autocomplete="off"></label>
         <button class="plain low" id="note-payment" ?disabled=${this.busy}>${text('notePayment')}</button></form>` : nothing}
       <dialog aria-labelledby="cancelling"><div class="stack"><h2 id="cancelling">${text('cancelSure')}</h2>
-        <p>${text('cancelMeans')} ${state === 'captured' && total > 0 ? text('cancelPaid') : ''}</p>
+        <p><b>${this.desk.names.evening(this.event)}</b><br>${linesName(lines)}</p><p>${text('cancelMeans')} ${state === 'captured' && total > 0 ? text('cancelPaid') : ''}</p>
         <div class="line">${provided && state === 'captured' && total > 0 ? html`<button class="stop" id="cancel-refund" @click=${() => this.cancel(true)}>${text('cancelRefund')}</button>` : nothing}
           <button class=${provided && state === 'captured' && total > 0 ? 'plain' : 'stop'} id="cancel-only" @click=${() => this.cancel(false)}>${text('cancel')}</button>
           <button class="plain" autofocus @click=${() => this.renderRoot.querySelector('dialog').close()}>${text('keep')}</button></div></div></dialog>`;
   }
+}
+
+/** How money came or went: the house's own ways in words, a provider's by its reference. */
+function paymentName(reference) {
+  const [, way] = reference.match(/^(transfer|cash|terminal)\//) ?? [];
+  return way ? books(`way.${way}`) : html`<code>${reference}</code>`;
 }
 
 function hasTickets({ state, total }) {

@@ -1,16 +1,19 @@
-import { css, html, nothing } from 'lit';
+import { html, nothing } from 'lit';
 import './office-order.js';
+import './order-search.js';
 import { eventPath } from './office-desk.js';
-import { OfficePart, pill } from './office-part.js';
+import { OfficePart } from './office-part.js';
+import { eventPlace } from './office-places.js';
 import { office } from './office-style.js';
-import { ORDER_STATES, money, number, orderWords, when } from './office-words.js';
+import { ORDER_STATES, orderWords } from './office-words.js';
+import { eveningOf, orderTable, tableStyle } from './order-table.js';
 import { textsOf } from './texts.js';
 
 const text = textsOf('orders');
 
 const PAGE = 50;
 
-/** An event's orders: one by its reference, or all of a state. */
+/** An event's orders, the newest first, and one of them. */
 export class OfficeOrders extends OfficePart {
   static properties = {
     event: {},
@@ -20,12 +23,9 @@ export class OfficeOrders extends OfficePart {
     state: { state: true },
     orders: { state: true },
     next: { state: true },
-    buyers: { state: true },
   };
 
-  static styles = [office, css`
-    #reference { text-transform: none; font-family: ui-monospace, monospace; }
-  `];
+  static styles = [office, tableStyle];
 
   constructor() {
     super();
@@ -34,8 +34,8 @@ export class OfficeOrders extends OfficePart {
     this.state = '';
     this.orders = null;
     this.next = null;
-    /** Several whom a name or an address fits. */
-    this.buyers = [];
+    /** Who bought them, by their references. */
+    this.names = new Map();
   }
 
   connectedCallback() {
@@ -47,20 +47,17 @@ export class OfficeOrders extends OfficePart {
   load(more = false) {
     const state = this.state ? `&state=${this.state}` : '';
     const after = more && this.next ? `&after=${encodeURIComponent(this.next)}` : '';
-    return this.latest(() => this.desk.get(`${eventPath(this.event, 'orders')}?limit=${PAGE}${state}${after}`), ({ items, next }) => {
+    return this.latest(() => this.desk.get(`${eventPath(this.event, 'orders')}?direction=newest&limit=${PAGE}${state}${after}`), ({ items, next, names = [] }) => {
+      this.names = new Map([...more ? this.names : [], ...names.map(({ order, name }) => [order, name])]);
       this.orders = more ? [...this.orders, ...items] : items;
       this.next = next;
     });
   }
 
-  /** By the buyer's name or address, else by the reference as it was typed. */
-  async find(event) {
-    event.preventDefault();
-    const typed = this.renderRoot.querySelector('#reference').value.trim();
-    const { items } = await this.desk.post('/v1/people/search', { text: typed }).catch(() => ({ items: [] }));
-    this.buyers = items.length > 1 ? items : [];
-    if (items.length < 2) {
-      location.hash = orderPath(items[0] ?? { event: this.event, order: typed });
+  /** An order that was chosen far down in the list is shown at the top. */
+  updated(changed) {
+    if (changed.get('about') !== undefined && this.about) {
+      scrollTo(0, 0);
     }
   }
 
@@ -71,11 +68,7 @@ export class OfficeOrders extends OfficePart {
 
   render() {
     return html`<div class="stack">
-      <form class="card line" @submit=${this.find}>
-        <label class="grow">${text('findHint')} <input id="reference" required maxlength="64" autocomplete="off" spellcheck="false" placeholder="K7Q2-9XFD" .value=${this.about}></label>
-        <button class="go low" id="find">${text('find')}</button></form>
-      ${this.buyers.length > 0 ? html`<section class="card"><ul id="buyers">${this.buyers.map((buyer) => html`<li>
-        <a href=${orderPath(buyer)}><code>${buyer.order}</code></a> ${[buyer.name, buyer.mail].filter(Boolean).join(', ')} <small>${buyer.event}</small></li>`)}</ul></section>` : nothing}
+      <order-search .desk=${this.desk} .event=${this.event} @found=${({ detail }) => (location.hash = eventPlace(eveningOf(detail), 'orders', detail.order))}></order-search>
       ${this.about ? html`<office-order ?past=${this.past} .desk=${this.desk} .event=${this.event} .zone=${this.zone} .reference=${this.about} @order=${() => this.load()}></office-order>` : nothing}
       <section class="card stack">
         <div class="line ends"><h2>${text('title')}</h2><div class="line">
@@ -93,26 +86,9 @@ export class OfficeOrders extends OfficePart {
     if (orders.length === 0) {
       return html`<p class="empty">${this.state ? text('noneSuch') : text('none')}</p>`;
     }
-    return html`<div class="scroll" tabindex="0" role="region" aria-label=${text('title')}>${orderTable(orders, this.zone, this.event)}</div>
+    return html`<div class="scroll" tabindex="0" role="region" aria-label=${text('title')}>${orderTable(orders, { zone: this.zone, names: this.names, event: this.event })}</div>
       ${this.next ? html`<div><button class="plain" @click=${() => this.load(true)}>${text('more')}</button></div>` : nothing}`;
   }
-}
-
-function orderPath({ event, order }) {
-  return `#/event/${encodeURIComponent(event)}/orders/${encodeURIComponent(order)}`;
-}
-
-/** Orders in a table with the times of a zone, each with a link to itself. */
-export function orderTable(orders, zone, event) {
-  return html`<table><thead><tr><th>${text('order')}</th><th>${text('state')}</th><th>${text('seats')}</th><th class="number">${text('tickets')}</th><th class="number">${text('total')}</th><th>${text('lastChange')}</th></tr></thead>
-    <tbody>${orders.map((order) => html`<tr>
-      <td><a href="#/event/${encodeURIComponent(event ?? order.event)}/orders/${encodeURIComponent(order.order)}"><code>${order.order}</code></a></td>
-      <td>${pill(orderWords(order.state))}</td>
-      <td>${order.lines.slice(0, 3).map(({ label }) => label).join(', ')}${order.lines.length > 3 ? ' …' : ''}</td>
-      <td class="number">${number(order.lines.reduce((sum, { quantity }) => sum + quantity, 0))}</td>
-      <td class="number">${money(order.total, order.currency, order.currencyDigits)}
-        ${order.corrected?.owed > 0 ? html`<br><small>${text('isToPay', { money: money(order.corrected.owed, order.currency, order.currencyDigits) })}</small>` : nothing}
-        ${order.refundDue > 0 ? html`<br><small>${text('toReturn', { money: money(order.refundDue, order.currency, order.currencyDigits) })}${order.failedRefunds ? ` · ${text('cameBack')}` : ''}</small>` : nothing}</td><td>${when(order.changedAt, zone)}</td></tr>`)}</tbody></table>`;
 }
 
 customElements.define('office-orders', OfficeOrders);

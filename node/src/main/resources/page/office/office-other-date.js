@@ -1,9 +1,10 @@
 // @ts-check
 import { html, nothing } from 'lit';
 import { eventPath } from './office-desk.js';
+import { eveningName } from './office-names.js';
 import { OfficePart } from './office-part.js';
 import { office } from './office-style.js';
-import { listed, timeAt } from './formats.js';
+import { listed } from './formats.js';
 import { textsOf } from './texts.js';
 
 const text = textsOf('orders');
@@ -46,20 +47,15 @@ export class OfficeOtherDate extends OfficePart {
     return html`<div class="stack tight">${possible.length === 0 ? nothing : html`<label>${text('where')} <select id="other-date"
         @change=${(/** @type {{target: HTMLSelectElement}} */ { target }) => this.tell('date', target.value)}>
         <option value=${this.event}>${text('sameDate')}</option>
-        ${possible.map((date) => html`<option value=${date.event}>${called(date)}</option>`)}</select></label>`}
+        ${possible.map((date) => html`<option value=${date.event}>${eveningName(date)}</option>`)}</select></label>`}
       ${[...hindered].map(([hindrance, dates]) => html`<p class="hint" data-why=${hindrance}>${why(hindrance, dates)}</p>`)}</div>`;
   }
-}
-
-/** @param {OtherDate} date */
-function called({ event, name, startsAt, timeZone }) {
-  return startsAt ? `${name || event}, ${timeAt(startsAt, timeZone || 'UTC', { dateStyle: 'medium', timeStyle: 'short' })}` : name || event;
 }
 
 /** @param {string} hindrance @param {OtherDate[]} dates */
 function why(hindrance, dates) {
   const more = dates.length - MOST_NAMED;
-  const events = listed([...dates.slice(0, MOST_NAMED).map(called), ...(more > 0 ? [text('furtherDates', { count: more })] : [])]);
+  const events = listed([...dates.slice(0, MOST_NAMED).map(eveningName), ...(more > 0 ? [text('furtherDates', { count: more })] : [])]);
   switch (hindrance) {
     case 'over': return text('hindered.over', { events });
     case 'called-off': return text('hindered.calledOff', { events });

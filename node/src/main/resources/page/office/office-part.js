@@ -1,4 +1,8 @@
 import { LitElement, html } from 'lit';
+import { textsOf } from './texts.js';
+import { UnsavedWork } from './unsaved-work.js';
+
+const text = textsOf('sell');
 
 /**
  * A part of the box office: asks the node through the desk it is given, does one thing at a time,
@@ -14,14 +18,29 @@ export class OfficePart extends LitElement {
     this.busy = false;
   }
 
+  createRenderRoot() {
+    const root = super.createRenderRoot();
+    this.unsaved = new UnsavedWork(root);
+    return root;
+  }
+
+  /** Puts what a field has on the clipboard. */
+  async copyField(selector) {
+    const field = this.renderRoot.querySelector(selector);
+    field.select();
+    // Pages that came unencrypted have no clipboard, only the older way.
+    const copied = (await navigator.clipboard?.writeText(field.value).then(() => true, () => false)) || document.execCommand('copy');
+    this.say(text(copied ? 'copied' : 'notCopied'), copied ? 'good' : 'warn');
+  }
+
   /**
    * Tells the visitor something; `undo` is offered as a button where it is given.
-   * @param {string} text
+   * @param {string} words
    * @param {string} tone
    * @param {null | (() => unknown)} undo
    */
-  say(text, tone = 'good', undo = null) {
-    this.tell('say', { text, tone, undo });
+  say(words, tone = 'good', undo = null) {
+    this.tell('say', { text: words, tone, undo });
   }
 
   /** What was begun here may end when something else is shown: it is told all the same. */
@@ -37,7 +56,7 @@ export class OfficePart extends LitElement {
     }
     this.busy = true;
     try {
-      return await action();
+      return await (this.unsaved ? this.unsaved.send(action) : action());
     } catch (error) {
       this.refused(error);
       return undefined;

@@ -1,7 +1,6 @@
 // @ts-check
 import { css, html, nothing } from 'lit';
 import { eventPath } from './office-desk.js';
-import './office-month.js';
 import { OfficePart, pill } from './office-part.js';
 import { office } from './office-style.js';
 import { ownZone } from './office-time.js';
@@ -31,7 +30,6 @@ export class OfficePayments extends OfficePart {
   };
 
   static styles = [office, css`
-    h1 { font-size: 24px; letter-spacing: -.02em; }
     td small { color: var(--muted); }
   `];
 
@@ -53,6 +51,7 @@ export class OfficePayments extends OfficePart {
   async load() {
     const { search } = this;
     try {
+      await this.desk.names.learn();
       const orders = await this.desk.all(`/v1/payments-due?limit=200${search && `&search=${encodeURIComponent(search)}`}`, MOST);
       if (search === this.search) {
         this.orders = orders;
@@ -103,7 +102,6 @@ export class OfficePayments extends OfficePart {
         <button class="go low" id="find">${text('due.find')}</button></form>
       <section class="card stack">${orders === null ? html`<p class="hint">${text('moment')}</p>`
         : orders.length === 0 ? html`<p class="empty">${this.search ? text('due.noneSuch') : text('due.none')}</p>` : this.renderTable(orders)}</section>
-      <office-month></office-month>
       ${this.renderTwice()}</div>`;
   }
 
@@ -112,7 +110,7 @@ export class OfficePayments extends OfficePart {
     return html`<div class="scroll" tabindex="0" role="region" aria-label=${text('due.title')}><table>
       <thead><tr><th>${text('due.order')}</th><th class="number">${text('due.amount')}</th><th>${text('due.until')}</th><th></th></tr></thead>
       <tbody>${orders.map((order) => html`<tr>
-        <td><a href="#/event/${encodeURIComponent(order.event)}/orders/${encodeURIComponent(order.order)}"><code>${order.order}</code></a><br><small>${order.eventName || order.event}</small></td>
+        <td><a href="#/event/${encodeURIComponent(order.event)}/orders/${encodeURIComponent(order.order)}"><code>${order.order}</code></a><br><small>${this.desk.names.evening(order.event, order.eventName)}</small></td>
         <td class="number">${money(order.total, order.currency, order.currencyDigits)}</td>
         <td>${this.renderUntil(order)}</td><td>${this.renderAct(order)}</td></tr>`)}</tbody></table></div>`;
   }

@@ -220,7 +220,7 @@ export class OfficePrices extends OfficePart {
       return html`<p class="hint">${text('moment')}</p>`;
     }
     const { free } = this.form;
-    return html`<div class="stack"><form class="card stack" @submit=${this.save}>
+    return html`<div class="stack"><form class="card stack work" @submit=${this.save}>
       <h2>${text('tab.prices')}</h2>
       ${isOnTop(this.taxes) && !free ? html`<p class="hint" id="net">${text('netPrices')}</p>` : nothing}
       <label class="check"><input id="free" type="checkbox" .checked=${free} @change=${(event) => this.edit({ free: event.target.checked })}> ${text('allFree')}</label>

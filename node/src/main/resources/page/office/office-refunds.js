@@ -1,9 +1,9 @@
-import { css, html, nothing } from 'lit';
+import { html, nothing } from 'lit';
 import './office-disputes.js';
 import { OfficePart } from './office-part.js';
-import { orderTable } from './office-orders.js';
 import { office } from './office-style.js';
 import { ownZone } from './office-time.js';
+import { orderTable, tableStyle } from './order-table.js';
 import { textsOf } from './texts.js';
 
 const text = textsOf('sell');
@@ -15,7 +15,7 @@ const MOST = 1000;
 export class OfficeRefunds extends OfficePart {
   static properties = { orders: { state: true }, failure: { state: true } };
 
-  static styles = [office, css`h1 { font-size: 24px; letter-spacing: -.02em; }`];
+  static styles = [office, tableStyle];
 
   constructor() {
     super();
@@ -30,6 +30,7 @@ export class OfficeRefunds extends OfficePart {
 
   async load() {
     try {
+      await this.desk.names.learn();
       this.orders = await this.desk.all('/v1/refunds-due?limit=100', MOST);
       this.failure = '';
     } catch (error) {
@@ -46,7 +47,7 @@ export class OfficeRefunds extends OfficePart {
       <section class="card stack">${orders === null ? html`<p class="hint">${text('moment')}</p>`
         : orders.length === 0 ? html`<p class="empty">${text('refunds.none')}</p>`
           : html`<p>${text('refunds.waiting', { count: orders.length })}</p>
-            <div class="scroll" tabindex="0" role="region" aria-label=${text('refunds.title')}>${orderTable(orders, ownZone())}</div>`}</section>
+            <div class="scroll" tabindex="0" role="region" aria-label=${text('refunds.title')}>${orderTable(orders, { zone: ownZone(), evenings: this.desk.names })}</div>`}</section>
       <office-disputes .desk=${this.desk}></office-disputes></div>`;
   }
 }

@@ -8,9 +8,10 @@ const text = textsOf('refused');
  * that it is about. Where there is none, in the API's own English.
  * @param {{status: number, code: string, objects: string[]}} refusal
  * @param {{detail?: string, title?: string} | null} problem what the node says of it
+ * @param {(name: string) => string} named what people call an event or a place
  * @returns {string}
  */
-export function refusalWords({ status, code, objects }, problem) {
-  return hasText('refused', `why.${code}`) ? text(`why.${code}`, { about: objects.join(', ') })
+export function refusalWords({ status, code, objects }, problem, named = (name) => name) {
+  return hasText('refused', `why.${code}`) ? text(`why.${code}`, { about: objects.map(named).join('; ') })
     : problem?.detail ?? problem?.title ?? text('answered', { status: String(status) });
 }

@@ -69,13 +69,6 @@ export class OfficeRoomGuest extends OfficePart {
     return /** @type {HTMLTextAreaElement} */ (this.renderRoot.querySelector('#guest-link'));
   }
 
-  async copy() {
-    this.field.select();
-    // Pages that came unencrypted have no clipboard, only the older way.
-    const copied = (await navigator.clipboard?.writeText(this.field.value).then(() => true, () => false)) || document.execCommand('copy');
-    this.say(text(copied ? 'copied' : 'notCopied'), copied ? 'good' : 'warn');
-  }
-
   /** @param {InputEvent} event */
   typeShop(event) {
     const field = /** @type {HTMLInputElement} */ (event.target);
@@ -96,7 +89,7 @@ export class OfficeRoomGuest extends OfficePart {
           <input id="guest-shop" type="url" required pattern="https?://.+" placeholder="https://shop.example/gala" .value=${this.shop} @input=${this.typeShop}></label>` : nothing}</form>
       ${guest && (!this.live || URL.canParse(this.shop)) ? html`<label>${text('room.guestLink')} <small>${text('room.guestLinkHint', { time: lasting(guest.remainingMillis) })}</small>
           <textarea id="guest-link" readonly rows="2" autocomplete="off" spellcheck="false" .value=${this.linkOf(guest)}></textarea></label>
-        <div><button class="go" id="copy-guest" @click=${this.copy}>${text('copy')}</button></div>` : nothing}</section>`;
+        <div><button class="go" id="copy-guest" @click=${() => this.copyField('#guest-link')}>${text('copy')}</button></div>` : nothing}</section>`;
   }
 }
 

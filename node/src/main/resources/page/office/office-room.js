@@ -184,7 +184,7 @@ export class OfficeRoom extends OfficePart {
       event.preventDefault();
       this.save(room, true);
     };
-    return html`<form class="card stack" @submit=${send}><h2>${text('room.how')}</h2>
+    return html`<form class="card stack work" @submit=${send}><h2>${text('room.how')}</h2>
       <div class="fields">
         <label>${text('room.joins')} <small>${text('room.joinsHint', { time: lasting(room.drawBeforeMillis) })}</small>
           <input id="joins" type="number" required min=${room.drawBeforeMillis / MINUTE} max="43200" step="any" .value=${typed.joins} @input=${type('joins')}></label>

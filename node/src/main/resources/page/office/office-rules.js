@@ -8,7 +8,7 @@ const text = textsOf('sell');
 
 const MINUTE = 60_000;
 
-/** What an event is called, and what one buyer may have of it. */
+/** What one buyer may have of an event. */
 export class OfficeRules extends OfficePart {
   static properties = { event: {}, known: { attribute: false } };
 
@@ -40,19 +40,18 @@ export class OfficeRules extends OfficePart {
       settings.mailOptional = checked;
     }
     await this.attempt(async () => {
-      const known = await this.desk.patch(eventPath(this.event), { name: field('name').trim(), settings });
+      const known = await this.desk.patch(eventPath(this.event), { settings });
       this.tell('changed', { known });
       this.say(text('rules.saved'));
     });
   }
 
   render() {
-    const { name, settings } = this.known;
+    const { settings } = this.known;
     const field = (id, value, least, most, step = 1) => html`<label>${text(`rules.field.${id}`)} <small>${text(`rules.hint.${id}`)}</small>
       <input id=${id} type="number" required min=${least} max=${most} step=${step} .value=${String(value)}></label>`;
-    return html`<form class="card stack" @submit=${this.save}>
+    return html`<form class="card stack work" @submit=${this.save}>
       <h2>${text('rules.title')}</h2>
-      <label>${text('rules.name')} <input id="name" required maxlength="256" autocomplete="off" .value=${name}></label>
       <div class="fields">
         ${field('limit', settings.purchaseLimit, 0, 1_000_000)}
         ${field('token', settings.objectsPerToken, 1, 1000)}

@@ -1,7 +1,10 @@
 import { css, html, nothing } from 'lit';
 import './office-room-hint.js';
+import './sale-warning.js';
+import { renderLacks } from './event-path.js';
 import { eventPath } from './office-desk.js';
 import { OfficePart, pill } from './office-part.js';
+import { eventPlace } from './office-places.js';
 import { office } from './office-style.js';
 import { isZone, ownZone, toInstant, toLocal, zoneOf, zones } from './office-time.js';
 import { lasting, saleWords, stateOf, when } from './office-words.js';
@@ -11,10 +14,12 @@ const text = textsOf('sell');
 
 const NEW_WINDOW = { channel: '', code: '', begins: '', ends: '' };
 
-/** When an event goes on sale, to whom before, and the steps that somebody takes by hand. */
+/** When an event goes on sale, and to whom before. */
 export class OfficeSale extends OfficePart {
   static properties = {
     event: {},
+    evening: {},
+    lacks: { attribute: false },
     sale: { attribute: false },
     show: { attribute: false },
     zone: { state: true },
@@ -71,6 +76,9 @@ export class OfficeSale extends OfficePart {
       this.say(text('sale.noZone', { zone: this.zone }), 'warn');
       return;
     }
+    if (this.sale.state === 'draft' && !await this.isWanted()) {
+      return;
+    }
     await this.attempt(async () => {
       const sale = await this.desk.put(eventPath(this.event, 'sale', 'schedule'), {
         onSaleAt: toInstant(this.opens, this.zone),
@@ -91,6 +99,9 @@ export class OfficeSale extends OfficePart {
   turn(state, said) {
     return this.attempt(async () => {
       this.take(await this.desk.put(eventPath(this.event, 'sale', 'state'), { state }));
+      if (state === 'on-sale' && !this.edited) {
+        location.hash = eventPlace(this.event, 'live');
+      }
       this.say(said);
     });
   }
@@ -100,9 +111,15 @@ export class OfficeSale extends OfficePart {
     this.tell('changed', { sale });
   }
 
-  async close() {
-    this.renderRoot.querySelector('dialog').close();
-    await this.turn('closed', text('sale.closed'));
+  /** Whether it is to go on sale with what it lacks. */
+  isWanted() {
+    return this.renderRoot.querySelector('sale-warning').allows(this.lacks, this.evening);
+  }
+
+  async open() {
+    if (await this.isWanted()) {
+      await this.turn('on-sale', text('sale.opened'));
+    }
   }
 
   render() {
@@ -118,32 +135,16 @@ export class OfficeSale extends OfficePart {
         ${this.renderRunning()}
         ${sale.state === 'scheduled' ? html`<office-room-hint .desk=${this.desk} .event=${this.event}></office-room-hint>` : nothing}
         ${this.notes.map((note) => html`<p class="notice warn">${note}</p>`)}
+        ${this.lacks.length > 0 ? html`<div class="notice warn" id="lacks">${renderLacks(this.lacks, this.event)}</div>` : nothing}
         <div class="line">
           ${['draft', 'scheduled'].includes(sale.state) ? html`<button class="go" id="open" ?disabled=${this.busy}
-            @click=${() => this.turn('on-sale', text('sale.opened'))}>${text('sale.openNow')}</button>` : nothing}
+            @click=${this.open}>${text('sale.openNow')}</button>` : nothing}
           ${sale.state === 'scheduled' ? html`<button class="plain" id="withdraw" ?disabled=${this.busy}
             @click=${() => this.turn('draft', text('sale.withdrawn'))}>${text('sale.withdraw')}</button>` : nothing}
-          ${sale.stopped ? this.renderGoingOn() : html`<button class="stop" id="stop" ?disabled=${this.busy}
-            @click=${() => this.turn('stopped', text('sale.stopped'))}>${text('sale.stop')}</button>`}
-          ${sale.state === 'closed' ? nothing : html`<button class="plain" id="close" ?disabled=${this.busy}
-            @click=${() => this.renderRoot.querySelector('dialog').showModal()}>${text('sale.close')}</button>`}
         </div></section>
       ${sale.state === 'closed' ? nothing : this.renderSchedule()}
-      <dialog aria-labelledby="closing"><div class="stack">
-        <h2 id="closing">${text('sale.closing')}</h2>
-        <p>${text('sale.closingMeans')}</p>
-        <div class="line"><button class="stop" id="close-now" @click=${this.close}>${text('sale.closeNow')}</button>
-          <button class="plain" autofocus @click=${() => this.renderRoot.querySelector('dialog').close()}>${text('sale.keep')}</button></div></div></dialog>
+      <sale-warning .event=${this.event}></sale-warning>
     </div>`;
-  }
-
-  /** After a stop the organiser may go on alone, or everybody. */
-  renderGoingOn() {
-    const { state, opened } = this.sale;
-    return html`${state === 'paused' ? html`<button class="go" id="go-on" ?disabled=${this.busy}
-        @click=${() => this.turn(opened ? 'on-sale' : 'scheduled', text('sale.goesOn'))}>${text('sale.goOn')}</button>` : nothing}
-      <button class="plain" id="go-on-alone" ?disabled=${this.busy}
-        @click=${() => this.turn(state, text('sale.shopGoesOn'))}>${text('sale.goOnAlone')}</button>`;
   }
 
   renderRunning() {
@@ -154,7 +155,7 @@ export class OfficeSale extends OfficePart {
   renderSchedule() {
     const { windows } = this;
     const draft = this.sale.state === 'draft';
-    return html`<form class="card stack" @submit=${this.announce}>
+    return html`<form class="card stack work" @submit=${this.announce}>
       <h2>${text('sale.announcement')}</h2>
       <div class="fields">
         <label>${text('sale.opensAt')} <small>${text('sale.opensAtHint')}</small>

@@ -45,7 +45,8 @@ export class OfficeSeat extends OfficePart {
   }
 
   load() {
-    return this.latest(() => this.desk.get(eventPath(this.event, 'objects', this.about)).catch(unlessUnknown), (seat) => {
+    const asked = eventPath(this.event, 'objects', this.about);
+    return this.latest(() => this.desk.names.learnSeats(this.event).then(() => this.desk.get(asked)).catch(unlessUnknown), (seat) => {
       this.seat = seat;
       this.missing = seat === null;
       this.changed += 1;
@@ -60,7 +61,7 @@ export class OfficeSeat extends OfficePart {
       : ['releases', { objects: [label], order }];
     await this.attempt(async () => {
       await this.desk.post(eventPath(this.event, path), body);
-      this.say(text('seat.released', { label }));
+      this.say(text('seat.released', { label: this.desk.names.seat(label) }));
     });
     if (this.seat?.label === label) {
       await this.load();
@@ -89,7 +90,7 @@ export class OfficeSeat extends OfficePart {
     const order = seat.order ?? seat.keptByOrder;
     const orderPath = order && `#/event/${key}/orders/${encodeURIComponent(order)}`;
     const taken = seat.status === 'held' || seat.status === 'booked';
-    return html`<section class="card stack" id="seat"><h2>${seat.label}</h2>
+    return html`<section class="card stack" id="seat"><h2>${this.desk.names.seat(seat.label)}</h2>
         <div class="facts"><dl><dt>${text('seat.status')}</dt><dd>${statusWords(seat)}</dd>
             ${seat.section ? html`<dt>${text('seat.section')}</dt><dd>${seat.section}</dd>` : nothing}<dt>${text('seat.category')}</dt><dd>${seat.category}</dd>
             ${seat.accessible ? html`<dt>${text('seat.place')}</dt><dd>${text('seat.forWheelchair')}</dd>` : nothing}
@@ -100,7 +101,7 @@ export class OfficeSeat extends OfficePart {
             <dt>${text('seat.channel')}</dt><dd>${seat.channel || text('seat.noChannel')}</dd>
             <dt>${text('seat.blocked')}</dt><dd>${seat.blocked ? seat.blockReason : text('seat.notBlocked')}</dd></dl></div>
         ${seat.keptByOrder ? html`<div class="line"><a class="button" id="to-order" href=${orderPath}>${text('seat.toOrder')}</a>
-          <p class="hint">${text('seat.keptByOrder')}</p></div>` : taken ? html`<div><button class="stop" id="release" ?disabled=${this.busy} @click=${this.release}>${text('seat.release', { label: seat.label })}</button></div>` : nothing}</section>
+          <p class="hint">${text('seat.keptByOrder')}</p></div>` : taken ? html`<div><button class="stop" id="release" ?disabled=${this.busy} @click=${this.release}>${text('seat.release', { label: this.desk.names.seat(seat.label) })}</button></div>` : nothing}</section>
       <office-history .desk=${this.desk} .event=${this.event} .zone=${this.zone} object=${seat.label} .after=${this.changed}></office-history>`;
   }
 }

@@ -41,7 +41,7 @@ export class OfficeSeller extends OfficePart {
 
   render() {
     const { seller } = this;
-    return seller === null ? nothing : html`<form class="card stack" @submit=${this.save}><div><h2>${text('seller.title')}</h2><p class="hint">${text('seller.hint')}</p></div>
+    return seller === null ? nothing : html`<form class="card stack work" @submit=${this.save}><div><h2>${text('seller.title')}</h2><p class="hint">${text('seller.hint')}</p></div>
       <div class="fields">${FIELDS.map((field) => html`<label>${text(`seller.${field}`)}
         <input name=${field} type=${field === 'name' ? 'text' : 'url'} maxlength=${field === 'name' ? 200 : 500} placeholder=${field === 'name' ? '' : 'https://'}
           .value=${seller[field] ?? ''}></label>`)}</div>

@@ -1,13 +1,12 @@
 // @ts-check
 import { css, html, nothing } from 'lit';
 import { countries } from './country-names.js';
-import './office-dates.js';
 import { eventPath } from './office-desk.js';
 import './office-mails.js';
 import { OfficePart } from './office-part.js';
 import { office } from './office-style.js';
 import { isZone, ownZone, toInstant, toLocal, zones } from './office-time.js';
-import { scaled } from './picture-scale.js';
+import { storePicture } from './picture-scale.js';
 import { textsOf } from './texts.js';
 
 const text = textsOf('about');
@@ -19,10 +18,11 @@ const text = textsOf('about');
  *   listed?: boolean, saleEndsAt?: string}} Show
  */
 
-/** What buyers, calendars and search engines read of a show, and its further dates. */
+/** What buyers, calendars and search engines read of a show. */
 export class OfficeShow extends OfficePart {
   static properties = {
     event: {},
+    name: {},
     zone: {},
     show: { state: true },
     picture: { state: true },
@@ -39,6 +39,7 @@ export class OfficeShow extends OfficePart {
   constructor() {
     super();
     this.event = '';
+    this.name = '';
     this.zone = '';
     /** @type {Show | null} */
     this.show = null;
@@ -62,20 +63,7 @@ export class OfficeShow extends OfficePart {
 
   /** @param {{target: HTMLInputElement}} event */
   async choose({ target }) {
-    const file = target.files?.[0];
-    if (!file) {
-      return;
-    }
-    await this.attempt(async () => {
-      const picture = await scaled(file);
-      if (!picture) {
-        this.say(text('noPicture', { file: file.name }), 'warn');
-        return;
-      }
-      const bytes = new Uint8Array(await picture.arrayBuffer());
-      const stored = await this.desk.ask('POST', '/v1/pictures', bytes, undefined, { headers: { 'content-type': picture.type } });
-      this.picture = stored.picture;
-    });
+    this.picture = await storePicture(this, target.files?.[0]) ?? this.picture;
   }
 
   /** @param {Event} event */
@@ -100,8 +88,12 @@ export class OfficeShow extends OfficePart {
     };
     await this.attempt(async () => {
       const before = this.show ?? {};
+      if (typed('name') !== this.name) {
+        this.tell('changed', { known: await this.desk.patch(eventPath(this.event), { name: typed('name') }) });
+      }
       const kept = await this.desk.put(eventPath(this.event, 'show'), show);
       this.show = kept.show;
+      this.tell('changed', { show: kept.show });
       this.changes += isMoved(before, kept.show) ? 1 : 0;
       this.say(text('saved'));
     });
@@ -118,8 +110,9 @@ export class OfficeShow extends OfficePart {
       <label>${text(`field.${id}`)} <input id=${id} type=${type} maxlength=${most} autocomplete="off" .value=${value ?? ''}></label>`;
     const time = (/** @type {string} */ id, /** @type {string | undefined} */ value) => html`
       <label>${text(`field.${id}`)} <input id=${id} type="datetime-local" .value=${toLocal(value, zone)}></label>`;
-    return html`<div class="stack"><form class="card stack" @submit=${this.save}>
+    return html`<div class="stack"><form class="card stack work" @submit=${this.save}>
       <h2>${text('title')}</h2><p class="hint">${text('hint')}</p>
+      <label>${text('name')} <input id="name" required maxlength="256" autocomplete="off" .value=${this.name}></label>
       <div class="fields">${time('starts', show.startsAt)} ${time('doors', show.doorsAt)} ${time('ends', show.endsAt)}
         <label>${text('zone')} <input id="zone" list="zones" required .value=${zone}></label>
         <datalist id="zones">${zones().map((one) => html`<option value=${one}></option>`)}</datalist></div>
@@ -127,7 +120,7 @@ export class OfficeShow extends OfficePart {
       <div class="fields">${field('venue', place.name)} ${field('street', place.street)} ${field('postal-code', place.postalCode, 20)} ${field('town', place.town)} 
         <label>${text('field.country')} <select id="country"><option value=""></option>
           ${countries().map(([code, called]) => html`<option value=${code} ?selected=${code === place.country}>${called}</option>`)}</select></label></div>
-      <label>${text('text')} <textarea id="text" maxlength="4000" .value=${show.text ?? ''}></textarea></label>
+      <label>${text('text')} <small>${text('textHint')}</small><textarea id="text" maxlength="4000" .value=${show.text ?? ''}></textarea></label>
       <div class="picture">${this.picture ? html`<img src="/v1/pictures/${this.picture}" alt="">
           <button type="button" class="plain small" @click=${() => (this.picture = '')}>${text('removePicture')}</button>` : nothing}
         <label class="grow">${text('picture')} <input id="picture" type="file" accept="image/*" @change=${this.choose}></label></div>
@@ -137,8 +130,7 @@ export class OfficeShow extends OfficePart {
       <label>${text('access')} <textarea id="access" maxlength="1000" .value=${show.access ?? ''}></textarea></label>
       <label class="check"><input id="listed" type="checkbox" .checked=${show.listed ?? true}> ${text('listed')}</label>
       <div><button class="go" id="save-show" ?disabled=${this.busy}>${text('save')}</button></div></form>
-      <office-mails .desk=${this.desk} .event=${this.event} .changes=${this.changes}></office-mails>
-      <office-dates .desk=${this.desk} .event=${this.event} .zone=${zone}></office-dates></div>`;
+      <office-mails .desk=${this.desk} .event=${this.event} .changes=${this.changes}></office-mails></div>`;
   }
 }
 

@@ -5,6 +5,7 @@ export const office = css`
   * { box-sizing: border-box; }
   :host { display: block; min-width: 0; }
   h1, h2 { margin: 0; text-wrap: balance; }
+  h1 { font-size: 24px; letter-spacing: -.02em; }
   h2 { font-size: 17px; font-weight: 660; letter-spacing: -.01em; }
   .kicker { font-size: 12px; font-weight: 600; letter-spacing: .08em; text-transform: uppercase; color: var(--muted); }
   p { margin: 0; }
@@ -48,6 +49,16 @@ export const office = css`
   .pill.warn i { color: var(--warn); }
   .pill.warn { box-shadow: inset 0 0 0 1px var(--warn); }
 
+  .columns { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(460px, 100%), 1fr)); gap: 16px; align-items: start; }
+  .lacks { display: grid; gap: 6px; margin: 0; padding-left: 20px; }
+
+  /* One line, however narrow the screen is: the work comes first. */
+  .tabs { display: flex; gap: 2px; margin: 0 -4px 14px; padding: 4px; overflow-x: auto; scrollbar-width: thin; }
+  .tabs a { display: flex; gap: 8px; align-items: center; padding: 9px 15px; border-radius: 10px; color: var(--muted); text-decoration: none; font-weight: 580;
+    font-size: 14.5px; white-space: nowrap; }
+  .tabs a:hover { background: var(--raised); color: var(--text); }
+  .tabs a[aria-current] { background: var(--panel); color: var(--text); box-shadow: 0 0 0 1px var(--line), inset 0 -2px 0 var(--accent); }
+
   .scroll { overflow-x: auto; border-radius: 12px; }
   table { width: 100%; border-collapse: collapse; font-size: 14.5px; }
   th { text-align: left; font-size: 12.5px; font-weight: 600; color: var(--muted); white-space: nowrap; }
@@ -65,7 +76,7 @@ export const office = css`
 
   .notice { display: grid; gap: 4px; padding: 12px 16px; border-radius: 12px; background: var(--raised); font-size: 14px;
     box-shadow: inset 3px 0 0 var(--accent); }
-  .notice a { color: inherit; }
+  .notice a:not(.button) { color: inherit; }
   .notice.warn { box-shadow: inset 3px 0 0 var(--warn); }
   .notice.good { box-shadow: inset 3px 0 0 var(--good); }
   .empty { padding: 34px 20px; text-align: center; color: var(--muted); display: grid; gap: 14px; justify-items: center; }
@@ -79,6 +90,8 @@ export const office = css`
     .card { padding: 16px; }
     th, td { padding: 9px 10px; }
   }
+  @media (pointer: coarse) { button.small, .button.small { min-height: 44px; } input, select, textarea { font-size: 16px; } }
+  @media print { .tabs { display: none; } }
   @media (prefers-reduced-motion: reduce) { *, *::before { transition: none !important; animation: none !important; } }
 `;
 

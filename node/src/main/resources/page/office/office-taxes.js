@@ -96,7 +96,7 @@ export class OfficeTaxes extends OfficePart {
 
   render() {
     const { onTop, taxes } = this;
-    return html`<form class="card stack" @submit=${this.save}><div><h2>${text('taxes.title')}</h2><p class="hint">${text('taxes.hint')}</p></div>
+    return html`<form class="card stack work" @submit=${this.save}><div><h2>${text('taxes.title')}</h2><p class="hint">${text('taxes.hint')}</p></div>
       <fieldset class="stack tight"><legend class="unseen">${text('taxes.title')}</legend>
         <label class="check"><input type="radio" name="on-top" id="tax-included" .checked=${!onTop} @change=${() => (this.onTop = false)}> ${text('taxes.included')}</label>
         <label class="check"><input type="radio" name="on-top" id="tax-on-top" .checked=${onTop} @change=${() => (this.onTop = true)}> ${text('taxes.onTop')}</label></fieldset>

@@ -21,7 +21,6 @@ export class OfficeTexts extends OfficePart {
   static properties = { language: { state: true }, items: { state: true }, search: { state: true }, ownOnly: { state: true } };
 
   static styles = [office, css`
-    h1 { font-size: 24px; letter-spacing: -.02em; }
     ul { list-style: none; margin: 0; padding: 0; }
     li { display: grid; gap: 10px; padding: 14px 0; border-bottom: 1px solid var(--line); }
     li:last-child { border-bottom: 0; }
@@ -83,7 +82,6 @@ export class OfficeTexts extends OfficePart {
   render() {
     const { found, items } = this;
     return html`<div class="stack"><div><h1 tabindex="-1">${text('title')}</h1><p class="hint">${text('hint')}</p></div>
-      <slot></slot>
       <section class="card stack" aria-label=${text('title')}>
         <div class="fields">
           <label>${text('language')}<select id="language" @change=${(/** @type {{target: HTMLSelectElement}} */ { target }) => {

@@ -1,12 +1,19 @@
 // @ts-check
 import { css, html, nothing } from 'lit';
+import './office-correction.js';
 import { eventPath } from './office-desk.js';
+import { eveningName, isOver } from './office-names.js';
 import { OfficePart } from './office-part.js';
+import { eventPlace } from './office-places.js';
 import { office, tiles } from './office-style.js';
 import { majorText, minorUnits, money, when } from './office-words.js';
+import './order-search.js';
+import { eveningOf } from './order-table.js';
 import { PageMemory } from './page-memory.js';
+import { linesName } from './seat-words.js';
 import { textsOf } from './texts.js';
 import './till-money.js';
+import { printTickets, renderPaper } from './till-printer.js';
 import './till-sale.js';
 
 const text = textsOf('money');
@@ -14,11 +21,7 @@ const text = textsOf('money');
 const MEMORY = 'seatkeeper:till';
 
 /**
- * @typedef {{
- *   till: string, name: string, currency: string, currencyDigits: number, openedAt: string, closedAt?: string, change: number,
- *   sums: {orders: number, cash: number, terminal: number, cashReturned: number, terminalReturned: number},
- *   expected: number, counted?: number, difference?: number,
- * }} Till
+ * @typedef {import('./till-desk.js').Till} Till
  * @typedef {import('./till-desk.js').Order} Order
  */
 
@@ -26,23 +29,31 @@ const MEMORY = 'seatkeeper:till';
 export class OfficeTill extends OfficePart {
   static properties = {
     event: {},
+    evening: {},
+    about: {},
     zone: {},
     prices: { attribute: false },
     tills: { state: true },
     counting: { state: true },
     found: { state: true },
+    changing: { state: true },
   };
 
   static styles = [office, tiles, css`
-    .bar { display: flex; flex-wrap: wrap; gap: 10px 16px; align-items: center; }
-    .bar h2 { margin-right: auto; }
-    .bar form { display: flex; gap: 8px; }
-    .bar input { width: 150px; }
+    .bar { display: flex; flex-wrap: wrap; gap: 10px 12px; align-items: start; padding-block: 12px; }
+    .bar select { width: auto; max-width: 100%; }
+    .bar #evening { flex: 1 1 260px; font-weight: 660; }
+    .bar order-search { flex: 1 1 300px; }
+    .bar order-search[listing] { flex-basis: 100%; order: 1; }
+    .bar #paper { flex: 0 1 auto; }
   `];
 
   constructor() {
     super();
     this.event = '';
+    this.evening = '';
+    /** The reference of an order that somebody has come with. */
+    this.about = '';
     this.zone = '';
     /** @type {any} */
     this.prices = null;
@@ -51,6 +62,7 @@ export class OfficeTill extends OfficePart {
     this.counting = false;
     /** An order from elsewhere, to be paid or returned here. @type {Order | null} */
     this.found = null;
+    this.changing = false;
     this.memory = new PageMemory('localStorage');
   }
 
@@ -59,8 +71,15 @@ export class OfficeTill extends OfficePart {
     this.load();
   }
 
+  /** @param {Map<string, unknown>} changed */
+  willUpdate(changed) {
+    if (changed.has('about') && this.about) {
+      this.find({ event: this.event, order: this.about });
+    }
+  }
+
   load() {
-    return this.latest(() => this.desk.get('/v1/tills'), (/** @type {{items: Till[]}} */ { items }) => (this.tills = items));
+    return this.latest(() => Promise.all([this.desk.get('/v1/tills'), this.desk.names.learn()]), (/** @type {[{items: Till[]}]} */ [{ items }]) => (this.tills = items));
   }
 
   /** The till of this browser, as long as it is open. */
@@ -120,18 +139,23 @@ export class OfficeTill extends OfficePart {
     this.counting = true;
   }
 
-  /** @param {Event} event */
-  find(event) {
-    event.preventDefault();
-    return this.attempt(async () => {
-      this.found = await this.desk.get(eventPath(this.event, 'orders', this.typed('order')));
-    });
+  /** @param {{event: string, order: string}} meant */
+  find(meant) {
+    return this.attempt(async () => this.showOrder(await this.desk.get(eventPath(eveningOf(meant), 'orders', meant.order))));
+  }
+
+  /** @param {Order | null} order */
+  showOrder(order) {
+    this.found = order;
+    this.changing = false;
   }
 
   /** @param {CustomEvent<{order: Order}>} event */
-  settled({ detail: { order: { order, state } } }) {
-    this.found = null;
-    this.say(state === 'captured' ? text('due.isPaid', { order }) : text('till.returned', { order }));
+  settled({ detail: { order } }) {
+    const returned = (this.found?.refundDue ?? 0) > 0;
+    // Who has paid wants the tickets printed next.
+    this.showOrder(returned ? null : order);
+    this.say(returned ? text('till.returned', { order: order.order }) : text('due.isPaid', { order: order.order }));
   }
 
   render() {
@@ -147,7 +171,7 @@ export class OfficeTill extends OfficePart {
     const open = tills.filter(({ closedAt }) => !closedAt);
     const closed = tills.filter(({ closedAt }) => closedAt);
     return html`<div class="stack"><form class="card stack" @submit=${this.open}><h2>${text('till.openTitle')}</h2><p class="hint">${text('till.openHint')}</p>
-        <div class="fields"><label>${text('till.name')} <input id="till-name" required maxlength="60" autocomplete="off" placeholder=${text('till.nameExample')}></label>
+        <div class="fields"><label>${text('till.name')} <input id="till-name" required maxlength="60" autocomplete="off" value=${text('till.nameExample')}></label>
           <label>${text('till.float')} <input id="float" inputmode="decimal" autocomplete="off" placeholder=${majorText(0, this.prices?.currencyDigits ?? 2)}></label>
           ${this.prices?.currency ? nothing : html`<label>${text('till.currency')} <input id="currency" required pattern="[A-Za-z]{3}" maxlength="3" value="EUR"></label>`}</div>
         <div class="line"><button class="go" id="open-till" ?disabled=${this.busy}>${text('till.open')}</button>
@@ -160,22 +184,44 @@ export class OfficeTill extends OfficePart {
 
   /** @param {Till} till */
   renderOpen(till) {
-    return html`<div class="stack"><div class="card bar"><h2>${till.name}</h2>
-        <form @submit=${this.find}><input id="order" required maxlength="20" autocomplete="off" spellcheck="false" placeholder="K7Q2-9XFD" aria-label=${text('till.findOrder')}>
-          <button class="plain" id="find-order" ?disabled=${this.busy}>${text('till.findOrder')}</button></form>
+    const evenings = [...this.desk.names.evenings.values()].filter((each) => each.key === this.event || !(each.calledOff || isOver(each)));
+    return html`<div class="stack"><div class="card bar" role="group" aria-label=${till.name}>
+        <select id="evening" aria-label=${text('till.evening')} @change=${(/** @type {any} */ { target }) => (location.hash = eventPlace(target.value, 'till'))}>
+          ${evenings.map((each) => html`<option value=${each.key} .selected=${each.key === this.event}>${eveningName(each)}</option>`)}</select>
+        <order-search bare .desk=${this.desk} .event=${this.event} @found=${(/** @type {CustomEvent} */ { detail }) => this.find(detail)}></order-search>
+        ${renderPaper(() => this.repaint())}
         <button class="plain" id="count-till" ?disabled=${this.busy} @click=${this.count}>${text('till.countNow')}</button></div>
       ${this.counting ? this.renderCounting(till) : nothing}
-      ${this.found ? html`<section class="card stack" id="found"><div class="line ends"><h2>${text('due.order')} <code>${this.found.order}</code></h2>
-          <button class="plain small" @click=${() => (this.found = null)}>${text('till.leave')}</button></div>
-        <till-money .desk=${this.desk} .till=${till} .order=${this.found} @paid=${this.settled}
-          @changed-order=${(/** @type {CustomEvent<Order>} */ { detail }) => (this.found = detail)}></till-money></section>` : nothing}
-      <till-sale .desk=${this.desk} .event=${this.event} .till=${till} .prices=${this.prices}></till-sale></div>`;
+      ${this.found ? this.renderFound(till, this.found) : nothing}
+      <till-sale .desk=${this.desk} .event=${this.event} .evening=${this.evening} .till=${till} .prices=${this.prices}></till-sale></div>`;
+  }
+
+  /** Links to tickets name the paper. */
+  repaint() {
+    this.requestUpdate();
+    /** @type {OfficePart | null} */ (this.renderRoot.querySelector('till-sale'))?.requestUpdate();
+  }
+
+  /**
+   * @param {Till} till
+   * @param {Order} order
+   */
+  renderFound(till, order) {
+    const event = eveningOf(order);
+    const show = (/** @type {CustomEvent<Order | null>} */ { detail }) => this.showOrder(detail ?? order);
+    return html`<section class="card stack" id="found"><div class="line ends"><h2>${text('due.order')} <code>${order.order}</code></h2>
+        <button class="plain small" @click=${() => this.showOrder(null)}>${text('till.leave')}</button></div>
+      ${this.changing ? html`<office-correction .desk=${this.desk} .event=${event} .order=${order} @corrected=${show}></office-correction>` : html`
+        <p><b>${this.desk.names.evening(event, order.eventName)}</b><br>${linesName(order.lines)}</p>
+        <till-money .desk=${this.desk} .till=${till} .order=${order} @paid=${this.settled} @changed-order=${show}>
+          ${printTickets(eventPath(event, 'orders', order.order, 'tickets'), order.lines, 'button')}
+          <button class="plain" id="change" @click=${() => (this.changing = true)}>${text('till.changeAsk')}</button></till-money>`}</section>`;
   }
 
   /** @param {Till} till */
-  renderCounting({ sums, change, expected, currency, currencyDigits }) {
+  renderCounting({ name, sums, change, expected, currency, currencyDigits }) {
     const tile = (/** @type {string} */ name, /** @type {number} */ amount) => html`<div class="card tile"><span class="kicker">${name}</span><b>${money(amount, currency, currencyDigits)}</b></div>`;
-    return html`<section class="stack" id="sums"><div class="tiles money">
+    return html`<section class="stack" id="sums"><h2>${name}</h2><div class="tiles money">
         ${tile(text('till.float'), change)} ${tile(text('till.cash'), sums.cash)} ${tile(text('till.cashBack'), sums.cashReturned)}
         ${tile(text('till.terminal'), sums.terminal - sums.terminalReturned)} ${tile(text('till.expected'), expected)}</div>
       <form class="card line" @submit=${this.close}><label class="grow">${text('till.countedHint')} <input id="counted" required inputmode="decimal" autocomplete="off"></label>

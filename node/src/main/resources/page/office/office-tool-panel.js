@@ -1,7 +1,7 @@
 import { html, nothing, svg } from 'lit';
 import { number } from './formats.js';
 import { counterTickets, counterTotal, nameOf } from './office-total.js';
-import { statusWords } from './seat-words.js';
+import { chosenName, statusWords } from './seat-words.js';
 import { textsOf } from './texts.js';
 
 const text = textsOf('sell');
@@ -24,14 +24,14 @@ export function renderTool(map) {
 
 const field = (map, id) => map.renderRoot.querySelector(`#${id}`).value.trim();
 
-function renderLook({ looked, event }) {
+function renderLook({ looked, event, desk }) {
   if (!looked) {
     return html`<p class="hint">${text('tools.lookHint')}</p>`;
   }
   const { label, status, category, section, channel, blocked, blockReason, order, token, area } = looked;
   const state = blocked && status === 'free' && !area ? text('tools.blockedFor', { reason: blockReason }) : statusWords(looked);
   const key = encodeURIComponent(event);
-  return html`<div class="stack tight" id="looked"><h2>${label}</h2>
+  return html`<div class="stack tight" id="looked"><h2>${desk.names.seat(label)}</h2>
     <dl><dt>${text('seat.status')}</dt><dd>${state}</dd>
       ${section ? html`<dt>${text('seat.section')}</dt><dd>${section}</dd>` : nothing}<dt>${text('seat.category')}</dt><dd>${category}</dd>
       ${channel ? html`<dt>${text('seat.channel')}</dt><dd>${channel}</dd>` : nothing}
@@ -71,11 +71,11 @@ function renderBlock(map) {
 
 /** What a change does not do, above all for who has the objects. */
 function renderNoted(map) {
-  return (map.noted ?? []).map(({ note, labels }) => html`<p class="notice warn noted">${text('tools.noted', { labels: named(labels), note })}</p>`);
+  return (map.noted ?? []).map(({ note, labels }) => html`<p class="notice warn noted">${text('tools.noted', { labels: named(labels.map((label) => map.desk.names.seat(label))), note })}</p>`);
 }
 
 function named(labels) {
-  const first = labels.slice(0, 5).join(', ');
+  const first = labels.slice(0, 5).join('; ');
   return labels.length > 5 ? text('tools.andMore', { labels: first, count: labels.length - 5 }) : first;
 }
 
@@ -173,7 +173,7 @@ function renderSell(map) {
     ${choice.prices && !choice.prices.free ? renderTickets(choice) : nothing}
     ${free ? nothing : html`<p class="notice warn">${text('tools.notFree')}</p>`}
     <button class="go" id="sell" ?disabled=${map.busy || choice.size === 0 || choice.size > 100 || !free} @click=${sell}>${text('tools.sell', { count: choice.size })}</button>
-    ${sold ? html`<div class="notice good" id="sold"><b>${text('tools.soldTitle')}</b><span>${sold.objects.map(({ label, quantity }) => (quantity > 1 ? `${quantity} × ${label}` : label)).join(', ')}</span>
+    ${sold ? html`<div class="notice good" id="sold"><b>${text('tools.soldTitle')}</b><span>${chosenName(chart, sold.objects.map(({ label, quantity = 1 }) => [chart.indexOf(label), quantity]))}</span>
       <code>${sold.order}</code></div>` : nothing}</div>`;
 }
 

@@ -74,7 +74,7 @@ export class OfficeWays extends OfficePart {
     if (!ways) {
       return nothing;
     }
-    return html`<form class="card stack" @submit=${this.save}>
+    return html`<form class="card stack work" @submit=${this.save}>
       <h2>${text('ways.title')}</h2><p class="hint">${text('ways.hint')}</p>
       <label class="check"><input id="card" type="checkbox" .checked=${ways.card !== false}> ${text('ways.card')}</label>
       <fieldset><label class="check"><input id="transfer" type="checkbox" .checked=${this.transfers}

@@ -15,6 +15,7 @@ const SALE = {
   paused: ['❚❚', 'warn'],
   stopped: ['✕', 'warn'],
   closed: ['■', 'quiet'],
+  'called-off': ['✕', 'quiet'],
 };
 
 const ORDER = {

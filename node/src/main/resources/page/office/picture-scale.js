@@ -1,17 +1,40 @@
 // @ts-check
+import { textsOf } from './texts.js';
 
 /** Makes pictures as small as a page needs them, before they are sent. */
+
+const text = textsOf('about');
 
 const MOST_BYTES = 300 * 1024;
 const WIDTHS = [1600, 1200, 900, 600];
 const QUALITIES = [0.85, 0.7, 0.55];
 
 /**
+ * Has the node keep the picture of a file, and answers its name; nothing where the part has said why not.
+ * @param {import('./office-part.js').OfficePart} part
+ * @param {File | undefined} file
+ * @param {number} side the most points that a side may have
+ * @returns {Promise<string | undefined>}
+ */
+export async function storePicture(part, file, side = Infinity) {
+  return file && part.attempt(async () => {
+    const picture = await scaled(file, side);
+    if (!picture) {
+      part.say(text('noPicture', { file: file.name }), 'warn');
+      return undefined;
+    }
+    const bytes = new Uint8Array(await picture.arrayBuffer());
+    return (await part.desk.ask('POST', '/v1/pictures', bytes, undefined, { headers: { 'content-type': picture.type } })).picture;
+  });
+}
+
+/**
  * The picture of a file with at most 300 KB; null when the browser cannot read it.
  * @param {Blob} file
+ * @param {number} side
  * @returns {Promise<Blob | null>}
  */
-export async function scaled(file) {
+async function scaled(file, side) {
   const picture = await createImageBitmap(file).catch(() => null);
   if (!picture) {
     return null;
@@ -19,7 +42,7 @@ export async function scaled(file) {
   let smallest = null;
   for (const width of WIDTHS) {
     for (const quality of QUALITIES) {
-      smallest = await drawn(picture, Math.min(width, picture.width), quality);
+      smallest = await drawn(picture, Math.min(width, picture.width, side, Math.round((side * picture.width) / picture.height)), quality);
       if (smallest && smallest.size <= MOST_BYTES) {
         return smallest;
       }

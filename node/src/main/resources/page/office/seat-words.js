@@ -1,4 +1,5 @@
 // @ts-check
+import { lineParts, placeName, placesName } from './map-words.js';
 import { textsOf } from './texts.js';
 
 const text = textsOf('sell');
@@ -16,4 +17,29 @@ export function statusWords({ status, forSale, area }) {
   const word = area ? text('seat.areaStatus', area)
     : ['free', 'held', 'booked'].includes(status) ? text(`seat.status.${status}`) : status;
   return forSale ? word : text('seat.notForSale', { status: word });
+}
+
+/** @typedef {{event: string, label: string, displayedLabel: string, kind: string, section: string, row: string, quantity: number}} Line */
+
+/**
+ * The places of an order's lines as buyers read them: "Stalls, row C, seats 5 and 6".
+ * @param {Line[]} lines
+ */
+export function linesName(lines) {
+  return counted(lines.map((line) => [lineParts(line), line.quantity]));
+}
+
+/**
+ * The same of what is chosen on a map.
+ * @param {import('./map-chart.js').Chart} chart
+ * @param {Iterable<[number, number]>} places objects with their quantities
+ */
+export function chosenName(chart, places) {
+  return counted([...places].map(([object, quantity]) => [chart.describe(object), quantity]));
+}
+
+/** @param {[import('./map-chart.js').Parts, number][]} places */
+function counted(places) {
+  const single = placesName(places.filter(([, quantity]) => quantity === 1).map(([parts]) => parts));
+  return [single, ...places.filter(([, quantity]) => quantity > 1).map(([parts, quantity]) => `${quantity} × ${placeName(parts)}`)].filter(Boolean).join('; ');
 }

@@ -17,10 +17,14 @@ export const PRICE = new RegExp(`^${SIGN}?\\s*(\\d{1,6}(?:[.,]\\d{1,2})?)(?:[.,]
  * By the browser's region; of several languages the first that names one counts.
  * @param {readonly string[]} languages as `navigator.languages`
  */
-export function likelyCurrency(languages) {
+export function likelyCountry(languages) {
   const locales = languages.map((language) => new Intl.Locale(language));
-  const region = locales.find((locale) => locale.region)?.region ?? locales[0]?.maximize().region ?? '';
-  return Object.entries(CURRENCIES).find(([, regions]) => regions.split(' ').includes(region))?.[0] ?? USUAL;
+  return locales.find((locale) => locale.region)?.region ?? locales[0]?.maximize().region ?? '';
+}
+
+/** @param {string} country */
+export function currencyOf(country) {
+  return Object.entries(CURRENCIES).find(([, regions]) => regions.split(' ').includes(country))?.[0] ?? USUAL;
 }
 
 /**

@@ -1,10 +1,15 @@
 // @ts-check
 import { css, html, nothing } from 'lit';
+import { lacksOf } from './event-path.js';
 import { eventPath } from './office-desk.js';
+import { eveningName } from './office-names.js';
 import { OfficePart } from './office-part.js';
+import { eventPlace } from './office-places.js';
 import { office } from './office-style.js';
+import { ownZone, toInstant } from './office-time.js';
 import { minorUnits } from './office-words.js';
-import { PRICE, likelyCurrency, namedCurrency } from './start-currency.js';
+import './sale-warning.js';
+import { PRICE, currencyOf, likelyCountry, namedCurrency } from './start-currency.js';
 import { keyOf } from './start-keys.js';
 import { placesIn } from './start-places.js';
 import { text } from './start-words.js';
@@ -33,6 +38,7 @@ export class StartSale extends OfficePart {
     .currency { display: flex; gap: 10px; align-items: center; }
     summary { cursor: pointer; font-weight: 600; font-size: 14px; border-radius: 6px; }
     details .fields { padding-top: 14px; }
+    .when input { max-width: 280px; }
     .name input { height: 50px; font-size: 18px; }
     @media (max-width: 480px) { .price { grid-template-columns: minmax(0, 1fr) 128px; } }
   `];
@@ -41,11 +47,43 @@ export class StartSale extends OfficePart {
     super();
     /** @type {House | null} */
     this.house = null;
-    this.currency = likelyCurrency(navigator.languages);
+    this.currency = currencyOf(likelyCountry(navigator.languages));
     this.free = false;
     this.fault = '';
     /** @type {string | null} what somebody has written as the key */
     this.ownKey = null;
+    /** @type {{name?: string, country?: string}} */
+    this.profile = {};
+  }
+
+  async connectedCallback() {
+    super.connectedCallback();
+    const { currency } = this;
+    this.profile = await this.desk.get('/v1/profile').catch(() => ({}));
+    if (this.profile.country && this.currency === currency) {
+      this.currency = currencyOf(this.profile.country);
+    }
+  }
+
+  /** What is told of the show at first. */
+  get show() {
+    const { name, country } = this.profile;
+    const startsAt = toInstant(this.field('starts').value, ownZone()) ?? undefined;
+    return { startsAt, timeZone: ownZone(), listed: true, ...(name && { place: { name, country: country || undefined } }) };
+  }
+
+  /**
+   * Whether it is to go on sale with what it lacks.
+   * @param {boolean} priced
+   */
+  async isWanted(priced) {
+    const real = this.desk.session.mode === 'live';
+    const [seller, { mail, cards }] = await Promise.all([this.desk.get('/v1/seller'), this.desk.get('/v1/connections')]);
+    const lacks = lacksOf({
+      dated: Boolean(this.show.startsAt), priced: true, real, seller, payable: !real || !priced || cards.setBy !== 'nobody', mails: mail.setBy !== 'nobody',
+    });
+    const warning = /** @type {import('./sale-warning.js').SaleWarning} */ (this.renderRoot.querySelector('sale-warning'));
+    return warning.allows(lacks, eveningName({ name: this.field('name').value.trim(), ...this.show }));
   }
 
   /**
@@ -116,7 +154,9 @@ export class StartSale extends OfficePart {
         this.fault = text('noPrice');
         return;
       }
-      await this.make(opens, prices);
+      if (!opens || await this.isWanted(prices !== null)) {
+        await this.make(opens, prices);
+      }
     });
   }
 
@@ -129,8 +169,12 @@ export class StartSale extends OfficePart {
     const event = await this.created();
     const path = (/** @type {string[]} */ ...rest) => eventPath(event.key, ...rest);
     const priced = (prices?.prices.length ?? 0) > 0;
+    const { show } = this;
     let tab = priced || this.free ? 'sale' : 'prices';
     try {
+      if (show.startsAt) {
+        await this.desk.put(path('show'), show);
+      }
       if (priced) {
         await this.desk.put(path('prices'), prices);
       }
@@ -140,9 +184,9 @@ export class StartSale extends OfficePart {
       }
     } finally {
       // What is said belongs to the place at whose address it is said: here, where this leads.
-      location.hash = `#/event/${encodeURIComponent(event.key)}/${tab}`;
+      location.hash = eventPlace(event.key, tab);
     }
-    this.say(text(opens ? 'onSale' : 'draft', { name: event.name }));
+    this.say(text(opens ? 'onSale' : 'draft', { name: eveningName({ name: event.name, ...show }) }));
   }
 
   /** A key that nobody chose is changed where another event has it. */
@@ -170,6 +214,7 @@ export class StartSale extends OfficePart {
     const drawing = this.house?.drawing;
     return html`<form class="card stack" @submit=${this.submit}>
       <label class="name">${text('eventName')} <input id="name" required maxlength="256" autocomplete="off" placeholder=${text('eventNameExample')} @input=${this.named}></label>
+      <label class="when">${text('when')} <small>${text('whenHint')}</small><input id="starts" type="datetime-local"></label>
       ${drawing ? this.renderPrices(drawing) : html`<p class="notice">${text('pricesNext')}</p>`}
       <label class="check"><input id="free" type="checkbox" .checked=${this.free} @change=${(/** @type {any} */ event) => (this.free = event.target.checked)}> ${text('free')}</label>
       <details id="more" @invalid=${{ handleEvent: () => (/** @type {HTMLDetailsElement} */ (this.renderRoot.querySelector('#more')).open = true), capture: true }}>
@@ -181,7 +226,7 @@ export class StartSale extends OfficePart {
       ${this.fault ? html`<p class="notice warn" role="alert">${this.fault}</p>` : nothing}
       <div class="line">${drawing || this.free ? html`<button class="go" id="sell" ?disabled=${this.busy}>${text('sell')}</button>` : nothing}
         <button class="plain" id="create" ?disabled=${this.busy}>${text('prepare')}</button></div>
-      <p class="hint">${text('prepareHint')}</p></form>`;
+      <p class="hint">${text('prepareHint')}</p></form><sale-warning></sale-warning>`;
   }
 
   /** @param {NonNullable<House['drawing']>} drawing */

@@ -5,10 +5,12 @@ import { counterTickets } from './office-total.js';
 const HOLD_MILLIS = 600_000;
 
 /**
+ * @typedef {import('./correction-money.js').Order & {eventName: string, link: string, awaited?: {way: string, until: string}}} Order
  * @typedef {{
- *   order: string, event: string, eventName: string, state: string, total: number, currency: string, currencyDigits: number, link: string,
- *   refundDue: number, awaited?: {way: string, until: string}, lines: {label: string, quantity: number}[],
- * }} Order
+ *   till: string, name: string, currency: string, currencyDigits: number, openedAt: string, closedAt?: string, change: number,
+ *   sums: {orders: number, cash: number, terminal: number, cashReturned: number, terminalReturned: number},
+ *   expected: number, counted?: number, difference?: number,
+ * }} Till
  * @typedef {{label: string, quantity: number}} Place
  * @typedef {import('./office-choice.js').OfficeChoice} OfficeChoice
  */
@@ -63,15 +65,17 @@ export class TillDesk {
   /**
    * Makes an order of what is chosen.
    * @param {OfficeChoice} choice
+   * @param {{code: string, withoutFees: boolean}} terms
    * @returns {Promise<Order>}
    */
-  async order(choice) {
+  async order(choice, { code, withoutFees }) {
     const places = [...choice.selected].map(([object, quantity]) => ({ label: choice.chart.labels[object], quantity }));
     if (this.held !== named(places)) {
       await this.hold({ objects: places });
       this.held = named(places);
     }
-    const order = await this.desk.post(eventPath(this.event, 'orders'), { holdToken: this.token, items: itemsOf(choice) });
+    const wish = { holdToken: this.token, items: itemsOf(choice), ...(code && { code }), ...(withoutFees && { withoutFees }) };
+    const order = await this.desk.post(eventPath(this.event, 'orders'), wish);
     this.token = '';
     this.held = '';
     return order;

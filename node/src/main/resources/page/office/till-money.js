@@ -3,7 +3,7 @@ import { css, html, nothing } from 'lit';
 import { eventPath } from './office-desk.js';
 import { OfficePart } from './office-part.js';
 import { office } from './office-style.js';
-import { majorText, minorUnits, money } from './office-words.js';
+import { majorText, minorUnits, money, number } from './office-words.js';
 import { textsOf } from './texts.js';
 
 const text = textsOf('money');
@@ -23,6 +23,8 @@ export class TillMoney extends OfficePart {
     .change { font-size: 20px; font-variant-numeric: tabular-nums; }
     .acts { display: grid; grid-template-columns: 1fr 1fr; gap: 10px; }
     .acts button { min-height: 52px; white-space: normal; }
+    .notes { display: flex; gap: 8px; }
+    .notes button { flex: 1; min-width: 0; min-height: 48px; padding: 0 4px; }
   `];
 
   constructor() {
@@ -42,7 +44,7 @@ export class TillMoney extends OfficePart {
     const order = /** @type {Order} */ (this.order);
     return this.attempt(async () => {
       const now = await this.desk.post(`/v1/tills/${this.till.till}/${what}`, { event: order.event, order: order.order, way });
-      const given = what === 'payments' && way === 'cash' && this.received !== '' ? minorUnits(this.received, order.currencyDigits) - order.total : 0;
+      const given = what === 'payments' && way === 'cash' && this.received !== '' ? minorUnits(this.received, order.currencyDigits) - dueOf(order) : 0;
       this.received = '';
       this.tell('paid', { order: now, given });
     });
@@ -66,11 +68,11 @@ export class TillMoney extends OfficePart {
       return html`<div class="stack tight"><p>${text('till.toReturn')}</p><p class="total" id="to-return">${price(order.refundDue)}</p>
         ${this.renderActs('refunds', false)}</div>`;
     }
-    if (order.state === 'captured') {
+    if (order.state === 'captured' && !order.corrected?.owed) {
       return html`<div class="stack tight"><p>${text('till.isPaid', { price: price(order.total) })}</p>
-        <div><button class="stop" id="cancel-to-return" ?disabled=${this.busy} @click=${this.cancel}>${text('till.cancel')}</button></div></div>`;
+        <div class="line"><slot></slot><button class="stop" id="cancel-to-return" ?disabled=${this.busy} @click=${this.cancel}>${text('till.cancel')}</button></div></div>`;
     }
-    if (order.state !== 'open' && !order.awaited) {
+    if (order.state !== 'open' && order.state !== 'captured' && !order.awaited) {
       return html`<p class="notice">${text('till.nothing')}</p>`;
     }
     return this.renderTaking(order, price);
@@ -82,10 +84,13 @@ export class TillMoney extends OfficePart {
    */
   renderTaking(order, price) {
     const { received } = this;
-    const change = received === '' ? 0 : minorUnits(received, order.currencyDigits) - order.total;
-    return html`<div class="stack tight"><p class="total" id="total">${price(order.total)}</p>
-      ${order.total > 0 ? html`<label>${text('till.received')} <input id="received" inputmode="decimal" autocomplete="off" placeholder=${majorText(order.total, order.currencyDigits)}
+    const due = dueOf(order);
+    const change = received === '' ? 0 : minorUnits(received, order.currencyDigits) - due;
+    return html`<div class="stack tight"><p class="total" id="total">${price(due)}</p>
+      ${due > 0 ? html`<label>${text('till.received')} <input id="received" inputmode="decimal" autocomplete="off" placeholder=${majorText(due, order.currencyDigits)}
           .value=${received} @input=${(/** @type {any} */ { target }) => (this.received = target.value.trim())}></label>
+        <div class="notes">${roundSums(due, order.currencyDigits).map((sum) => html`<button class="plain"
+          @click=${() => (this.received = majorText(sum, order.currencyDigits))}>${number(sum / 10 ** order.currencyDigits)}</button>`)}</div>
         <p class="change" role="status">${received === '' ? nothing : Number.isNaN(change) ? text('till.noAmount')
           : change < 0 ? text('till.missing', { price: price(-change) }) : html`${text('till.change')} <b id="change">${price(change)}</b>`}</p>` : nothing}
       ${this.renderActs('payments', !(change >= 0))}</div>`;
@@ -97,10 +102,26 @@ export class TillMoney extends OfficePart {
    */
   renderActs(what, short) {
     const order = /** @type {Order} */ (this.order);
+    const moves = what === 'refunds' || dueOf(order) > 0;
     const words = what === 'payments' ? [text('till.cash'), text('till.terminal')] : [text('till.cashBack'), text('till.terminalBack')];
-    return html`<div class="acts"><button class="go" id="cash" ?disabled=${this.busy || short} @click=${() => this.move(what, 'cash')}>${order.total > 0 ? words[0] : text('till.toBook')}</button>
-      ${order.total > 0 ? html`<button class="plain" id="terminal" ?disabled=${this.busy} @click=${() => this.move(what, 'terminal')}>${words[1]}</button>` : nothing}</div>`;
+    return html`<div class="acts"><button class="go" id="cash" ?disabled=${this.busy || short} @click=${() => this.move(what, 'cash')}>${moves ? words[0] : text('till.toBook')}</button>
+      ${moves ? html`<button class="plain" id="terminal" ?disabled=${this.busy} @click=${() => this.move(what, 'terminal')}>${words[1]}</button>` : nothing}</div>`;
   }
+}
+
+/** What the buyer has to pay: all of it, or the difference after a change. @param {Order} order */
+function dueOf(order) {
+  return order.state === 'captured' ? order.corrected?.owed ?? 0 : order.total;
+}
+
+/**
+ * What buyers are likely to hand over: the next sums that banknotes make.
+ * @param {number} due
+ * @param {number} digits
+ */
+function roundSums(due, digits) {
+  const unit = digits > 0 ? 10 ** digits : 100;
+  return [...new Set([5, 10, 20, 50, 100].map((note) => (Math.floor(due / (note * unit)) + 1) * note * unit))].sort((one, other) => one - other).slice(0, 4);
 }
 
 customElements.define('till-money', TillMoney);

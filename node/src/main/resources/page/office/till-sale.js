@@ -3,13 +3,16 @@ import { css, html, nothing } from 'lit';
 import './seatkeeper-map.js';
 import { AREA } from './map-chart.js';
 import { OfficeChoice } from './office-choice.js';
+import { eventPath } from './office-desk.js';
 import { OfficePart } from './office-part.js';
 import { office } from './office-style.js';
 import { counterTickets, counterTotal, nameOf } from './office-total.js';
 import { money } from './office-words.js';
-import { TillDesk } from './till-desk.js';
+import { chosenName, linesName } from './seat-words.js';
 import { textsOf } from './texts.js';
+import { TillDesk } from './till-desk.js';
 import './till-money.js';
+import { printTickets } from './till-printer.js';
 
 const text = textsOf('money');
 
@@ -21,25 +24,31 @@ const MOST_BEST = 20;
 export class TillSale extends OfficePart {
   static properties = {
     event: {},
+    evening: {},
     till: { attribute: false },
     prices: { attribute: false },
     chart: { state: true },
     order: { state: true },
     sold: { state: true },
+    coded: { state: true },
+    withFees: { state: true },
   };
 
   static styles = [office, css`
     .both { display: grid; grid-template-columns: minmax(0, 1fr) 360px; gap: 16px; align-items: start; }
-    .house { position: relative; height: calc(100dvh - 300px); min-height: 400px; border-radius: 16px; overflow: hidden; box-shadow: 0 0 0 1px var(--line); }
+    .house { position: relative; height: calc(100dvh - 310px); min-height: 400px; border-radius: 16px; overflow: hidden; box-shadow: 0 0 0 1px var(--line); }
     seatkeeper-map { position: absolute; inset: 0; }
     .seats { overflow-wrap: anywhere; }
     .pair { display: grid; grid-template-columns: 84px minmax(0, 1fr); gap: 10px; }
+    .card :is(button, select, input:not([type='checkbox'])) { min-height: 48px; }
+    .notice .button { min-height: 48px; }
     @media (max-width: 940px) { .both { grid-template-columns: minmax(0, 1fr); } .house { height: 44dvh; min-height: 280px; } }
   `];
 
   constructor() {
     super();
     this.event = '';
+    this.evening = '';
     /** @type {any} */
     this.till = null;
     /** @type {any} */
@@ -52,6 +61,10 @@ export class TillSale extends OfficePart {
     this.sold = null;
     /** The change that the last buyer gets back. */
     this.given = 0;
+    /** The prices of the code that this buyer has brought. @type {any} */
+    this.coded = null;
+    /** Booking fees are for those who buy online, unless the clerk says otherwise. */
+    this.withFees = false;
   }
 
   connectedCallback() {
@@ -68,9 +81,35 @@ export class TillSale extends OfficePart {
 
   /** @param {Map<string, unknown>} changed */
   willUpdate(changed) {
-    if (changed.has('prices') && this.prices) {
-      this.choice?.takeAllPrices(this.prices);
+    if (this.prices && ['prices', 'coded', 'withFees'].some((name) => changed.has(name))) {
+      this.choice?.takeAllPrices({ ...this.coded ?? this.prices, ...(this.withoutFees && { feePerTicket: 0, feePerOrder: 0 }) });
     }
+  }
+
+  get hasFees() {
+    return this.prices?.feePerTicket > 0 || this.prices?.feePerOrder > 0;
+  }
+
+  get withoutFees() {
+    return this.hasFees && !this.withFees;
+  }
+
+  /** @param {string} id */
+  typed(id) {
+    return /** @type {HTMLInputElement | null} */ (this.renderRoot.querySelector(`#${id}`))?.value.trim() ?? '';
+  }
+
+  /** @param {Event} event */
+  useCode(event) {
+    event.preventDefault();
+    const code = this.typed('code');
+    return this.attempt(async () => (this.coded = code ? await this.desk.post(eventPath(this.event, 'prices'), { code }) : null));
+  }
+
+  /** @param {CustomEvent} event */
+  drawn({ detail }) {
+    this.chart = detail.chart;
+    this.desk.names.takeSeats(this.event, detail.chart);
   }
 
   get map() {
@@ -93,9 +132,8 @@ export class TillSale extends OfficePart {
   /** @param {Event} event */
   best(event) {
     event.preventDefault();
-    const field = (/** @type {string} */ id) => /** @type {HTMLInputElement} */ (this.renderRoot.querySelector(`#${id}`)).value;
     return this.attempt(async () => {
-      const places = await this.sale?.best(Number(field('count')), field('category'));
+      const places = await this.sale?.best(Number(this.typed('count')), this.typed('category'));
       this.sold = null;
       this.choice?.selected.clear();
       places?.forEach(({ label, quantity }) => this.choice?.selected.set(this.chart.indexOf(label), quantity));
@@ -106,16 +144,18 @@ export class TillSale extends OfficePart {
 
   toPay() {
     return this.attempt(async () => {
-      this.order = await this.sale?.order(/** @type {OfficeChoice} */ (this.choice)) ?? null;
+      this.order = await this.sale?.order(/** @type {OfficeChoice} */ (this.choice), { code: this.coded?.code.code ?? '', withoutFees: this.withoutFees }) ?? null;
     });
   }
 
   /** @param {CustomEvent<{order: Order, given: number}>} event */
-  paid({ detail }) {
-    this.sold = detail.order;
-    this.given = detail.given;
-    this.order = null;
+  async paid({ detail }) {
+    const name = this.typed('buyer-name');
+    Object.assign(this, { sold: detail.order, given: detail.given, order: null, coded: null });
     this.choice?.clear();
+    if (name) {
+      await this.attempt(() => this.desk.put(eventPath(this.event, 'orders', detail.order.order, 'buyer'), { name }));
+    }
   }
 
   giveUp() {
@@ -130,14 +170,15 @@ export class TillSale extends OfficePart {
   render() {
     return html`<div class="both"><div class="house">
         <seatkeeper-map event=${this.event} selectable .shop=${this.choice} @pick=${this.picked}
-          @chart=${(/** @type {CustomEvent} */ { detail }) => (this.chart = detail.chart)}
+          @chart=${this.drawn}
           @failed=${(/** @type {CustomEvent} */ { detail }) => this.say(detail.message, 'warn')}></seatkeeper-map></div>
       <div class="card stack">${this.order ? this.renderPayment(this.order) : this.chart ? this.renderChoice() : html`<p class="hint">${text('moment')}</p>`}</div></div>`;
   }
 
   /** @param {Order} order */
   renderPayment(order) {
-    return html`<p class="seats">${order.lines.map(({ label, quantity }) => (quantity > 1 ? `${quantity} × ${label}` : label)).join(', ')}</p>
+    return html`<p class="seats"><b>${this.evening}</b><br>${linesName(order.lines)}</p>
+      <label>${text('till.buyer')} <input id="buyer-name" maxlength="100" autocomplete="off"></label>
       <till-money .desk=${this.desk} .till=${this.till} .order=${order} @paid=${this.paid}></till-money>
       <div><button class="plain" id="give-up" ?disabled=${this.busy} @click=${this.giveUp}>${text('till.giveUp')}</button></div>`;
   }
@@ -145,15 +186,17 @@ export class TillSale extends OfficePart {
   renderChoice() {
     const { chart, sold } = this;
     const choice = /** @type {OfficeChoice} */ (this.choice);
-    return html`${sold ? html`<div class="notice good" id="sold"><b>${text('till.sold')}</b><code>${sold.order}</code>
+    return html`${sold ? html`<div class="notice good" id="sold"><b>${text('till.sold')} <code>${sold.order}</code></b><span>${linesName(sold.lines)}</span>
         ${this.given > 0 ? html`<span>${text('till.change')} <b id="given">${money(this.given, sold.currency, sold.currencyDigits)}</b></span>` : nothing}
-        <a href=${sold.link} target="_blank" rel="noopener">${text('till.orderPage')}</a></div>` : nothing}
+        <div class="line">${printTickets(eventPath(this.event, 'orders', sold.order, 'tickets'), sold.lines, 'button go')}
+          ${sold.total > 0 ? html`<a id="receipt" href=${sold.link.replace('?', '/receipt?')} target="_blank" rel="noopener">${text('till.receipt')}</a>` : nothing}
+          <a id="order-page" href=${sold.link} target="_blank" rel="noopener">${text('till.orderPage')}</a></div></div>` : nothing}
       <form class="stack tight" @submit=${this.best}><div class="pair">
           <label>${text('till.count')} <input id="count" type="number" required min="1" max=${MOST_BEST} value="2"></label>
           <label>${text('till.category')} <select id="category"><option value="">${text('till.any')}</option>${chart.categories.map((/** @type {any} */ { key, label }) => html`<option value=${key}>${label}</option>`)}</select></label></div>
         <button class="plain" id="best" ?disabled=${this.busy}>${text('till.best')}</button></form>
       ${choice.size === 0 ? html`<p class="hint">${text('till.choose')}</p>` : html`
-        <div class="line ends"><b class="seats">${choice.labels.join(', ')}</b><button class="plain small" id="clear" @click=${() => choice.clear()}>${text('till.none')}</button></div>
+        <div class="line ends"><b class="seats">${chosenName(chart, choice.selected)}</b><button class="plain small" id="clear" @click=${() => choice.clear()}>${text('till.none')}</button></div>
         ${choice.areas.map((object) => this.renderArea(choice, object))}
         ${this.renderTickets(choice)}`}`;
   }
@@ -164,7 +207,7 @@ export class TillSale extends OfficePart {
    */
   renderArea(choice, object) {
     const { chart } = this;
-    return chart.kind[object] === AREA ? html`<label>${text('till.placesOf', { label: chart.labels[object] })}
+    return chart.kind[object] === AREA ? html`<label>${text('till.placesOf', { label: chosenName(chart, [[object, 1]]) })}
       <input type="number" min="1" max=${Math.min(100, chart.capacity(object))} .value=${String(choice.selected.get(object))}
         @change=${(/** @type {any} */ { target }) => { choice.selected.set(object, Math.max(1, Number(target.value))); choice.tell(); }}></label>` : nothing;
   }
@@ -181,6 +224,11 @@ export class TillSale extends OfficePart {
         <label>${type.name} <small>${category.label}, ${prices.money(prices.amount(category.key, type.key))}</small>
           <select @change=${(/** @type {any} */ { target }) => { otherTypes.set(nameOf(category, type), Number(target.value)); choice.tell(); }}>
             ${Array.from({ length: most + 1 }, (_, count) => html`<option value=${count} .selected=${count === quantity}>${count}</option>`)}</select></label>`)}</div>
+      ${this.prices?.takesCodes ? html`<form class="line" @submit=${this.useCode}><label class="grow">${text('till.code')}
+          <input id="code" maxlength="64" autocomplete="off" spellcheck="false" .value=${this.coded?.code.code ?? ''}></label>
+        <button class="plain low" id="use-code" ?disabled=${this.busy}>${text('till.useCode')}</button></form>` : nothing}
+      ${this.hasFees ? html`<label class="check"><input type="checkbox" id="with-fees" .checked=${this.withFees}
+        @change=${(/** @type {any} */ { target }) => (this.withFees = target.checked)}> ${text('till.withFees')}</label>` : nothing}
       <button class="go" id="to-pay" ?disabled=${this.busy || choice.size > 100} @click=${this.toPay}>${free ? text('till.toBook') : text('till.toPay', { price: prices.money(counterTotal(prices, tickets)) })}</button>`;
   }
 }

@@ -9,6 +9,7 @@ const text = textsOf('map');
 /**
  * What a shop's visitor is offered for chosen seats that have just gone to somebody else: to `take` others, and `drop` some.
  * @typedef {{gone: number[], take: number[], drop: number[], hold: boolean}} Offer
+ * @typedef {{places: Map<number, number>, types: Map<number, string[]>}} Lapsed
  * @typedef {import('./shop.js').Shop} Shop
  */
 
@@ -43,4 +44,34 @@ export async function takeOffered(shop) {
   if (offer.hold) {
     await shop.hold();
   }
+}
+
+/**
+ * @param {Shop} shop
+ * @returns {Lapsed}
+ */
+export function heldNow({ held, basket }) {
+  return { places: new Map(held), types: new Map(basket.types) };
+}
+
+/**
+ * Says that the time is over, and remembers for which places.
+ * @param {Shop} shop
+ * @param {Lapsed} lapsed
+ */
+export function tellLapsed(shop, lapsed) {
+  shop.lapsed = lapsed;
+  shop.say(text('timeOver'), 'warn');
+}
+
+/** Holds again what was held; for what has gone meanwhile, others are offered. @param {Shop} shop */
+export async function takeAgain(shop) {
+  const { lapsed } = shop;
+  if (!lapsed || shop.busy) {
+    return;
+  }
+  shop.lapsed = null;
+  lapsed.places.forEach((quantity, object) => shop.selected.set(object, quantity));
+  lapsed.types.forEach((types, object) => shop.basket.types.set(object, types));
+  await shop.hold();
 }

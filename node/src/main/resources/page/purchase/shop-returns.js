@@ -1,7 +1,5 @@
 // @ts-check
-import { textsOf } from './texts.js';
-
-const text = textsOf('map');
+import { heldNow, tellLapsed } from './shop-offer.js';
 
 /**
  * How a visitor comes back to a purchase: by a reload, by the browser's way back, from another tab, or after the device has
@@ -72,12 +70,13 @@ export class ShopReturns {
   async lookAgain() {
     const { shop } = this;
     const only = shop.held.size > 0 && !shop.till.ordering;
+    const held = heldNow(shop);
     if (shop.lease.token) {
       shop.till.doubt();
       await shop.attempt(async () => {
         const living = await this.lookUp();
         if (only && !living) {
-          shop.say(text('timeOver'), 'warn');
+          tellLapsed(shop, held);
         }
       });
     }

@@ -10,7 +10,7 @@ import { isPaid } from './order-document.js';
 import { STATES, stateOf } from './purchase-states.js';
 import { SaleClock } from './sale-clock.js';
 import { ShopCode } from './shop-code.js';
-import { offerOthers, takeOffered } from './shop-offer.js';
+import { heldNow, offerOthers, takeOffered, tellLapsed } from './shop-offer.js';
 import { refused } from './shop-refusals.js';
 import { ShopReturns } from './shop-returns.js';
 import { ShopTerms } from './shop-terms.js';
@@ -65,6 +65,8 @@ export class Shop extends EventTarget {
     this.isFree = () => false;
     /** What is offered for seats that have just gone. @type {import('./shop-offer.js').Offer | null} */
     this.offer = null;
+    /** What was held until its time was over. @type {import('./shop-offer.js').Lapsed | null} */
+    this.lapsed = null;
     /** What the buyer has typed, for the next order. @type {{name: string, mail: string} | undefined} */
     this.person = undefined;
     /** Whether a card was declined, and the seats are still held. */
@@ -128,6 +130,7 @@ export class Shop extends EventTarget {
   begin(chart) {
     if (chart !== this.chart) {
       this.basket.moveTo(chart);
+      this.lapsed = null;
       this.offer = null;
     }
     return this.returns.begin();
@@ -148,6 +151,7 @@ export class Shop extends EventTarget {
   /** Chooses an object, or chooses it no more. @param {number} object */
   toggle(object, quantity = 1) {
     this.basket.toggle(object, quantity);
+    this.lapsed = null;
     this.tell();
   }
 
@@ -179,6 +183,7 @@ export class Shop extends EventTarget {
   }
 
   refuseOffer() {
+    this.lapsed = null;
     this.offer = null;
     this.tell();
   }
@@ -215,6 +220,7 @@ export class Shop extends EventTarget {
     const taken = this.basket.take(before);
     if (taken.size > 0) {
       this.offer = null;
+      this.lapsed = null;
       this.till.close();
       const names = namesOf(this.chart, [...taken.keys()]);
       const places = names.length > LONG_NAMES ? text('places', { count: countOf(taken) }) : names;
@@ -254,7 +260,7 @@ export class Shop extends EventTarget {
       this.checkOut();
     } else {
       if (this.held.size > 0) {
-        this.say(text('timeOver'), 'warn');
+        tellLapsed(this, heldNow(this));
       }
       this.lease.forget();
       this.tell();

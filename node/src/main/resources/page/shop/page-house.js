@@ -3,6 +3,7 @@ import './show-about.js';
 import { number } from './formats.js';
 import { namesOf } from './map-words.js';
 import { renderDoors } from './page-doors.js';
+import { takeAgain } from './shop-offer.js';
 import { textsOf } from './texts.js';
 
 const text = textsOf('shop');
@@ -131,7 +132,21 @@ function renderTold(page) {
   if (page.shop?.offer && page.chart) {
     return renderOffer(page);
   }
+  if (page.shop?.lapsed && page.chart) {
+    return renderLapsed(page);
+  }
   return said ? html`<div class="told ${said.tone}">${said.text}</div>` : nothing;
+}
+
+function renderLapsed(page) {
+  const { shop } = page;
+  const places = [...shop.lapsed.places.keys()];
+  return html`<div class="told warn offer" id="lapsed" role="group" aria-label=${text('takeAgain')}>
+    <p>${mapText('timeOver')} ${text('theyWere', { places: namesOf(page.chart, places) })}</p>
+    <div class="acts">
+      ${shop.shut ? nothing : html`<button class="go" id="take-again" @click=${() => takeAgain(shop)}>${text('takeAgain')}</button>`}
+      <button class="other" id="leave-lapsed" @click=${() => page.refuseOffer()}>${text('noThanks')}</button>
+    </div></div>`;
 }
 
 function renderOffer(page) {

@@ -1,6 +1,6 @@
 // @ts-check
 import { html, nothing } from 'lit';
-import { placeName } from './map-words.js';
+import { lineParts, placeName } from './map-words.js';
 import './order-taxes.js';
 import { stateWords } from './order-words.js';
 import { keepBuyer, renderBuyer } from './page-buyer.js';
@@ -8,7 +8,6 @@ import { renderClock } from './page-clock.js';
 import { renderDeclined, renderSaved, renderUnkept } from './page-notes.js';
 import { renderPayLine } from './page-pay-line.js';
 import { renderSeller } from './page-seller.js';
-import { lineParts } from './page-ticket.js';
 import { renderWays } from './page-ways.js';
 import { money } from './price-list.js';
 import { textsOf } from './texts.js';

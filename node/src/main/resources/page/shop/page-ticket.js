@@ -1,22 +1,14 @@
 // @ts-check
 import { html, nothing } from 'lit';
-import { partsOf } from './map-chart.js';
-import { KINDS, groupsOf, ownName, placesName } from './map-words.js';
+import { groupsOf, lineParts, ownName, placesName } from './map-words.js';
 import { money } from './price-list.js';
 import { textsOf } from './texts.js';
 
 /**
  * @typedef {import('./order-document.js').Order} Order
- * @typedef {import('./order-document.js').Line} Line
  */
 
 const text = textsOf('order');
-
-/** What people call the place of an order's line. @param {Line} line */
-export function lineParts({ kind, section, row, label, displayedLabel = label }) {
-  const before = section && displayedLabel.startsWith(`${section}-`) ? section.length + 1 : 0;
-  return partsOf(KINDS.indexOf(kind), section, displayedLabel, row ? before + row.length : undefined);
-}
 
 /** Where somebody sits, to be read at the door. @param {Order} order */
 export function renderPlaces({ lines }) {

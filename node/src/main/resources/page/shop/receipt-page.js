@@ -29,7 +29,7 @@ export class ReceiptPage extends LitElement {
     p { margin: 0; }
     a { color: var(--text); }
     a:focus-visible { outline: 2px solid var(--accent); outline-offset: 2px; }
-    @media print { receipt-recipient, language-choice, .unprinted { display: none; } }
+    @media print { :host { display: block; min-height: 0; padding: 0; } receipt-recipient, language-choice, .unprinted { display: none; } }
   `;
 
   constructor() {

@@ -66,7 +66,10 @@ export class ReceiptSheet extends LitElement {
     td:first-child { white-space: normal; }
     a { color: var(--text); }
     a:focus-visible { outline: 2px solid var(--accent); outline-offset: 2px; }
-    @media print { a { display: none; } section { box-shadow: none; } }
+    @media print { a { display: none; } section { padding: 0; box-shadow: none; } }
+    /* A receipt printer has 72 mm, and no grey. */
+    @media print and (max-width: 90mm) { section, section * { color: #000; font-size: 11px; } h1, tfoot tr:last-child { font-size: 14px; }
+      th, td { padding-left: 5px; } tfoot th { white-space: normal; } header { margin-bottom: 10px; } }
   `;
 
   constructor() {

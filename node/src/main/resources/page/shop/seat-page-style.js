@@ -263,5 +263,11 @@ export const style = [placesStyle, css`
     .legend.inline { position: static; display: flex; flex-wrap: wrap; gap: 8px 16px; margin-top: 14px; padding: 0; border-radius: 0;
       background: none; box-shadow: none; max-width: none; }
   }
+  @media print {
+    :host { display: block; height: auto; }
+    .house { height: 165mm; }
+    aside { box-shadow: none; }
+    .tools, .told, .banner, .onward, .skip, .find, .acts, .drop, .presale, form, language-choice { display: none !important; }
+  }
   @media (prefers-reduced-motion: reduce) { *, *::before { transition: none !important; animation: none !important; } }
 `];

@@ -2,14 +2,19 @@
 import { LitElement, css, html, nothing } from 'lit';
 import { fetchEarly } from './early-answers.js';
 import { timeAt } from './formats.js';
+import { renderMarked } from './marked-text.js';
 import { textsOf } from './texts.js';
 
 const text = textsOf('shop');
+
+/** So many stand on the page; all of them are in the dialog. */
+const MOST_DATES = 3;
 
 /**
  * @typedef {{subtitle?: string, startsAt?: string, endsAt?: string, doorsAt?: string, timeZone?: string, text?: string, organiser?: string,
  *   website?: string, ageLimit?: number, access?: string, picture?: string,
  *   place?: {name: string, street?: string, postalCode?: string, town?: string}}} Show
+ * @typedef {{event: string, startsAt: string, timeZone?: string, soldOut: boolean}} OtherDate
  */
 
 /** When and where a show is, in a line; what it is about, on request. */
@@ -27,6 +32,17 @@ export class ShowAbout extends LitElement {
       border-radius: 18px; background: var(--panel); color: var(--text); font-size: 15px; line-height: 1.5; box-shadow: var(--shadow); overflow-wrap: anywhere; }
     dialog::backdrop { background: #000a; }
     dialog img { display: block; width: 100%; max-height: 260px; margin-bottom: 16px; border-radius: 12px; object-fit: cover; }
+    dialog h2 { margin: 0 0 6px; font-size: 17px; }
+    dialog ul { margin: 0 0 12px; padding-left: 22px; }
+    dialog .house { display: flex; gap: 10px; align-items: center; font-weight: 620; }
+    dialog .house img { width: auto; max-width: 140px; height: 36px; margin: 0; border-radius: 4px; background: #fff; object-fit: contain; }
+    .dates { display: flex; flex-wrap: wrap; gap: 6px; align-items: center; margin-top: 7px; }
+    .dates a { padding: 4px 11px; border-radius: 99px; background: var(--panel); color: var(--text); box-shadow: 0 0 0 1px var(--line-strong);
+      text-decoration: none; white-space: nowrap; pointer-events: auto; }
+    dialog .dates { margin: 0 0 16px; white-space: normal; }
+    @media (max-width: 860px) { :host > .dates { display: none; } }
+    @media (min-width: 861px) { #other-dates { display: none; } }
+    @media print { button, .dates { display: none; } }
     dialog p { margin: 0 0 12px; white-space: pre-line; }
     dl { display: grid; grid-template-columns: auto minmax(0, 1fr); gap: 6px 16px; margin: 0 0 16px; }
     dt { color: var(--muted); }
@@ -47,6 +63,8 @@ export class ShowAbout extends LitElement {
     this.closed = false;
     /** Whether somebody has asked for more: only then it is written, and its picture loaded. */
     this.opened = false;
+    /** Who sells, and the show's other dates. @type {{house?: string, logo?: string, otherDates?: OtherDate[]}} */
+    this.around = {};
   }
 
   /** @param {Map<string, unknown>} changed */
@@ -65,8 +83,8 @@ export class ShowAbout extends LitElement {
   async learn() {
     const answer = await fetchEarly(`/v1/events/${encodeURIComponent(this.event)}/show`).catch(() => null);
     if (answer?.ok) {
-      const { show, calledOff } = await answer.json();
-      Object.assign(this, { show, calledOff });
+      const { show, calledOff, ...around } = await answer.json();
+      Object.assign(this, { show, calledOff, around });
       if (calledOff !== undefined) {
         this.dispatchEvent(new CustomEvent('called-off'));
       }
@@ -85,11 +103,24 @@ export class ShowAbout extends LitElement {
   render() {
     const { startsAt, place } = this.show;
     const when = startsAt ? timeAt(startsAt, this.zone, { weekday: 'short', day: 'numeric', month: 'long', year: 'numeric', hour: 'numeric', minute: '2-digit' }) : '';
+    const dates = this.around.otherDates ?? [];
     const where = place ? [place.name, place.town].filter(Boolean).join(', ') : this.house;
     return html`${this.calledOff === undefined ? nothing : html`<p class="off" role="status"><b>${text('calledOff')}</b> ${this.calledOff}</p>`}
       <p>${[when, where].filter(Boolean).join(' · ')}
-      ${this.hasMore ? html`<button id="about" @click=${this.open}>${text('aboutShow')}</button>` : nothing}</p>
+      ${this.hasMore ? html`<button id="about" @click=${this.open}>${text('aboutShow')}</button>` : nothing}
+      ${dates.length > 0 ? html`<button id="other-dates" @click=${this.open}>${text('otherDates')}</button>` : nothing}</p>
+      ${this.renderDates(dates.slice(0, MOST_DATES), dates.length > MOST_DATES ? html`<button @click=${this.open}>${text('allDates')}</button>` : nothing)}
       ${this.opened ? this.renderMore() : nothing}`;
+  }
+
+  /**
+   * @param {OtherDate[]} dates
+   * @param {unknown} more
+   */
+  renderDates(dates, more = nothing) {
+    const day = { weekday: /** @type {const} */ ('short'), day: /** @type {const} */ ('numeric'), month: /** @type {const} */ ('short') };
+    return dates.length === 0 ? nothing : html`<p class="dates">${text('otherDates')}: ${dates.map(({ event, startsAt, timeZone, soldOut }) => html`
+      <a href="/e/${encodeURIComponent(event)}">${timeAt(startsAt, timeZone || 'UTC', { ...day, hour: 'numeric', minute: '2-digit' })}${soldOut ? ` · ${text('dateSoldOut')}` : ''}</a>`)} ${more}</p>`;
   }
 
   async open() {
@@ -104,7 +135,7 @@ export class ShowAbout extends LitElement {
   }
 
   renderMore() {
-    const { show } = this;
+    const { show, around: { house, logo, otherDates = [] } } = this;
     const { place } = show;
     const address = place ? [place.name, place.street, [place.postalCode, place.town].filter(Boolean).join(' ')].filter(Boolean).join(', ') : '';
     const rows = [
@@ -117,9 +148,11 @@ export class ShowAbout extends LitElement {
       [text('showOrganiser'), show.website ? html`<a href=${show.website} rel="noopener" target="_blank">${show.organiser || show.website}</a>` : show.organiser ?? ''],
     ].filter(([, value]) => value);
     return html`<dialog aria-label=${text('aboutShow')}>
+      ${house || logo ? html`<p class="house">${logo ? html`<img src="/v1/pictures/${logo}" alt="">` : nothing}${house}</p>` : nothing}
+      ${this.renderDates(otherDates)}
       ${show.picture ? html`<img src="/v1/pictures/${show.picture}" alt="">` : nothing}
       ${show.subtitle ? html`<p><b>${show.subtitle}</b></p>` : nothing}
-      ${show.text ? html`<p>${show.text}</p>` : nothing}
+      ${show.text ? renderMarked(show.text) : nothing}
       <dl>${rows.map(([name, value]) => html`<dt>${name}</dt><dd>${value}</dd>`)}</dl>
       ${show.startsAt ? html`<p><a href="/e/${encodeURIComponent(this.event)}/show.ics" download="${this.event}.ics">${text('showCalendar')}</a></p>` : nothing}
       <form method="dialog"><button>${text('showClose')}</button></form></dialog>`;

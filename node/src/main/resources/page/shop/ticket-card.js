@@ -27,6 +27,7 @@ const PLACES = { seat: () => text('seat'), table: () => text('table'), booth: ()
 export class TicketCard extends LitElement {
   static properties = {
     ticket: { attribute: false },
+    seller: { attribute: false },
     copied: { state: true },
   };
 
@@ -39,6 +40,8 @@ export class TicketCard extends LitElement {
     p, h2, dl, dd { margin: 0; }
     h2 { font-size: 20px; line-height: 1.25; letter-spacing: -.01em; overflow-wrap: anywhere; }
     header p { color: #4b5263; font-size: 15px; overflow-wrap: anywhere; }
+    header .house { display: flex; gap: 10px; align-items: center; margin-bottom: 8px; font-size: 14px; font-weight: 600; }
+    header img { max-width: 130px; height: 30px; object-fit: contain; }
     header .when { margin-top: 6px; color: #14171f; font-weight: 600; }
     .place { display: flex; flex-wrap: wrap; gap: 8px 24px; }
     .place div { min-width: 0; }
@@ -63,13 +66,16 @@ export class TicketCard extends LitElement {
     super();
     /** @type {Ticket | null} */
     this.ticket = null;
+    /** @type {{house?: string, logo?: string}} */
+    this.seller = {};
     this.copied = false;
   }
 
   render() {
-    const { ticket } = this;
+    const { ticket, seller: { house, logo } } = this;
     return ticket ? html`<article aria-label="${text('ticket')} ${ticket.number}">
-      <header><h2>${ticket.eventName}</h2>${renderShow(ticket)}</header>
+      <header>${house || logo ? html`<p class="house">${logo ? html`<img src="/v1/pictures/${logo}" alt="" @error=${hide}>` : nothing}${house}</p>` : nothing}
+        <h2>${ticket.eventName}</h2>${renderShow(ticket)}</header>
       ${renderPlace(ticket)}
       ${ticket.code ? this.renderCode(ticket) : html`<div class="gone" role="status"><b>${text('cancelled')}</b><p>${text('cancelledMeans')}</p></div>`}
     </article>` : nothing;
@@ -107,6 +113,11 @@ export class TicketCard extends LitElement {
     // Pages that came unencrypted have no clipboard, only the older way.
     await navigator.clipboard?.writeText(field.value).catch(() => document.execCommand('copy')) ?? document.execCommand('copy');
   }
+}
+
+/** A ticket opens without a network; its logo may not. @param {{target: HTMLElement}} event */
+function hide({ target }) {
+  target.hidden = true;
 }
 
 /** @param {Ticket} ticket */

@@ -9,7 +9,7 @@ import { printLinks } from './ticket-print.js';
 import { textsOf } from './texts.js';
 
 /** @typedef {import('./ticket-card.js').Ticket} Ticket */
-/** @typedef {{ state: string, tickets: Ticket[] }} Tickets */
+/** @typedef {{ state: string, house?: string, logo?: string, tickets: Ticket[] }} Tickets */
 
 const text = textsOf('ticket');
 
@@ -119,7 +119,7 @@ export class TicketList extends LitElement {
       <p>${text('showAtTheDoor')}
         ${known.tickets.length > 1 ? printLinks(this.path, this.key, known.tickets.length, text('printAll')) : nothing}</p>
       ${forgetsSoon() ? html`<p class="soon">${text('openAgain')}</p>` : nothing}
-      ${known.tickets.map((ticket) => html`<ticket-card .ticket=${ticket}></ticket-card>`)}</section>` : nothing;
+      ${known.tickets.map((ticket) => html`<ticket-card .ticket=${ticket} .seller=${known}></ticket-card>`)}</section>` : nothing;
   }
 }
 

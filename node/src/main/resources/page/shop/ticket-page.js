@@ -40,6 +40,7 @@ export class TicketPage extends LitElement {
     /** @type {Ticket | null} */
     this.known = null;
     this.failure = '';
+    this.seller = {};
     this.failures = 0;
     this.next = 0;
   }
@@ -65,6 +66,7 @@ export class TicketPage extends LitElement {
       this.failures = 0;
       this.failure = '';
       this.state = found.state;
+      this.seller = found;
       this.known = found.tickets[0];
       document.title = `${text('ticket')} ${found.tickets[0].number} · ${found.eventName}`;
       keepForOffline();
@@ -84,7 +86,7 @@ export class TicketPage extends LitElement {
     const { known, failure, state } = this;
     return html`<main>${!known ? html`<p role="status">${failure || text('looking')}</p>`
       : state === 'unpaid' ? html`<p role="status">${text('unpaid')}</p>`
-        : html`<ticket-card .ticket=${known}></ticket-card>${forgetsSoon() ? html`<p class="soon">${text('openAgain')}</p>` : nothing}`}
+        : html`<ticket-card .ticket=${known} .seller=${this.seller}></ticket-card>${forgetsSoon() ? html`<p class="soon">${text('openAgain')}</p>` : nothing}`}
       <language-choice></language-choice></main>`;
   }
 }

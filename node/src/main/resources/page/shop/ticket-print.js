@@ -13,11 +13,12 @@ export const AT_ONCE = 500;
  * @param {number} count how many tickets there are
  * @param {string} said
  * @param {string} look the links' class
+ * @param {string} paper `roll` for a receipt printer
  */
-export function printLinks(path, key, count, said, look = '') {
+export function printLinks(path, key, count, said, look = '', paper = '') {
   const firsts = Array.from({ length: Math.ceil(count / AT_ONCE) }, (_, part) => part * AT_ONCE);
   return firsts.map((after) => {
-    const query = new URLSearchParams({ lang: language, after: String(after), ...(key ? { key } : {}) });
+    const query = new URLSearchParams({ lang: language, after: String(after), ...(key ? { key } : {}), ...(paper ? { paper } : {}) });
     const range = firsts.length > 1 ? ` ${number(after + 1)}–${number(Math.min(after + AT_ONCE, count))}` : '';
     return html`<a class="print ${look}" href="${path}.pdf?${query}" target="_blank" rel="noopener">${said}${range}</a> `;
   });

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Tag("slow")
 class OwnCertificateTest {
   private static final String NAME = "tickets.example";
-  private static final Duration PATIENCE = Duration.ofSeconds(90);
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   @TempDir Path folder;
 

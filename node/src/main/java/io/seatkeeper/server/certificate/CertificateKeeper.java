@@ -1,12 +1,12 @@
 package io.seatkeeper.server.certificate;
 
+import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.server.certificate.KeptCertificate.Failure;
 import io.seatkeeper.server.certificate.KeptCertificate.Issued;
+import io.seatkeeper.server.problem.ProblemException;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
-import org.shredzone.acme4j.exception.AcmeLazyLoadingException;
-import org.shredzone.acme4j.exception.AcmeProtocolException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -136,7 +136,9 @@ public final class CertificateKeeper {
               store.keep(
                   new KeptCertificate(
                       order.accountKey(), store.kept().issued(), proof, before.failure())));
-    } catch (AcmeProtocolException | AcmeLazyLoadingException e) {
+    } catch (ProblemException | ShardException e) {
+      throw e;
+    } catch (RuntimeException e) {
       throw new CertificateFault(CertificateFault.Cause.AUTHORITY, e.toString());
     }
   }

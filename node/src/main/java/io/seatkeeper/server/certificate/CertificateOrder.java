@@ -5,19 +5,20 @@ import io.seatkeeper.server.certificate.KeptCertificate.Issued;
 import io.seatkeeper.server.certificate.KeptCertificate.Proof;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.StringReader;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.security.spec.X509EncodedKeySpec;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Objects;
@@ -36,7 +37,6 @@ import org.shredzone.acme4j.connector.NetworkSettings;
 import org.shredzone.acme4j.exception.AcmeException;
 import org.shredzone.acme4j.exception.AcmeServerException;
 import org.shredzone.acme4j.provider.GenericAcmeProvider;
-import org.shredzone.acme4j.util.KeyPairUtils;
 
 /** One talk with the authority, from the account to the certificate. */
 record CertificateOrder(AcmeSettings settings, String accountKey, String name) {
@@ -48,15 +48,32 @@ record CertificateOrder(AcmeSettings settings, String accountKey, String name) {
     void show(Proof proof) throws InterruptedException;
   }
 
-  /** A key for a new account, as PEM. */
+  /** A key for a new account: its private and its public part in base64, with a blank between. */
   static String newAccountKey() {
-    StringWriter pem = new StringWriter();
+    KeyPair key = newKey();
+    Base64.Encoder text = Base64.getEncoder();
+    return text.encodeToString(key.getPrivate().getEncoded())
+        + " "
+        + text.encodeToString(key.getPublic().getEncoded());
+  }
+
+  /** The library's own helpers would want another provider of security for the whole process. */
+  private static KeyPair newKey() {
     try {
-      KeyPairUtils.writeKeyPair(KeyPairUtils.createKeyPair(), pem);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      KeyPairGenerator keys = KeyPairGenerator.getInstance("EC");
+      keys.initialize(new ECGenParameterSpec("secp256r1"));
+      return keys.generateKeyPair();
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("every Java has P-256", e);
     }
-    return pem.toString();
+  }
+
+  private KeyPair account() throws GeneralSecurityException {
+    KeyFactory keys = KeyFactory.getInstance("EC");
+    String[] parts = accountKey.split(" ", 2);
+    return new KeyPair(
+        keys.generatePublic(new X509EncodedKeySpec(Base64.getDecoder().decode(parts[1]))),
+        keys.generatePrivate(new PKCS8EncodedKeySpec(Base64.getDecoder().decode(parts[0]))));
   }
 
   Issued place(Prover prover) throws CertificateFault, InterruptedException {
@@ -64,7 +81,7 @@ record CertificateOrder(AcmeSettings settings, String accountKey, String name) {
       Order order =
           new AccountBuilder()
               .agreeToTermsOfService()
-              .useKeyPair(KeyPairUtils.readKeyPair(new StringReader(accountKey)))
+              .useKeyPair(account())
               .create(session(client))
               .newOrder()
               .domain(name)
@@ -106,9 +123,7 @@ record CertificateOrder(AcmeSettings settings, String accountKey, String name) {
           GeneralSecurityException,
           IOException,
           InterruptedException {
-    KeyPairGenerator keys = KeyPairGenerator.getInstance("EC");
-    keys.initialize(new ECGenParameterSpec("secp256r1"));
-    KeyPair key = keys.generateKeyPair();
+    KeyPair key = newKey();
     order.waitUntilReady(PATIENCE);
     order.execute(key);
     if (order.waitForCompletion(PATIENCE) != Status.VALID) {

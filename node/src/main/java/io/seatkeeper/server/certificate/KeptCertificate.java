@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What all nodes know of their certificate. Texts are empty for what there is not.
  *
- * @param accountKey PEM: by which the authority knows the nodes
+ * @param accountKey by which the authority knows the nodes
  * @param issued the certificate in use
  * @param proof what the authority is about to look for
  * @param failure why the last try failed

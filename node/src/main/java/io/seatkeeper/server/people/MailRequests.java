@@ -43,7 +43,7 @@ public final class MailRequests {
   @Answered
   public record MailRule(
       @Says("Hours before the show begins; 0 for no reminder.") int hours,
-      @Says("Whether the node sends mail: its configuration names a mail server.") boolean sends) {}
+      @Says("Whether the node sends mail: a mail server is connected.") boolean sends) {}
 
   /** When the buyers of one show are reminded of it. */
   @Json
@@ -51,5 +51,5 @@ public final class MailRequests {
   public record ShowReminder(
       @Says("Hours before the show begins; 0 for no reminder.") int hours,
       @Says("Whether they are the show's own. Otherwise they are those of all shows.") boolean own,
-      @Says("Whether the node sends mail: its configuration names a mail server.") boolean sends) {}
+      @Says("Whether the node sends mail: a mail server is connected.") boolean sends) {}
 }

@@ -14,7 +14,7 @@ final class SetupSkeletons {
         "PUT",
         "/v1/profile",
         """
-        {"name":"Old Harbour Theatre","language":"de","country":"CH"}
+        {"name":"Old Harbour Theatre","country":"CH"}
         """,
         ShowRequests.Profile.class);
     change.add("GET", path, null, null);

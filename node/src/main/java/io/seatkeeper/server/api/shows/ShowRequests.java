@@ -88,12 +88,10 @@ public final class ShowRequests {
       @Says("A JPEG or PNG of up to 200 KB, by the name that POST /v1/pictures gave it.")
           @Bounds(most = 80)
           @Nullable String logo,
-      @Says("The language of the box office.") @Bounds(words = {"en", "de", "fr", "es", "it"})
-          @Nullable String language,
       @Says("The country's code of two letters, ISO 3166.") @Bounds(most = 2)
           @Nullable String country) {
     /** Nothing is said. */
-    public static final Profile NONE = new Profile(null, null, null, null);
+    public static final Profile NONE = new Profile(null, null, null);
   }
 
   /** Further dates of a show. */

@@ -159,6 +159,7 @@ public final class DoorDocuments {
   record House(
       int chartVersion,
       @Says("What people call each object.") List<String> labels,
+      @Says("What people call each object's row; empty for none.") List<String> rows,
       @Says("Each object's place in sections.") List<Integer> section,
       List<HouseSection> sections) {}
 

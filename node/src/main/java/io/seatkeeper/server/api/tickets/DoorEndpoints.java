@@ -172,14 +172,18 @@ public final class DoorEndpoints {
   private static House house(KnownEvent event) {
     Venue venue = event.venue();
     List<String> labels = new ArrayList<>(venue.objectCount());
+    List<String> rows = new ArrayList<>(venue.objectCount());
     List<Integer> sections = new ArrayList<>(venue.objectCount());
+    RowNames names = new RowNames(venue);
     for (int object = 0; object < venue.objectCount(); object++) {
       labels.add(RowNames.label(venue.object(object)));
+      rows.add(names.rowOf(object));
       sections.add(venue.object(object).section());
     }
     return new House(
         event.chartVersion(),
         labels,
+        rows,
         sections,
         venue.sections().stream()
             .map(section -> new HouseSection(RowNames.label(section), section.entrance()))

@@ -1,0 +1,84 @@
+// @ts-check
+import { css, html, nothing } from 'lit';
+import { eventPath } from './office-desk.js';
+import { OfficePart } from './office-part.js';
+import { office } from './office-style.js';
+import { saleWords, stateOf } from './office-words.js';
+import { textsOf } from './texts.js';
+
+const text = textsOf('office');
+const sell = textsOf('sell');
+
+/** @typedef {{state: string, stopped?: boolean, opened?: boolean}} Sale */
+
+/** The one brake of a sale. It pauses at once; whatever goes further is offered only then. */
+export class SaleBrake extends OfficePart {
+  static properties = { event: {}, evening: {}, sale: { attribute: false } };
+
+  static styles = [office, css`
+    :host { display: contents; }
+    .big { margin-left: auto; min-height: 50px; padding: 0 24px; font-size: 16px; border-radius: 14px; }
+    .notice { flex-basis: 100%; gap: 10px; }
+    @media (max-width: 640px) { .big { min-height: 44px; padding: 0 14px; font-size: 14.5px; } }
+  `];
+
+  constructor() {
+    super();
+    this.event = '';
+    this.evening = '';
+    /** @type {Sale} */
+    this.sale = { state: 'draft' };
+  }
+
+  get dialog() {
+    return /** @type {HTMLDialogElement} */ (this.renderRoot.querySelector('dialog'));
+  }
+
+  /**
+   * Takes the sale to a state; what undoes it, if anything does, is offered afterwards.
+   * @param {string} state
+   * @param {string} said
+   * @param {[string, string]} [undo]
+   * @returns {Promise<unknown>}
+   */
+  turn(state, said, undo) {
+    return this.attempt(async () => {
+      this.tell('changed', { sale: await this.desk.put(eventPath(this.event, 'sale', 'state'), { state }) });
+      this.say(said, 'good', undo ? () => this.turn(...undo) : null);
+    });
+  }
+
+  pause() {
+    const before = this.sale.state;
+    return this.turn('paused', text('salesPaused'), [before, before === 'on-sale' ? text('salesGoOn') : text('asBefore')]);
+  }
+
+  resume() {
+    const { opened, stopped } = this.sale;
+    return this.turn(opened ? 'on-sale' : 'scheduled', text('salesGoOn'), stopped ? ['stopped', text('stoppedAgain')] : ['paused', text('pausedAgain')]);
+  }
+
+  close() {
+    this.dialog.close();
+    return this.turn('closed', sell('sale.closed'));
+  }
+
+  render() {
+    const { state, stopped } = this.sale;
+    if (state === 'on-sale' || state === 'scheduled') {
+      return html`<button class="stop big" id="pause" ?disabled=${this.busy} @click=${this.pause}><span aria-hidden="true">❚❚</span> ${text('pause')}</button>`;
+    }
+    return state === 'draft' && !stopped ? nothing : html`
+      ${state === 'paused' ? html`<button class="go big" id="resume" ?disabled=${this.busy} @click=${this.resume}><span aria-hidden="true">▶</span> ${text('resume')}</button>` : nothing}
+      <div class="notice ${state === 'closed' && !stopped ? '' : 'warn'}"><p>${saleWords(stateOf(this.sale)).says}</p><div class="line">
+        ${stopped ? html`<button class="plain small" id="go-on-alone" ?disabled=${this.busy} @click=${() => this.turn(state, sell('sale.shopGoesOn'))}>${sell('sale.goOnAlone')}</button>`
+          : html`<button class="plain small" id="stop" ?disabled=${this.busy} @click=${() => this.turn('stopped', sell('sale.stopped'))}>${sell('sale.stop')}</button>`}
+        ${state === 'closed' ? nothing : html`<button class="plain small" id="close" ?disabled=${this.busy} @click=${() => this.dialog.showModal()}>${sell('sale.close')}</button>`}</div></div>
+      <dialog aria-labelledby="closing"><div class="stack"><h2 id="closing">${sell('sale.closing', { event: this.evening })}</h2>
+        <p>${sell('sale.closingMeans')}</p>
+        <div class="line"><button class="stop" id="close-now" @click=${this.close}>${sell('sale.closeNow')}</button>
+          <button class="plain" autofocus @click=${() => this.dialog.close()}>${sell('sale.keep')}</button></div></div></dialog>`;
+  }
+}
+
+customElements.define('sale-brake', SaleBrake);
