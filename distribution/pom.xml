@@ -13,6 +13,12 @@
   <name>Seatkeeper distribution</name>
   <description>What operators install: an archive that runs from wherever it is unpacked, and a Debian package.</description>
 
+  <properties>
+    <!-- As Debian calls it. -->
+    <processor>${os.arch}</processor>
+    <runtime>${project.build.directory}/java</runtime>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.seatkeeper</groupId>
@@ -69,6 +75,18 @@
                     <tokenfilter>
                       <replaceregex pattern="^ExecStart=/opt/seatkeeper/current/bin/" replace="ExecStart=/usr/bin/" />
                       <replacestring from="/opt/seatkeeper/current/docs" to="/usr/share/doc/seatkeeper/docs" />
+                    </tokenfilter>
+                  </filterchain>
+                </copy>
+                <copy overwrite="true" todir="${project.build.directory}/debian-with-java">
+                  <fileset dir="${project.basedir}/src/debian" />
+                  <filterchain>
+                    <linecontains negate="true">
+                      <contains value="Recommends:" />
+                    </linecontains>
+                    <tokenfilter>
+                      <replacestring from="Architecture: all" to="Architecture: ${processor}" />
+                      <replacestring from="It needs Java 25." to="It brings its own Java." />
                     </tokenfilter>
                   </filterchain>
                 </copy>
@@ -181,4 +199,144 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>arm</id>
+      <activation>
+        <os>
+          <arch>aarch64</arch>
+        </os>
+      </activation>
+      <properties>
+        <processor>arm64</processor>
+      </properties>
+    </profile>
+
+    <!-- The archive and the package once more, with a Java for this machine's processor. -P!with-java leaves them out. -->
+    <profile>
+      <id>with-java</id>
+      <activation>
+        <os>
+          <name>Linux</name>
+        </os>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <!-- jlink writes only where nothing is. -->
+              <execution>
+                <id>room-for-java</id>
+                <phase>compile</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <delete dir="${runtime}" />
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <version>3.6.2</version>
+            <executions>
+              <execution>
+                <id>link-java</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>jlink</executable>
+                  <arguments>
+                    <!-- What jdeps finds; what is looked for at run time: encodings, languages, sockets' options; and jcmd. -->
+                    <argument>--add-modules=java.compiler,java.desktop,java.naming,java.net.http,java.sql,jdk.httpserver,jdk.jfr,jdk.management,jdk.unsupported</argument>
+                    <argument>--add-modules=java.security.sasl,jdk.charsets,jdk.localedata,jdk.naming.dns,jdk.net,jdk.zipfs,jdk.jcmd</argument>
+                    <argument>--no-header-files</argument>
+                    <argument>--no-man-pages</argument>
+                    <argument>--output=${runtime}</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-assembly-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>archive-with-java</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>single</goal>
+                </goals>
+                <configuration>
+                  <finalName>seatkeeper-${project.version}-linux-${processor}</finalName>
+                  <descriptors combine.self="override">
+                    <descriptor>src/archive-with-java.xml</descriptor>
+                  </descriptors>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.vafer</groupId>
+            <artifactId>jdeb</artifactId>
+            <executions>
+              <execution>
+                <id>debian-package-with-java</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>jdeb</goal>
+                </goals>
+                <configuration>
+                  <deb>${project.build.directory}/seatkeeper_${project.version}_${processor}.deb</deb>
+                  <controlDir>${project.build.directory}/debian-with-java</controlDir>
+                  <dataSet combine.children="append">
+                    <data>
+                      <type>directory</type>
+                      <src>${runtime}</src>
+                      <excludes>bin/**,lib/jspawnhelper</excludes>
+                      <mapper>
+                        <type>perm</type>
+                        <prefix>/usr/share/seatkeeper/java</prefix>
+                        <filemode>644</filemode>
+                        <dirmode>755</dirmode>
+                        <user>root</user>
+                        <group>root</group>
+                        <uid>0</uid>
+                        <gid>0</gid>
+                      </mapper>
+                    </data>
+                    <data>
+                      <type>directory</type>
+                      <src>${runtime}</src>
+                      <includes>bin/**,lib/jspawnhelper</includes>
+                      <mapper>
+                        <type>perm</type>
+                        <prefix>/usr/share/seatkeeper/java</prefix>
+                        <filemode>755</filemode>
+                        <dirmode>755</dirmode>
+                        <user>root</user>
+                        <group>root</group>
+                        <uid>0</uid>
+                        <gid>0</gid>
+                      </mapper>
+                    </data>
+                  </dataSet>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -5,11 +5,12 @@ data: /var/lib/seatkeeper/n1/data
 # The first start writes the keys of the workspace here, once. Keep them where you keep secrets, then delete the file.
 keys-file: /var/lib/seatkeeper/n1/keys
 
-# Who reaches it: 127.0.0.1 is this machine only, 0.0.0.0 everybody. Put a proxy that speaks TLS in front of it.
+# Who reaches it: 127.0.0.1 is this machine only, 0.0.0.0 everybody, without encryption. Buyers come by HTTPS:
+# give the node its address in the box office, or put a proxy in front of it.
 host: 127.0.0.1
 port: 8080
 
-# What the first start founds, for good. test: anybody may book, with test cards. live: real tickets.
+# What the first start founds. test: a trial with test cards, from which the box office leads to real tickets. live: real tickets.
 workspace:
   mode: test
 

@@ -102,7 +102,7 @@ function renderTools(page) {
   const tool = (label, action, path) => html`
     <button aria-label=${label} title=${label} @click=${action}>
       <svg viewBox="0 0 18 18" aria-hidden="true">${path}</svg></button>`;
-  return html`<div class="tools" role="group" aria-label=${text('view')}>
+  return html`<div class="tools ${dark ? 'dark' : ''}" role="group" aria-label=${text('view')}>
     ${tool(text('nearer'), () => page.map.zoom(1.7), svg`<path d="M9 3v12M3 9h12"/>`)}
     ${tool(text('farther'), () => page.map.zoom(1 / 1.7), svg`<path d="M3 9h12"/>`)}
     ${tool(text('wholeHouse'), () => page.map.fit(), svg`<path d="M3 7V3h4M11 3h4v4M15 11v4h-4M7 15H3v-4"/>`)}

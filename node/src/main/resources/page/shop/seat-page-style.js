@@ -267,7 +267,9 @@ export const style = [placesStyle, css`
     :host { display: block; height: auto; }
     .house { height: 165mm; }
     aside { box-shadow: none; }
-    .tools, .told, .banner, .onward, .skip, .find, .acts, .drop, .presale, form, language-choice { display: none !important; }
+    /* The map is a picture, painted for the screen. */
+    .house:has(.tools.dark) seatkeeper-map { filter: invert(1) hue-rotate(180deg); }
+    .tools, .told, .banner, .onward, .skip, .find, .acts, .drop, .presale, .choice .ways, form, language-choice { display: none !important; }
   }
   @media (prefers-reduced-motion: reduce) { *, *::before { transition: none !important; animation: none !important; } }
 `];

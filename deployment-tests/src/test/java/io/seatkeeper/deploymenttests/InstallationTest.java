@@ -11,10 +11,14 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What operators install, installed as they do it, sells a house. */
 class InstallationTest {
   private static final Path MADE = Path.of("..", "distribution", "target").toAbsolutePath();
+  private static final String PLAIN_ARCHIVE = "(?<!64)[.]tar[.]gz";
+  private static final String PROCESSOR = System.getProperty("os.arch").replace("aarch", "arm");
   private static final String SOLD = "\"doubleSold\":0,\"lostAcks\":0";
 
   /**
@@ -51,12 +55,20 @@ class InstallationTest {
       test -f /var/lib/seatkeeper/n1/sales
       """;
 
+  private static final String WITHOUT_JAVA = "rm -rf /usr/lib/jvm /opt/java /usr/bin/java\n";
+
   @TempDir private Path folder;
 
   @Test
   void shouldSellFromWhereverTheArchiveIsUnpacked() throws Exception {
     Path place = Files.createDirectories(folder.resolve("some place"));
-    run("tar", "-xzf", made(".tar.gz").toString(), "-C", place.toString(), "--strip-components=1");
+    run(
+        "tar",
+        "-xzf",
+        made(PLAIN_ARCHIVE).toString(),
+        "-C",
+        place.toString(),
+        "--strip-components=1");
 
     Ran ran =
         run(
@@ -70,7 +82,29 @@ class InstallationTest {
   }
 
   @Test
-  void shouldSellFromTheDebianPackageAndKeepSalesWhenItIsRemoved() throws Exception {
+  void shouldSellFromTheArchiveWithItsOwnJava() throws Exception {
+    String archive = made("-linux-" + PROCESSOR + ".tar.gz").toString();
+    run("tar", "-xzf", archive, "-C", folder.toString(), "--strip-components=1");
+
+    Ran ran =
+        run(
+            "env",
+            "JAVA_HOME=",
+            "JDK_JAVA_OPTIONS=-XshowSettings:properties",
+            folder.resolve("bin/seatkeeper").toString(),
+            "demo",
+            "--exit-when-sold-out",
+            "--fans=300",
+            "--chart=" + folder.resolve("examples/theatre.json"));
+
+    assertThat(ran.errors()).contains("java.home = " + folder.toRealPath().resolve("java"));
+    assertThat(ran.output()).contains(SOLD);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldSellFromTheDebianPackageAndKeepSalesWhenItIsRemoved(boolean withJava)
+      throws Exception {
     Path layer = Files.createDirectories(folder.resolve("layer"));
     List<String> unshare = List.of("unshare", "--mount", "--propagation=private");
     if (Ran.of(folder, Map.of(), Stream.concat(unshare.stream(), Stream.of("true")).toList())
@@ -89,8 +123,8 @@ class InstallationTest {
                         ON_A_LAYER,
                         "sh",
                         layer.toString(),
-                        made(".deb").toString(),
-                        INSTALLED_AND_REMOVED))
+                        made("_" + (withJava ? PROCESSOR : "all") + ".deb").toString(),
+                        (withJava ? WITHOUT_JAVA : "") + INSTALLED_AND_REMOVED))
                 .toArray(String[]::new));
 
     assertThat(ran.output()).contains("Read /etc/seatkeeper/n1.yaml", SOLD);
@@ -104,7 +138,7 @@ class InstallationTest {
 
   private static Path made(String ending) throws IOException {
     try (Stream<Path> files = Files.list(MADE)) {
-      return files.filter(file -> file.toString().endsWith(ending)).findFirst().orElseThrow();
+      return files.filter(file -> file.toString().matches(".*" + ending)).findFirst().orElseThrow();
     }
   }
 }

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
 import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.server.ticket.ReadPaper;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Chromium;
 import io.vertx.core.json.JsonObject;
+import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
@@ -55,13 +57,13 @@ class TillTest {
     clerk.close();
   }
 
-  /** Sells the two best places for 93 euros in cash. */
+  /** Sells the two best places for 90 euros in cash: the counter takes no booking fees. */
   private String sellTwo() {
     clerk.click("#best");
     clerk.click("#to-pay");
     clerk.fill("#received", "100");
     clerk.find("#change").waitFor();
-    assertThat(clerk.find("#change").textContent()).isEqualTo("€7.00");
+    assertThat(clerk.find("#change").textContent()).isEqualTo("€10.00");
     clerk.show("office-till");
     clerk.click("#cash");
     clerk.find("#given").waitFor();
@@ -75,20 +77,46 @@ class TillTest {
 
     assertThat(house.get(show.path("/orders/" + order))).contains("\"captured\"", "\"cash/");
     clerk.click("#count-till");
-    clerk.fill("#counted", "292.50");
+    clerk.fill("#counted", "289.50");
     clerk.show("till-counting");
     clerk.click("#close-till");
     clerk.awaitText("The difference is -€0.50");
     JsonObject till = new JsonObject(house.get("/v1/tills")).getJsonArray("items").getJsonObject(0);
-    assertThat(till.getLong("expected")).isEqualTo(29_300);
+    assertThat(till.getLong("expected")).isEqualTo(29_000);
     clerk.assertContent();
+  }
+
+  @Test
+  void shouldTakeFeesAndCodesWhereTheClerkSaysSo() {
+    house.put(show.path("/codes/FRIEND"), "{'percent':10}");
+    clerk.click("#best");
+    clerk.find("#with-fees").check();
+    clerk.awaitText("To pay: €93.00");
+    clerk.fill("#code", "friend");
+    clerk.click("#use-code");
+    clerk.click("text=To pay: €84.00");
+
+    assertThat(clerk.find("#total").textContent()).isEqualTo("€84.00");
+  }
+
+  @Test
+  void shouldPrintTicketsOnARoll() throws IOException {
+    sellTwo();
+    clerk.find("#paper").selectOption("roll");
+
+    String link = clerk.find("#sold a.print[href*=roll]").getAttribute("href");
+    ReadPaper paper = ReadPaper.of(clerk.page().request().get(house.url(link)).body());
+    assertThat(paper.sheets()).hasSize(2);
+    BufferedImage ticket = paper.sheets().getFirst();
+    assertThat(ticket.getWidth()).as("80 mm at 96 dots an inch").isLessThanOrEqualTo(303);
+    assertThat(ReadPaper.codes(ticket)).hasSize(1);
   }
 
   @Test
   void shouldReturnTheMoneyInCash() {
     String order = sellTwo();
-    clerk.fill("#order", order);
-    clerk.click("#find-order");
+    clerk.fill("#reference", order);
+    clerk.click("#find");
     clerk.click("#cancel-to-return");
     clerk.find("#to-return").waitFor();
     clerk.show("till-refund");
@@ -105,8 +133,8 @@ class TillTest {
     house.put(show.path("/payment-ways"), "{'counter':{'days':3}}");
     String order = show.order("S-C-1").getString("order");
     house.post(show.path("/orders/" + order + "/payment"), "{'way':'counter'}");
-    clerk.fill("#order", order);
-    clerk.click("#find-order");
+    clerk.fill("#reference", order);
+    clerk.click("#find");
     clerk.find("#found #terminal").waitFor();
     clerk.show("till-order");
     clerk.click("#found #terminal");

@@ -1,0 +1,157 @@
+package io.seatkeeper.systemtests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.server.ticket.ReadPaper;
+import io.seatkeeper.systemtests.PageVisitor.Look;
+import io.seatkeeper.testsupport.Chromium;
+import io.seatkeeper.testsupport.Until;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * What a theatre's manager has to do, from the first page on and only by the words on the screen.
+ */
+@Tag("slow")
+class ManagersTasksTest {
+  @AutoClose private static Chromium chromium;
+  private static Browser browser;
+
+  @TempDir private Path folder;
+  @AutoClose private RunningHouse house;
+  private SmallSeason season;
+  @AutoClose private BoxOfficeClerk clerk;
+
+  @BeforeAll
+  static void start() {
+    chromium = new Chromium();
+    browser = chromium.launch();
+  }
+
+  @BeforeEach
+  void open() throws IOException {
+    house = new RunningHouse(folder.resolve("house"), Mode.TEST);
+    season = SmallSeason.in(house);
+    clerk = new BoxOfficeClerk(browser, Look.LIGHT, house).logIn();
+  }
+
+  private void follow(String words) {
+    clerk.page().getByRole(AriaRole.LINK, named(words)).first().click();
+  }
+
+  private void press(String words) {
+    clerk.page().getByRole(AriaRole.BUTTON, named(words)).first().click();
+  }
+
+  private Locator field(String words) {
+    return clerk.page().getByLabel(words).first();
+  }
+
+  private static Page.GetByRoleOptions named(String words) {
+    return new Page.GetByRoleOptions().setName(words);
+  }
+
+  @Test
+  void shouldFindMuellerForFridayAndMoveHerTwoSeats() {
+    follow("Orders");
+    field("Find an order").fill("mueller");
+    press("Find");
+    clerk.awaitText("Jonas Müller");
+    clerk.show("task-find");
+    clerk.find("#buyers tr:has-text('Fri,') a").click();
+    press("Move or give back seats");
+    field("Move to other seats").check();
+    clerk.awaitMap().find("office-correction .house").scrollIntoViewIfNeeded();
+    clerk.clickSeat("S-C-3");
+    clerk.clickSeat("S-C-4");
+    clerk.awaitText("row C, seats 3 and 4");
+    clerk.show("task-move");
+    press("Change the order");
+
+    clerk.awaitText(season.muellers() + " is changed.");
+    assertThat(Stream.of("S-A-1", "S-A-2", "S-C-3", "S-C-4").map(season.friday()::status))
+        .containsExactly("free", "free", "booked", "booked");
+    clerk.assertContent();
+  }
+
+  @Test
+  void shouldCallOffSaturday() {
+    follow("The Tempest Sat");
+    follow("Call off…");
+    press("Call off…");
+    clerk.awaitText("Call The Tempest · Sat,");
+    press("Call it off");
+
+    Until.holds("its seats are free", () -> season.saturday().status("S-B-1").equals("free"));
+    assertThat(season.friday().status("S-A-1")).isEqualTo("booked");
+    follow("Events");
+    clerk.find("tr:has-text('Sat,')").getByText("Called off").waitFor();
+  }
+
+  @Test
+  void shouldGiveBackOneOfThreeTicketsInCash() {
+    follow("The Tempest Fri");
+    follow("Counter");
+    press("Open");
+    field("Places").fill("3");
+    press("Best available");
+    press("To pay: €135.00");
+    field("Buyer’s name").fill("Ole Berg");
+    press("Cash");
+    Until.holds(
+        "his name is kept",
+        () -> house.post("/v1/people/search", "{'text':'Berg'}").contains("Ole"));
+
+    field("Find an order").fill("Berg");
+    press("Find");
+    press("Move or give back seats");
+    clerk.find("[name=returned]").last().check();
+    clerk.awaitText("€45.00 goes back to the buyer.");
+    clerk.show("task-give-back");
+    press("Change the order");
+    press("Returned in cash");
+
+    clerk.awaitText("was returned.");
+    JsonObject till = new JsonObject(house.get("/v1/tills")).getJsonArray("items").getJsonObject(0);
+    assertThat(till.getLong("expected")).isEqualTo(9000);
+    clerk.assertContent();
+  }
+
+  @Test
+  void shouldCopyTheShowToNextSeasonWithoutAnnouncingIt() {
+    follow("The Tempest Fri");
+    follow("Copy…");
+    field("First day").fill(season.day().plusYears(1).toString());
+    press("Add 1 date");
+
+    clerk.find("office-dates li a").click();
+    clerk.find(".head").getByText("Draft").waitFor();
+    String year = String.valueOf(season.day().getYear() + 1);
+    assertThat(clerk.find(".head h1").textContent()).contains("The Tempest", year, "19:30");
+    assertThat(house.get("/shows")).contains("The Tempest").doesNotContain(", " + year);
+  }
+
+  @Test
+  void shouldHandTheAccountantTheMonth() throws IOException {
+    follow("Money");
+    clerk.awaitText("Card online");
+
+    assertThat(clerk.downloadSheet("text=Save for Excel").toString())
+        .contains("The Tempest", "Card online", "186");
+    assertThat(ReadPaper.of(clerk.page().pdf()).sheets()).hasSize(1);
+    clerk.assertContent();
+  }
+}

@@ -1,0 +1,148 @@
+package io.seatkeeper.systemtests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.options.ReducedMotion;
+import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.systemtests.PageVisitor.Look;
+import io.seatkeeper.testsupport.Chromium;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The way through the box office: what is missing, what is not saved, and where old links lead. */
+@Tag("slow")
+class OfficePathTest {
+  @AutoClose private static Chromium chromium;
+  private static Browser browser;
+
+  @TempDir private Path folder;
+  @AutoClose private RunningHouse house;
+  private SmallSeason season;
+
+  @BeforeAll
+  static void start() {
+    chromium = new Chromium();
+    browser = chromium.launch();
+  }
+
+  @BeforeEach
+  void open() throws IOException {
+    house = new RunningHouse(folder.resolve("house"), Mode.TEST);
+    season = SmallSeason.in(house);
+  }
+
+  private BoxOfficeClerk enter(Look look) {
+    return new BoxOfficeClerk(browser, look, house).logIn();
+  }
+
+  @Test
+  void shouldWarnBeforeAShowWithoutDateAndPriceGoesOnSale() {
+    SmallShow draft = season.friday().later();
+    try (BoxOfficeClerk clerk = enter(Look.PHONE).go("event/" + draft.key() + "/sale")) {
+      clerk.click("#open");
+
+      clerk.find("dialog[open]").getByText("The show has no date.").waitFor();
+      clerk.find("dialog[open]").getByText("There are no prices").waitFor();
+      clerk.show("path-warning");
+      assertThat(house.get(draft.path("/sale"))).contains("\"draft\"");
+      clerk.click("#sell-anyway");
+      clerk.awaitText("everybody can buy now");
+    }
+  }
+
+  @Test
+  void shouldSaveWhatWasTypedWhenItLeadsOn() {
+    SmallShow draft = season.friday().later();
+    try (BoxOfficeClerk clerk = enter(Look.LIGHT).go("event/" + draft.key())) {
+      clerk.awaitText("The show has no date.");
+      clerk.show("path-show");
+      clerk.fill("#starts", season.day() + "T20:00");
+      clerk.click("#onward");
+
+      clerk.awaitText("Step 2 of 4");
+      assertThat(house.get(draft.path("/show"))).contains("startsAt");
+    }
+  }
+
+  @Test
+  void shouldAskBeforeUnsavedWorkGoes() {
+    try (BoxOfficeClerk clerk = enter(Look.DARK).go("event/tempest/show")) {
+      clerk.fill("#subtitle", "A romance");
+      clerk.click(".tabs a:text-is('Orders')");
+      clerk.click("#stay");
+      assertThat(clerk.find("#subtitle").inputValue()).isEqualTo("A romance");
+
+      clerk.click(".tabs a:text-is('Orders')");
+      clerk.click("#leave-unsaved");
+      clerk.awaitText("Eva Müller");
+    }
+  }
+
+  @Test
+  void shouldListOrdersByNameTheNewestFirst() {
+    try (BoxOfficeClerk clerk = enter(Look.DARK).go("event/tempest/orders")) {
+      clerk.awaitText("Eva Müller");
+
+      assertThat(clerk.find(".orders tbody").innerText())
+          .containsSubsequence("Eva Müller", "row A, seats 1 and 2", "Ada Example");
+    }
+  }
+
+  /** The addresses are those of the release before, and the new ones. */
+  @ParameterizedTest
+  @CsvSource({"1440, 900, LIGHT", "1440, 900, DARK", "390, 844, LIGHT", "390, 844, DARK"})
+  @Timeout(300)
+  void shouldShowEveryPageWhole(int width, int height, ColorScheme scheme) {
+    List<String> pages =
+        List.of(
+            "=The Tempest",
+            "new=Describe your hall",
+            "find=Find an order",
+            "books=Card online",
+            "payments=No order waits",
+            "refunds=Nothing to return",
+            "profile=Who sells",
+            "connections=Outgoing server",
+            "keys=Add a key",
+            "texts=Search in texts",
+            "real=End the trial",
+            "event/tempest/live=Sold twice",
+            "event/tempest/orders=Eva Müller",
+            "event/tempest/orders/" + season.muellers() + "=Print tickets",
+            "event/tempest/till=Open a till",
+            "event/tempest/door=Still to come",
+            "event/tempest/show=Doors open",
+            "event/tempest/map=Reserved seats",
+            "event/tempest/prices=Ways to pay",
+            "event/tempest/sale=Announcement",
+            "event/tempest/codes=New code",
+            "event/tempest/room=Buyers go straight",
+            "event/tempest/rules=Tickets held at once",
+            "event/tempest/dates=Add dates",
+            "event/tempest/books=Card online",
+            "event/tempest/seat/S-A-1=To its order",
+            "event/tempest/end=Call the show off");
+    try (BoxOfficeClerk clerk = enter(new Look(width, height, 1, scheme, ReducedMotion.REDUCE))) {
+      for (String page : pages) {
+        String place = page.substring(0, page.indexOf('='));
+        clerk.go(place).awaitText(page.substring(place.length() + 1));
+
+        assertThat(clerk.find("main").innerText()).doesNotContain("S-A-", season.saturday().key());
+        clerk.show("%d-%s-%s".formatted(width, scheme, place.replace('/', '-')));
+      }
+      clerk.assertContent();
+    }
+  }
+}

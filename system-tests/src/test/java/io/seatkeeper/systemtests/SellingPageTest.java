@@ -1,0 +1,98 @@
+package io.seatkeeper.systemtests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.Media;
+import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.systemtests.PageVisitor.Look;
+import io.seatkeeper.testsupport.Chromium;
+import io.seatkeeper.testsupport.Until;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What an event's page tells buyers besides its seats. */
+@Tag("slow")
+class SellingPageTest {
+  @AutoClose private static Chromium chromium;
+  private static Browser browser;
+
+  @TempDir private Path folder;
+  @AutoClose private RunningHouse house;
+  private SmallSeason season;
+  @AutoClose private PageVisitor buyer;
+
+  @BeforeAll
+  static void start() {
+    chromium = new Chromium();
+    browser = chromium.launch();
+  }
+
+  @BeforeEach
+  void open() throws IOException {
+    house = new RunningHouse(folder.resolve("house"), Mode.TEST);
+    season = SmallSeason.in(house);
+    buyer = new PageVisitor(browser, Look.DARK).open(house.url("/e/tempest"));
+  }
+
+  @Test
+  void shouldLeadToTheOtherDates() {
+    Until.holds("it is listed", () -> house.get("/v1/events/tempest/show").contains("otherDates"));
+    buyer.open(house.url("/e/tempest")).find(".dates a").waitFor();
+    buyer.picture("selling-dates");
+    buyer.click(".dates a:has-text('Sat')");
+
+    buyer.page().waitForURL("**/e/" + season.saturday().key());
+  }
+
+  @Test
+  void shouldShowMarkdownAndLinksAndNoMarkup() {
+    buyer.click("#about");
+
+    Locator about = buyer.find("show-about dialog");
+    assertThat(about.locator("h2").textContent()).isEqualTo("A storm");
+    assertThat(about.locator("b").allTextContents()).containsExactly("music");
+    assertThat(about.locator("li").allTextContents()).containsExactly("Interval", "Bar");
+    assertThat(about.locator("a[target]").getAttribute("href"))
+        .isEqualTo("https://example.org/cast");
+    assertThat(about.textContent())
+        .contains("Harbour Theatre", "<b>No</b> [script](javascript:alert(1))");
+    buyer.picture("selling-about");
+  }
+
+  @Test
+  void shouldPrintWithoutButtons() {
+    buyer.page().emulateMedia(new Page.EmulateMediaOptions().setMedia(Media.PRINT));
+    buyer.picture("selling-print");
+
+    assertThat(buyer.find("button:visible").allTextContents())
+        .as("only the prices are left")
+        .allMatch(words -> words.contains("€"));
+    assertThat(buyer.find("#best").isVisible()).isFalse();
+  }
+
+  @Test
+  void shouldSayWhichSeatsTimedOutAndTakeThemAgain() {
+    house.patch("/v1/events/tempest", "{'settings':{'maxHoldMillis':3000}}");
+    buyer.open(house.url("/e/tempest"));
+    buyer.clickSeat("S-C-2");
+    buyer.click("#hold");
+    buyer.find("#lapsed").getByText("row C, seat 2").waitFor();
+    buyer.picture("selling-lapsed");
+    house.patch("/v1/events/tempest", "{'settings':{'maxHoldMillis':600000}}");
+    Until.holds("it is free", () -> season.friday().status("S-C-2").equals("free"));
+
+    buyer.click("#take-again");
+
+    buyer.find("#checkout").waitFor();
+    assertThat(season.friday().status("S-C-2")).isEqualTo("held");
+  }
+}
