@@ -5,13 +5,13 @@ import './language-choice.js';
 import './office-books.js';
 import './office-event.js';
 import './office-events.js';
+import './office-find.js';
 import './office-keys.js';
 import './office-texts.js';
 import './office-login.js';
 import './office-new-event.js';
 import './office-payments.js';
 import './office-refunds.js';
-import './order-search.js';
 import './setup-card-test.js';
 import './setup-connections.js';
 import './setup-profile.js';
@@ -19,9 +19,8 @@ import './setup-real.js';
 import { LaterModule } from './later-module.js';
 import { OfficeDesk } from './office-desk.js';
 import { OfficePart } from './office-part.js';
-import { eventPlace, placeHere, renderAreas, renderViews } from './office-places.js';
+import { placeHere, renderAreas, renderViews } from './office-places.js';
 import { office } from './office-style.js';
-import { eveningOf } from './order-table.js';
 import { textsOf } from './texts.js';
 import { dropUnsavedWork, hasUnsavedWork } from './unsaved-work.js';
 
@@ -44,7 +43,7 @@ export class BoxOffice extends OfficePart {
   };
 
   static styles = [office, css`
-    :host { min-height: 100dvh; display: grid; grid-template-rows: auto minmax(0, 1fr) auto; }
+    :host { min-height: 100dvh; display: grid; grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr); }
     header { display: flex; gap: 22px; align-items: center; min-height: 58px; padding: 8px 26px; background: var(--panel);
       box-shadow: 0 1px 0 var(--line); position: sticky; top: 0; z-index: 4; }
     .brand { display: flex; gap: 10px; align-items: center; font-weight: 680; letter-spacing: -.015em; color: var(--text); text-decoration: none; }
@@ -72,13 +71,13 @@ export class BoxOffice extends OfficePart {
     .skip:focus { transform: translate(-50%, 0); }
     @media (max-width: 1300px) { .wide { display: none; } }
     @media (max-width: 900px) {
-      header { position: static; gap: 6px; min-height: 48px; padding: 4px 10px; }
+      header { position: static; gap: 4px; min-height: 48px; padding: 4px 6px; }
       main { padding: 12px 14px 22px; }
       footer { padding: 0 14px 76px; }
       footer.drawing, header:has(nav) .brand { display: none; }
       .who { position: static; }
       header nav { flex: 1; min-width: 0; overflow-x: auto; }
-      header nav a { flex: 1 0 auto; padding: 10px 5px; text-align: center; font-size: 13.5px; white-space: nowrap; }
+      header nav a { flex: 1 0 auto; padding: 10px 3px; text-align: center; font-size: 13px; white-space: nowrap; }
       .mode { padding: 4px 5px; font-size: 10.5px; }
     }
     @media print { header, footer, .told, .skip { display: none; } main { padding: 0; } :host { display: block; } }
@@ -244,8 +243,7 @@ export class BoxOffice extends OfficePart {
       case 'texts':
         return html`<office-texts .desk=${this.desk}></office-texts>`;
       case 'find':
-        return html`<div class="stack"><h1>${text('area.orders')}</h1><order-search .desk=${this.desk}
-          @found=${({ detail }) => (location.hash = eventPlace(eveningOf(detail), 'orders', detail.order))}></order-search></div>`;
+        return html`<office-find .desk=${this.desk}></office-find>`;
       case 'books':
         return html`<office-books .desk=${this.desk}></office-books>`;
       case 'profile':

@@ -94,7 +94,7 @@ export class OfficeBooks extends OfficePart {
       <input id=${name} type="date" required .value=${this[name]} @change=${(/** @type {any} */ { target }) => (this[name] = target.value)}></label>`;
     return html`<div class="line"><h1 class="unseen">${text('title')}</h1>
       <label>${text('period')} <select id="month" @change=${(/** @type {any} */ { target }) => this.choose(target.value)}>
-        ${lastMonths().map((month) => html`<option value=${month}>${timeAt(`${month}-01`, 'UTC', { month: 'long', year: 'numeric' })}</option>`)}
+        ${lastMonths().map((month) => html`<option value=${month} ?selected=${month === this.month}>${timeAt(`${month}-01`, 'UTC', { month: 'long', year: 'numeric' })}</option>`)}
         <option value="">${text('otherDays')}</option></select></label>
       ${this.month ? nothing : html`${day('from', text('from'))} ${day('until', text('until'))}`}</div>`;
   }

@@ -180,7 +180,7 @@ async function once(method, path, headers, body, own, patienceMillis = TRY_MILLI
   } catch {
     return { again: true, askedMillis: 0, refusal: new OfficeRefusal(0, { detail: text('unreachable') }) };
   }
-  own.learn(method, response, content);
+  own.learn(method, response, response.ok ? null : content);
   if (response.ok) {
     return { answer: content };
   }

@@ -24,7 +24,13 @@ export class OfficeEvents extends OfficePart {
     tr.over th { padding-top: 22px; font-size: 14px; color: var(--text); }
     td a span { display: block; color: var(--text); font-weight: 500; }
     td small { display: block; color: var(--muted); font-size: 12.5px; }
-    @media (max-width: 640px) { .wide, .part { display: none; } th, td { padding: 9px 6px; } th, th.number { white-space: normal; } }
+    @media (max-width: 640px) {
+      .wide, .part, thead { display: none; }
+      tbody tr { display: grid; grid-template-columns: auto 1fr auto; gap: 6px 12px; align-items: center; padding: 10px 0; border-bottom: 1px solid var(--line); }
+      tbody tr:last-child { border-bottom: 0; }
+      tbody :is(td, th) { padding: 0; border: 0; }
+      tbody tr > :first-child { grid-column: 1 / -1; }
+    }
   `];
 
   constructor() {

@@ -41,7 +41,7 @@ export class OfficeMap extends OfficePart {
     .view button { pointer-events: auto; min-height: 38px; min-width: 38px; padding: 0 12px; background: var(--panel); box-shadow: 0 0 0 1px var(--line); }
     .view button[aria-pressed='true'] { background: var(--accent); color: var(--accent-text); }
     .switch { display: flex; flex-wrap: wrap; gap: 3px; padding: 4px; border-radius: 12px; background: var(--raised); }
-    .switch button { flex: 1 0 auto; min-height: 36px; padding: 0 6px; background: none; color: var(--muted); font-size: 13.5px; border-radius: 9px; }
+    .switch button { flex: 1 0 26%; min-height: 36px; padding: 0 6px; background: none; color: var(--muted); font-size: 13.5px; border-radius: 9px; }
     .switch button[aria-pressed='true'] { background: var(--panel); color: var(--text); box-shadow: 0 0 0 1px var(--line); }
     .chosen .fields { grid-template-columns: 1fr 1fr; gap: 10px; }
     .chosen { font-size: 14.5px; }

@@ -225,9 +225,9 @@ export class OfficeOrder extends OfficePart {
           ${this.renderAdjusted(order, price)}
           <tr><td colspan="2">${text('total')}</td><td class="wide" colspan="3"></td><td class="number">${price(order.total)}</td></tr></tfoot></table></div>
       <dl><dt>${text('opened')}</dt><dd>${when(order.openedAt, this.zone)}</dd><dt>${text('lastChange')}</dt><dd>${when(order.changedAt, this.zone)}</dd>
-        ${order.buyer ? html`<dt>${text('buyer')}</dt><dd><code>${order.buyer}</code></dd>` : nothing}
+        ${order.buyer && !order.buyer.startsWith('token:') ? html`<dt>${text('buyer')}</dt><dd><code>${order.buyer}</code></dd>` : nothing}
         ${order.payment ? html`<dt>${text('payment')}</dt><dd>${paymentName(order.payment)}</dd>` : nothing}
-        ${(order.paymentsDue ?? []).map(({ payment, amount }) => html`<dt>${text('toBeReturned')}</dt><dd>${order.paymentsDue.length > 1 ? text('ofPayment', { amount: price(amount), payment }) : price(amount)}</dd>`)}
+        ${(order.paymentsDue ?? []).map(({ payment, amount }) => html`<dt>${text('toBeReturned')}</dt><dd>${order.paymentsDue.length > 1 || payment !== order.payment ? text('ofPayment', { amount: price(amount), payment }) : price(amount)}</dd>`)}
         ${(order.refunds ?? []).map(({ refund, amount }) => html`<dt>${text('refund')}</dt><dd>${price(amount)}: ${paymentName(refund)}</dd>`)}
         ${(order.failedRefunds ?? []).map((refund) => html`<dt>${text('refund')}</dt><dd class="failed">${text('cameBack')}: <code>${refund}</code></dd>`)}
         ${order.corrected ? this.renderCorrected(order.corrected, price) : nothing}

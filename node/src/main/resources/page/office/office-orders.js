@@ -74,7 +74,7 @@ export class OfficeOrders extends OfficePart {
         <div class="line ends"><h2>${text('title')}</h2><div class="line">
           <label>${text('state')} <select id="state" @change=${this.filter}><option value="">${text('all')}</option>
             ${ORDER_STATES.map((state) => html`<option value=${state} ?selected=${state === this.state}>${orderWords(state).word}</option>`)}</select></label>
-          <a class="button small" href="${eventPath(this.event, 'orders.xlsx')}" download="${this.event}-orders.xlsx">${text('spreadsheet')}</a></div></div>
+          <a class="button low" href="${eventPath(this.event, 'orders.xlsx')}" download="${this.event}-orders.xlsx">${text('spreadsheet')}</a></div></div>
         ${this.renderList()}</section></div>`;
   }
 

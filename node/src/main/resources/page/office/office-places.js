@@ -80,6 +80,6 @@ export function renderAreas({ view }, role) {
 export function renderViews({ view }, role) {
   const area = areaOf(view);
   const views = viewsOf(area, role);
-  return views.length < 2 ? nothing : html`<nav class="tabs" aria-label=${text(`area.${area}`)}>${views.map((one) => html`
+  return views.length < 2 ? nothing : html`<nav class="tabs views" aria-label=${text(`area.${area}`)}>${views.map((one) => html`
     <a href=${addressOf(one)} aria-current=${(BELOW[view] ?? view) === one ? 'page' : nothing}>${text(`place.${one}`)}</a>`)}</nav>`;
 }

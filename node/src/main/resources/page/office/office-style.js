@@ -84,10 +84,12 @@ export const office = css`
   dl { display: grid; grid-template-columns: auto 1fr; gap: 7px 18px; margin: 0; font-size: 14.5px; }
   dt { color: var(--muted); }
   dd { margin: 0; overflow-wrap: anywhere; }
-  dialog { border: 0; border-radius: 18px; padding: 26px; max-width: 440px; background: var(--panel); color: var(--text); box-shadow: var(--shadow); }
+  dialog { border: 0; border-radius: 18px; padding: 26px; max-width: min(440px, 100vw - 24px); background: var(--panel); color: var(--text); box-shadow: var(--shadow); }
   dialog::backdrop { background: #000a; }
   @media (max-width: 640px) {
     .card { padding: 16px; }
+    .tabs.views { flex-wrap: wrap; }
+    .tabs.views a { padding: 9px 8px; font-size: 13.5px; }
     th, td { padding: 9px 10px; }
   }
   @media (pointer: coarse) { button.small, .button.small { min-height: 44px; } input, select, textarea { font-size: 16px; } }

@@ -25,6 +25,12 @@ export const sheetStyle = css`
   .sums { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(400px, 100%), 1fr)); gap: 16px; align-items: start; }
   th, td { padding: 8px 10px; }
   tfoot td { border-top: 2px solid var(--line-strong); font-weight: 680; }
+  /* A phone has room for what was sold, and for how much. */
+  @media screen and (max-width: 640px) {
+    th, td { padding: 8px 5px; }
+    .many :is(th, td):is(:nth-child(4), :nth-child(n + 6):nth-child(-n + 9), :nth-child(11)) { display: none; }
+    th { white-space: normal; }
+  }
   @media print {
     .stack, .sums { gap: 8pt; }
     .sums { grid-template-columns: 2fr 3fr; }
@@ -43,7 +49,7 @@ export const sheetStyle = css`
  */
 function table(heads, words, rows, total) {
   const cells = (/** @type {string[]} */ row) => html`<tr>${row.map((cell, at) => html`<td class=${at < words ? '' : 'number'}>${cell}</td>`)}</tr>`;
-  return html`<div class="card"><div class="scroll" tabindex="0" role="region" aria-label=${heads[0]}><table>
+  return html`<div class="card"><div class="scroll" tabindex="0" role="region" aria-label=${heads[0]}><table class=${words > 2 && total ? 'many' : ''}>
     <thead><tr>${heads.map((head, at) => html`<th class=${at < words ? '' : 'number'}>${head}</th>`)}</tr></thead>
     <tbody>${rows.map(cells)}</tbody>${total ? html`<tfoot>${cells(total)}</tfoot>` : nothing}</table></div></div>`;
 }

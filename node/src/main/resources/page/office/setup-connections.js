@@ -1,5 +1,6 @@
 // @ts-check
 import { css, html, nothing } from 'lit';
+import { keyed } from 'lit/directives/keyed.js';
 import { timeAt } from './formats.js';
 import { OfficePart, pill } from './office-part.js';
 import { office } from './office-style.js';
@@ -31,6 +32,8 @@ export class SetupConnections extends OfficePart {
     /** @type {Connections | null} */
     this.state = null;
     this.changes = 0;
+    /** Secrets that were saved leave their fields. */
+    this.cardsSaved = 0;
     this.addEventListener('connected', (event) => this.take(/** @type {CustomEvent} */ (event).detail));
   }
 
@@ -59,7 +62,7 @@ export class SetupConnections extends OfficePart {
     const form = /** @type {HTMLFormElement} */ (submit.target);
     return this.attempt(async () => {
       this.take(await this.desk.put(`${PATH}/${what}`, body(new FormData(form))));
-      form.querySelectorAll('input[type=password]').forEach((field) => (/** @type {HTMLInputElement} */ (field).value = ''));
+      this.cardsSaved += what === 'cards' ? 1 : 0;
       this.say(text('saved'));
     });
   }
@@ -101,8 +104,8 @@ export class SetupConnections extends OfficePart {
    */
   renderCards({ cards: { setBy, publishable }, address }, live) {
     const kind = live ? 'live' : 'test';
-    const secret = (/** @type {string} */ name, /** @type {string} */ begins) => html`<input name=${name} id=${name} type="password" ?required=${name === 'secret'}
-      maxlength="254" autocomplete="off" placeholder="${begins}…">`;
+    const secret = (/** @type {string} */ name, /** @type {string} */ begins) => keyed(this.cardsSaved, html`<input name=${name} id=${name} type="password" ?required=${name === 'secret'}
+      maxlength="254" autocomplete="off" placeholder="${begins}…">`);
     return html`<form class="card stack work" id="cards" @submit=${(/** @type {Event} */ submit) => this.save(submit, 'cards', (form) => Object.fromEntries(form))}>
       <div class="line ends"><h2>${text('cards')}</h2>${renderSet(setBy)}</div>
       ${setBy === 'configuration' ? nothing : html`<p class="hint">${live ? text('cardsHint') : text('cardsInTrial')} ${setBy === 'owner' ? text('cardsKept') : ''}</p>

@@ -61,7 +61,7 @@ export class TillSale extends OfficePart {
     this.sold = null;
     /** The change that the last buyer gets back. */
     this.given = 0;
-    /** The prices of the code that this buyer has brought. @type {any} */
+    /** The code that this buyer has brought, and its prices. @type {{typed: string, prices: object} | null} */
     this.coded = null;
     /** Booking fees are for those who buy online, unless the clerk says otherwise. */
     this.withFees = false;
@@ -82,7 +82,7 @@ export class TillSale extends OfficePart {
   /** @param {Map<string, unknown>} changed */
   willUpdate(changed) {
     if (this.prices && ['prices', 'coded', 'withFees'].some((name) => changed.has(name))) {
-      this.choice?.takeAllPrices({ ...this.coded ?? this.prices, ...(this.withoutFees && { feePerTicket: 0, feePerOrder: 0 }) });
+      this.choice?.takeAllPrices({ ...this.coded?.prices ?? this.prices, ...(this.withoutFees && { feePerTicket: 0, feePerOrder: 0 }) });
     }
   }
 
@@ -103,7 +103,7 @@ export class TillSale extends OfficePart {
   useCode(event) {
     event.preventDefault();
     const code = this.typed('code');
-    return this.attempt(async () => (this.coded = code ? await this.desk.post(eventPath(this.event, 'prices'), { code }) : null));
+    return this.attempt(async () => (this.coded = code ? { typed: code, prices: await this.desk.post(eventPath(this.event, 'prices'), { code }) } : null));
   }
 
   /** @param {CustomEvent} event */
@@ -144,7 +144,7 @@ export class TillSale extends OfficePart {
 
   toPay() {
     return this.attempt(async () => {
-      this.order = await this.sale?.order(/** @type {OfficeChoice} */ (this.choice), { code: this.coded?.code.code ?? '', withoutFees: this.withoutFees }) ?? null;
+      this.order = await this.sale?.order(/** @type {OfficeChoice} */ (this.choice), { code: this.coded?.typed ?? '', withoutFees: this.withoutFees }) ?? null;
     });
   }
 
@@ -225,7 +225,7 @@ export class TillSale extends OfficePart {
           <select @change=${(/** @type {any} */ { target }) => { otherTypes.set(nameOf(category, type), Number(target.value)); choice.tell(); }}>
             ${Array.from({ length: most + 1 }, (_, count) => html`<option value=${count} .selected=${count === quantity}>${count}</option>`)}</select></label>`)}</div>
       ${this.prices?.takesCodes ? html`<form class="line" @submit=${this.useCode}><label class="grow">${text('till.code')}
-          <input id="code" maxlength="64" autocomplete="off" spellcheck="false" .value=${this.coded?.code.code ?? ''}></label>
+          <input id="code" maxlength="64" autocomplete="off" spellcheck="false" .value=${this.coded?.typed ?? ''}></label>
         <button class="plain low" id="use-code" ?disabled=${this.busy}>${text('till.useCode')}</button></form>` : nothing}
       ${this.hasFees ? html`<label class="check"><input type="checkbox" id="with-fees" .checked=${this.withFees}
         @change=${(/** @type {any} */ { target }) => (this.withFees = target.checked)}> ${text('till.withFees')}</label>` : nothing}

@@ -30,6 +30,7 @@ public final class Golden {
           ", code=OrderCode[code=, mostOrders=0, percent=0, amount=0, ticketTypes=[]]",
           ", draft=false",
           ", over=false",
+          ", withoutFees=false",
           ", evenSecond=false",
           ", taken=0",
           ", role=OWNER",

@@ -119,7 +119,7 @@ class BoxOfficeCorrectionTest {
     clerk.click("#moving");
     clerk.awaitMap().find("seatkeeper-map").scrollIntoViewIfNeeded();
     clerk.clickSeat("S-C-3");
-    clerk.find("#new-seats").getByText("S-C-3").waitFor();
+    clerk.find("#new-seats").getByText("row C, seat 3").waitFor();
     clerk.find("#outcome").getByText("The buyer still has to pay €10.00.").waitFor();
     clerk.click("#correct");
     clerk.awaitText(order + " is changed. €10.00 is still to be paid.");

@@ -48,7 +48,7 @@ class BoxOfficeHistoryTest {
       clerk.awaitText(order + " is cancelled");
 
       clerk.find("office-order #history").getByText("till-2").first().waitFor();
-      clerk.find("office-order #history").getByText("S-A-1").first().click();
+      clerk.find("office-order #history").getByText("row A, seat 1").first().click();
       clerk.find("office-seat #history").getByText("till-2").first().waitFor();
 
       clerk.go("event/evening/seat");

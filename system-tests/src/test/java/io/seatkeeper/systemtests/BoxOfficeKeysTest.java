@@ -74,7 +74,8 @@ class BoxOfficeKeysTest {
 
   @Test
   void shouldShowANewKeyOnce() {
-    clerk.logIn().click("text=Keys");
+    clerk.logIn().click("text=Settings");
+    clerk.click("text=Staff");
     clerk.find("#key-secret").getByText("In use here").waitFor();
     clerk.fill("#name", "till");
     clerk.page().keyboard().press("Enter");

@@ -62,16 +62,17 @@ class BoxOfficeLanguageTest {
       clerk.awaitText("Diesen Schlüssel hat hier niemand.");
       clerk.page().getByLabel("Geheimer Schlüssel").fill(house.secretKey());
       named(clerk, AriaRole.BUTTON, "Anmelden").click();
-      named(clerk, AriaRole.LINK, "A small show").click();
+      clerk.click("office-events td >> text=A small show");
 
+      clerk.click("#more");
       named(clerk, AriaRole.LINK, "Preise").click();
       clerk.fill("[aria-label='Stalls, Adult']", "72,50");
       named(clerk, AriaRole.BUTTON, "Preise speichern").click();
       clerk.awaitText("Gespeichert. Neue Bestellungen kosten so viel");
-      named(clerk, AriaRole.LINK, "Saalplan").click();
+      named(clerk, AriaRole.LINK, "Saal").click();
       clerk.awaitMap();
       named(clerk, AriaRole.BUTTON, "Verkaufen").click();
-      clerk.page().getByLabel("Nach Bezeichnung hinzufügen").fill("S-A-1");
+      clerk.page().getByLabel("Nach Namen hinzufügen").fill("S-A-1");
       named(clerk, AriaRole.BUTTON, "Hinzufügen").click();
       clerk.awaitText("1 Platz ausgewählt");
       clerk.awaitText("74,00 €");
@@ -107,14 +108,14 @@ class BoxOfficeLanguageTest {
   void shouldStayWhereSomebodyChoosesAnotherLanguage() {
     try (BoxOfficeClerk clerk = reading("en", Look.DARK)) {
       clerk.logIn().go("event/show/orders");
-      clerk.awaitText("Find an order by reference, name or email");
+      clerk.awaitText("Find an order by name, email or reference");
       clerk.find("language-choice select").selectOption("fr");
 
-      clerk.awaitText("Trouver une commande par référence, nom ou e-mail");
+      clerk.awaitText("Chercher par nom, e-mail ou référence");
 
       assertThat(clerk.page().url()).isEqualTo(house.url("/admin#/event/show/orders"));
       clerk.page().reload();
-      clerk.awaitText("Trouver une commande par référence, nom ou e-mail");
+      clerk.awaitText("Chercher par nom, e-mail ou référence");
       clerk.assertContent();
     }
   }

@@ -65,7 +65,7 @@ class BoxOfficeOrdersTest {
     clerk.logIn().go("event/" + show.key() + "/map").awaitMap();
     clerk.click("#tool-sell");
     clerk.find("#add-category").selectOption(new SelectOption().setLabel(SmallHall.FLOOR));
-    clerk.awaitText("1 object chosen");
+    clerk.awaitText("1 place chosen");
     AtomicInteger losses = new AtomicInteger(ANSWERS_LOST);
     clerk
         .page()
@@ -80,7 +80,7 @@ class BoxOfficeOrdersTest {
               }
             });
     clerk.click("#sell");
-    clerk.awaitText("The node cannot be reached.");
+    clerk.awaitText("The server cannot be reached.");
 
     clerk.click("#sell");
     clerk.find("#sold").waitFor();
@@ -102,7 +102,7 @@ class BoxOfficeOrdersTest {
     clerk.find("#history").getByText("Sold").waitFor();
     clerk.find("#seat #release").waitFor();
     clerk.find("#seat").getByText("by-telephone").click();
-    clerk.awaitText("Booked without a payment through the node");
+    clerk.awaitText("Booked without an order");
     clerk.find("office-order #history").getByText("Sold").waitFor();
     clerk.click("#release");
     clerk.awaitText("The seats of by-telephone are free again.");
@@ -195,7 +195,7 @@ class BoxOfficeOrdersTest {
             "Order: Refund due",
             "Released",
             "Order: Paid",
-            "Order: Confirmed",
+            "Order: Payment in progress",
             "Sold",
             "Order: Open");
 
@@ -204,6 +204,7 @@ class BoxOfficeOrdersTest {
     clerk.click("#cancel");
     clerk.click("#cancel-only");
     clerk.find("#order .pill").getByText("Refund due").waitFor();
+    clerk.click("header >> text=Money");
     clerk.click("text=Refunds due");
     clerk.find("office-refunds").getByText(late).click();
     clerk.click("#refund");
@@ -220,7 +221,7 @@ class BoxOfficeOrdersTest {
     show.putOnSale();
     show.setPrices(6500);
     String order = show.buy("S-A-1");
-    clerk.logIn().go("event/" + show.key() + "/rules");
+    clerk.logIn().go("event/" + show.key() + "/end");
 
     clerk.click("#delete");
     clerk.awaitText("It is on sale. Pause the sale first.");
@@ -242,13 +243,13 @@ class BoxOfficeOrdersTest {
   @Test
   void shouldBringADeletedEventBack() {
     show.putOnSale();
-    clerk.logIn().go("event/" + show.key() + "/rules");
+    clerk.logIn().go("event/" + show.key() + "/end");
     clerk.click("#delete");
     clerk.click("#delete-now");
 
     clerk.go("events");
     clerk.find("#deleted-events").getByText("Bring back").click();
-    clerk.awaitText(show.key() + " is back. Its sale is paused.");
+    clerk.awaitText("A small show is back. Its sale is paused.");
 
     assertThat(show.status("S-A-1")).isEqualTo("free");
     clerk.assertContent(404);
@@ -341,7 +342,7 @@ class BoxOfficeOrdersTest {
 
     assertThat(show.status("S-B-3")).isEqualTo("booked");
     clerk.click("#release");
-    clerk.awaitText("S-B-3 is free again.");
+    clerk.awaitText("row B, seat 3 is free again.");
     assertThat(show.status("S-B-3")).isEqualTo("free");
     clerk.assertContent(409);
   }
@@ -354,9 +355,9 @@ class BoxOfficeOrdersTest {
 
     String seats = "event/" + show.key() + "/seat/";
     clerk.overtake(seats + "S-B-1", "/objects/S-B-1", seats + "S-B-2", "#seat");
-    assertThat(clerk.find("#seat h2").innerText()).isEqualTo("S-B-2");
+    assertThat(clerk.find("#seat h2").innerText()).isEqualTo("Section S, row B, seat 2");
     clerk.click("#release");
-    clerk.awaitText("S-B-2 is free again.");
+    clerk.awaitText("row B, seat 2 is free again.");
 
     assertThat(show.status("S-B-1")).isEqualTo("booked");
     assertThat(show.status("S-B-2")).isEqualTo("free");

@@ -67,6 +67,7 @@ class BoxOfficePicturesTest {
     house.putOnSale("parade", "Midnight Parade", Arena.drawing(), "'purchaseLimit':8");
     house.post("/v1/events", "{'key':'gala','chart':'parade','name':'Gala Night','draft':true}");
     house.put(EVENT + "/prices", prices());
+    house.put(EVENT + "/show", "{'startsAt':'2099-03-06T19:00:00Z','timeZone':'Europe/Zurich'}");
     sell();
     paid = buy("109-C-4", "109-C-5");
     cancelled = buy("109-D-4", "109-D-5");
@@ -161,8 +162,6 @@ class BoxOfficePicturesTest {
       clerk.fill("#opens", "2099-12-01T10:00");
       clerk.click("#add-window");
       clerk.show("office-sale");
-      clerk.click("#close");
-      clerk.show("office-closing");
       clerk.assertContent(422);
     }
   }
@@ -181,7 +180,10 @@ class BoxOfficePicturesTest {
       clerk.click("#pause");
       clerk.find("#resume").waitFor();
       clerk.show("office-paused");
-      clerk.click("#undo");
+      clerk.click("#close");
+      clerk.show("office-closing");
+      clerk.click("text=Keep it as it is");
+      clerk.click("#resume");
       clerk.find("#pause").waitFor();
       clerk.go("event/parade/rules");
       clerk.find("#save").waitFor();
@@ -201,11 +203,11 @@ class BoxOfficePicturesTest {
       clerk.find("#add-section").selectOption(new SelectOption().setLabel("108"));
       clerk.fill("#channel", "fanclub");
       clerk.click("#give");
-      clerk.awaitText("of channel fanclub now.");
+      clerk.awaitText("reserved for fanclub now.");
       clerk.find("#add-section").selectOption(new SelectOption().setLabel("110"));
       clerk.fill("#channel", "sponsor");
       clerk.click("#give");
-      clerk.awaitText("of channel sponsor now.");
+      clerk.awaitText("reserved for sponsor now.");
       clerk.show("office-map");
 
       clerk.click("#tool-block");

@@ -52,6 +52,7 @@ class BoxOfficeSaleTest {
   void shouldStopEverybodyAndLetTheShopGoOnFirst() {
     clerk.logIn().go("event/" + show.key() + "/sale");
 
+    clerk.click("#pause");
     clerk.click("#stop");
     clerk.awaitText("Stopped for everybody");
     assertThat(sale().getBoolean("stopped")).isTrue();
@@ -59,7 +60,7 @@ class BoxOfficeSaleTest {
     clerk.find("#stop").waitFor();
     assertThat(sale().getString("state")).isEqualTo("paused");
     clerk.click("#stop");
-    clerk.click("#go-on");
+    clerk.click("#resume");
     clerk.awaitText("Everybody can buy.");
 
     assertThat(sale().getBoolean("stopped")).isFalse();
@@ -72,7 +73,7 @@ class BoxOfficeSaleTest {
 
     clerk.logIn().go("");
 
-    clerk.find("tr:has-text('" + show.key() + "') .pill:has-text('Stopped')").waitFor();
+    clerk.find("tr:has([href$='/" + show.key() + "']) .pill:has-text('Stopped')").waitFor();
   }
 
   @Test
@@ -97,9 +98,9 @@ class BoxOfficeSaleTest {
     clerk.fill("#reason", "Camera");
     clerk.click("#block");
 
-    clerk.awaitText("2 objects blocked: Camera.");
+    clerk.awaitText("2 places blocked: Camera.");
     assertThat(clerk.find(".noted").textContent())
-        .isEqualTo("S-A-2: It is ordered, and sold when the order is paid.");
+        .isEqualTo("Section S, row A, seat 2: It is ordered, and sold when the order is paid.");
     clerk.assertContent();
   }
 

@@ -64,10 +64,11 @@ class BoxOfficeTest {
     uploadTheDrawing();
     createTheEvent();
     priceTheTickets();
-    clerk.click("text=Sale");
+    clerk.click("#onward");
     clerk.find("#open").waitFor();
     assertThat(clerk.find(".told").count()).as("what was said of the prices").isZero();
     clerk.click("#open");
+    clerk.click("#sell-anyway");
     clerk.awaitText("On sale: everybody can buy now.");
 
     String order = show.buy("S-A-1");
@@ -239,6 +240,7 @@ class BoxOfficeTest {
     clerk.find("fieldset input").nth(2).fill("2099-06-01T10:00");
     clerk.find("fieldset input").nth(3).fill("2099-06-30T10:00");
     clerk.click("#announce");
+    clerk.click("#sell-anyway");
     clerk.awaitText("Announced: on sale from");
 
     JsonObject sale = new JsonObject(house.get(show.path("/sale")));
@@ -247,6 +249,7 @@ class BoxOfficeTest {
     assertThat(sale.getJsonArray("presales").getJsonObject(0).getString("channel"))
         .isEqualTo("fanclub");
 
+    clerk.click("#pause");
     clerk.click("#close");
     clerk.click("#close-now");
     clerk.awaitText("The sale is closed.");
@@ -265,11 +268,11 @@ class BoxOfficeTest {
     clerk.click("#box");
     clerk.dragBox("S-B-1", "S-C-4");
     clerk.find("#add-category").selectOption(new SelectOption().setLabel("Floor"));
-    clerk.awaitText("9 objects chosen");
+    clerk.awaitText("9 places chosen");
     clerk.fill("#channel", "fanclub");
     clerk.find("[id^=share-]").fill("20");
     clerk.click("#give");
-    clerk.awaitText("9 objects of channel fanclub now.");
+    clerk.awaitText("9 places are reserved for fanclub now.");
 
     clerk.click("#tool-sell");
     clerk.click("#box");
@@ -283,7 +286,7 @@ class BoxOfficeTest {
     clerk.clickSeat("S-A-5");
     clerk.clickSeat("S-A-2");
     clerk.find("#add-category").selectOption(new SelectOption().setLabel("Floor"));
-    clerk.awaitText("2 chosen objects stay as they are");
+    clerk.awaitText("2 chosen places stay as they are");
     clerk.click("#release");
     clerk.awaitStatus("S-A-5", "free");
 
@@ -302,7 +305,7 @@ class BoxOfficeTest {
     clerk.clickSeat("S-A-3");
     clerk.fill("#reason", "Camera");
     clerk.click("#block");
-    clerk.awaitText("2 objects blocked: Camera.");
+    clerk.awaitText("2 places blocked: Camera.");
   }
 
   @Test
@@ -412,11 +415,11 @@ class BoxOfficeTest {
     clerk.click("#tool-block");
     clerk.fill("#add-label", "S-A-1\nS-A-2");
     clerk.page().keyboard().press("Enter");
-    clerk.awaitText("2 objects chosen");
+    clerk.awaitText("2 places chosen");
     clerk.fill("#add-label", "s-a-3, S\u2013A\u20134, S-Z-9");
     clerk.page().keyboard().press("Enter");
-    clerk.awaitText("4 objects chosen");
-    clerk.awaitText("There is no S-Z-9 in this house.");
+    clerk.awaitText("4 places chosen");
+    clerk.awaitText("There is no S-Z-9 in this hall.");
 
     assertThat(clerk.find("#add-label").inputValue()).isEqualTo("S-Z-9");
   }
@@ -441,11 +444,11 @@ class BoxOfficeTest {
     clerk.find("#add-label").focus();
     clerk.page().keyboard().type("S-B-6");
     clerk.page().keyboard().press("Enter");
-    clerk.awaitText("1 object chosen");
+    clerk.awaitText("1 place chosen");
     clerk.find("seatkeeper-map").focus();
     clerk.page().keyboard().press("ArrowRight");
     clerk.page().keyboard().press("Enter");
-    clerk.awaitText("2 objects chosen");
+    clerk.awaitText("2 places chosen");
     clerk.find("#sell").focus();
     clerk.page().keyboard().press("Enter");
     clerk.find("#sold").waitFor();

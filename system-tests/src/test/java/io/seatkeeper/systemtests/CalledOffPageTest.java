@@ -43,7 +43,7 @@ class CalledOffPageTest {
       buyer.click("a.order");
       buyer.awaitText("The seats are yours, and the order is paid.");
 
-      clerk.logIn().go("event/" + show.event() + "/rules").click("#call-off");
+      clerk.logIn().go("event/" + show.event() + "/end").click("#call-off");
       clerk.fill("office-calloff textarea", "The company is ill.\nWe are sorry.");
       Accessibility.assertWell(clerk.page(), "a show to be called off");
       clerk.click("#call-off-now");

@@ -164,7 +164,7 @@ class DoorPageTest {
               + "'taken':[{'label':'S-B-1'},{'label':'S-B-2'},{'label':'S-B-3'}]}");
       phone.awaitExpected(3);
 
-      phone.photograph(outside, "Moved to S-B-2");
+      phone.photograph(outside, "Moved to S, row B, seat 2");
       phone.photograph(code(order, 0), "Already in");
       phone.photograph(code(order, 1), "Come in");
     }
@@ -225,7 +225,7 @@ class DoorPageTest {
 
       for (DoorPhone phone : new DoorPhone[] {north, south}) {
         assertThat(phone.page().locator(".alarm").innerText())
-            .contains("S-A-1 came in twice", "North", "South");
+            .contains("S, row A, seat 1 came in twice", "North", "South");
       }
       assertThat(new JsonObject(house.get("/v1/events/twice/door")).getJsonArray("twice"))
           .hasSize(1);
@@ -348,7 +348,7 @@ class DoorPageTest {
       phone.page().locator("#seat").fill("Ada");
       phone.page().locator("#found").getByText("Nobody").waitFor();
       phone.page().locator("#seat").fill("S-A-1");
-      phone.page().locator("#found li").getByText("S-A-1").waitFor();
+      phone.page().locator("#found li").getByText("S, row A, seat 1").waitFor();
     }
   }
 }

@@ -121,6 +121,20 @@ class DrawingTableTest {
   }
 
   @Test
+  void shouldKeepThePlaceThatWasMarkedAsTheBest() {
+    clerk.click("#tool-round");
+    clickFloor(120, 200);
+    press("Escape");
+    clerk.click("#mark-best");
+    clickFloor(300, 300);
+    clerk.show("drawing-table-best");
+    clerk.click("#sell");
+    clerk.page().waitForURL(url -> url.endsWith("#/new/house/" + chart));
+
+    assertThat(house.get("/v1/charts/" + chart + "/drawing")).contains("\"focus\":{");
+  }
+
+  @Test
   void shouldTakeBackEachStepAndBringItAgain() {
     clerk.click("#tool-round");
     clickFloor(300, 200);

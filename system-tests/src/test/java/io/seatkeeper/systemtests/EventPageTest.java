@@ -227,7 +227,7 @@ class EventPageTest {
     first.page().route("**/changes*", Route::abort);
     first.page().navigate(house.url("/e/" + event));
 
-    first.awaitText("Opening the house");
+    first.awaitText("Opening the hall");
     assertThat(first.page().getByText("left").count()).isZero();
   }
 

@@ -85,6 +85,7 @@ class FirstHouseTest {
     fill("[aria-label='Price of Middle']", "35");
     fill("[aria-label='Price of Back']", "25.50");
     click("#sell");
+    click("#sell-anyway");
     clerk.awaitText("Opening Night is on sale.");
 
     assertThat(steps).isLessThanOrEqualTo(30);
@@ -112,6 +113,7 @@ class FirstHouseTest {
     fill("[aria-label='Price of Kategorie 1']", "49,50");
     fill("[aria-label='Price of Kategorie 2']", "29");
     click("#sell");
+    click("#sell-anyway");
     clerk.awaitText("Sommernachtstraum is on sale.");
 
     assertThat(steps).isLessThanOrEqualTo(10);
@@ -127,6 +129,7 @@ class FirstHouseTest {
     clerk.upload("kino.csv", list.getBytes(UTF_8));
     clerk.fill("#name", "Kinonacht");
     clerk.click("#sell");
+    clerk.click("#sell-anyway");
     clerk.awaitText("Kinonacht is on sale.");
 
     assertThat(house.get("/v1/events/kinonacht/prices"))
@@ -168,6 +171,7 @@ class FirstHouseTest {
     clerk.fill("#name", "Club Night");
     clerk.find("#free").check();
     clerk.click("#sell");
+    clerk.click("#sell-anyway");
     clerk.awaitText("Club Night is on sale.");
 
     clerk.go("new");
@@ -278,8 +282,8 @@ class FirstHouseTest {
             clerk
                 .page()
                 .evaluate(
-                    "async language => (await import('/page/start-currency.js'))"
-                        + ".likelyCurrency([language])",
+                    "language => import('/page/start-currency.js')"
+                        + ".then(its => its.currencyOf(its.likelyCountry([language])))",
                     language))
         .isEqualTo(currency);
   }

@@ -172,14 +172,14 @@ class JourneyOfThreeDatesTest {
       clerk.click("#refund");
       clerk.awaitText(bob + " is refunded");
 
-      clerk.go("event/" + THIRD + "/rules").click("#call-off");
+      clerk.go("event/" + THIRD + "/end").click("#call-off");
       clerk.fill("office-calloff textarea", "The singer is ill.");
       clerk.click("#call-off-now");
       clerk.awaitText("The money of 1 order is still to be returned.");
 
       clerk.go("event/" + THIRD + "/till");
-      clerk.fill("#order", counter);
-      clerk.click("#find-order");
+      clerk.fill("#reference", counter);
+      clerk.click("#find");
       clerk.click("#found #cash");
       clerk.awaitText("The money for " + counter + " was returned.");
     }

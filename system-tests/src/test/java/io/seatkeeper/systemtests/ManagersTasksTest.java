@@ -69,7 +69,7 @@ class ManagersTasksTest {
     follow("Orders");
     field("Find an order").fill("mueller");
     press("Find");
-    clerk.awaitText("Jonas Müller");
+    clerk.find("#buyers").getByText("Jonas Müller").waitFor();
     clerk.show("task-find");
     clerk.find("#buyers tr:has-text('Fri,') a").click();
     press("Move or give back seats");
@@ -148,6 +148,7 @@ class ManagersTasksTest {
   void shouldHandTheAccountantTheMonth() throws IOException {
     follow("Money");
     clerk.awaitText("Card online");
+    assertThat(field("Month").inputValue()).matches("\\d{4}-\\d{2}");
 
     assertThat(clerk.downloadSheet("text=Save for Excel").toString())
         .contains("The Tempest", "Card online", "186");

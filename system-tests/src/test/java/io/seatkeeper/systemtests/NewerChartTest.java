@@ -71,7 +71,7 @@ class NewerChartTest {
     house.putOnSale("office", "A show at the office", SmallHall.drawing(), "");
     house.importDrawing("office", withRowD());
     try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.LIGHT, house)) {
-      clerk.logIn().go("event/office/rules");
+      clerk.logIn().go("event/office/map");
 
       clerk.click("#renew-chart");
 

@@ -109,7 +109,7 @@ class OfficePathTest {
         List.of(
             "=The Tempest",
             "new=Describe your hall",
-            "find=Find an order",
+            "find=Jonas Müller",
             "books=Card online",
             "payments=No order waits",
             "refunds=Nothing to return",

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.options.SelectOption;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Accessibility;
@@ -128,8 +129,8 @@ class ReceiptPageTest {
       assertThat(clerk.find("#receipt").getAttribute("href")).contains(order + "/receipt?key=");
       clerk.go("event/" + show.key() + "/figures");
       assertThat(clerk.downloadSheet("#receipts-sheet")).hasSize(2);
-      clerk.go("payments");
-      clerk.find("#month").fill("2001-02");
+      clerk.go("books");
+      clerk.find("#month").selectOption(new SelectOption().setIndex(2));
       assertThat(clerk.downloadSheet("#month-receipts")).hasSize(1);
       clerk.show("office-month");
       clerk.assertContent();

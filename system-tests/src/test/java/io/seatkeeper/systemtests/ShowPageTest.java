@@ -53,6 +53,7 @@ class ShowPageTest {
       clerk.click("#save-show");
       clerk.awaitText("Saved.");
 
+      clerk.click("#to-dates");
       clerk.fill("#first", "2099-03-06");
       clerk.fill("#last", "2099-03-12");
       clerk.fill("#times", "15:00, 19:30");

@@ -49,7 +49,8 @@ final class OrderSamples {
                 random.nextLong(),
                 text(random),
                 Samples.caller(random),
-                random.nextBoolean() ? OrderCode.NONE : code(random)));
+                random.nextBoolean() ? OrderCode.NONE : code(random),
+                random.nextBoolean()));
     kinds.put(
         OrderCommand.ConfirmOrder.class,
         random -> new OrderCommand.ConfirmOrder(number(random), text(random), text(random)));

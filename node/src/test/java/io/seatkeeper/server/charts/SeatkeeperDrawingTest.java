@@ -15,6 +15,7 @@ import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.VenueObject;
 import io.seatkeeper.server.charts.ImportResult.Imported;
 import java.io.ByteArrayInputStream;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -149,9 +150,41 @@ class SeatkeeperDrawingTest {
         "{'type':'shape','kind':'stage','x':100,'y':-200,"
             + "'outline':[[-400,-100],[400,-100],[400,100],[-400,100]]}";
 
-    Venue venue = venue(drawing(stage, block("", row("", seat("1", 0, ""), seat("2", 200, "")))));
+    String far = row("'name':'Z',", "{'name':'1','x':0,'y':3000}");
 
-    assertThat(venue.object(0).distance()).isEqualTo(1500);
+    Venue venue = venue(drawing(stage, block("", row("", seat("1", 0, "")), far)));
+
+    assertThat(venue.object(0).distance())
+        .as("the seat is 1.5 m from the stage, and the best place 8 m")
+        .isEqualTo(6500);
+  }
+
+  @Test
+  void shouldFindTheBestSeatsInTheMiddleOfTheHallOrWhereTheyAreMarked() {
+    String stage =
+        "{'type':'shape','kind':'stage','x':200,'y':-200,"
+            + "'outline':[[-400,-100],[400,-100],[400,100],[-400,100]]}";
+    String[] rows = new String[5];
+    for (int row = 0; row < rows.length; row++) {
+      String[] seats = new String[5];
+      for (int at = 0; at < seats.length; at++) {
+        seats[at] = "{'name':'%d','x':%d,'y':%d}".formatted(at + 1, 50 * at, 90 * row);
+      }
+      rows[row] = row("'name':'" + "ABCDE".charAt(row) + "',", seats);
+    }
+    String hall = drawing(stage, block("", rows));
+    String marked = hall.replace("{'things'", "{'focus':{'x':100,'y':410},'things'");
+
+    assertThat(best(venue(hall))).isEqualTo("C-3");
+    assertThat(best(venue(marked))).isEqualTo("E-1");
+  }
+
+  private static String best(Venue venue) {
+    return IntStream.range(0, venue.objectCount())
+        .mapToObj(venue::object)
+        .min(Comparator.comparingLong(VenueObject::distance))
+        .orElseThrow()
+        .label();
   }
 
   @Test

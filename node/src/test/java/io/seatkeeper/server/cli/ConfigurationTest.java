@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.replication.NodeConfig;
+import io.seatkeeper.server.certificate.AcmeSettings;
 import io.seatkeeper.server.exchange.Rate;
 import io.seatkeeper.server.exchange.RateLimits;
 import io.seatkeeper.server.exchange.TrustedProxies;
@@ -74,6 +75,23 @@ class ConfigurationTest {
     assertThatExceptionOfType(CommandException.class)
         .isThrownBy(() -> Configuration.read(file))
         .withMessageContaining(", line 2: 'monitoring.alertmanager' must be a URL such as");
+  }
+
+  @Test
+  void shouldTakeTheNameForACertificateOrItsRefusal() throws IOException {
+    assertThat(Configuration.read(file("https: Tickets.Example\n")).outside().acme().name())
+        .isEqualTo("tickets.example");
+    assertThat(Configuration.read(file("https: off\n")).outside().acme())
+        .isEqualTo(AcmeSettings.OFF);
+  }
+
+  @Test
+  void shouldRefuseTwoWaysToACertificate() throws IOException {
+    Path file = file("https: tickets.example\nhttp:\n  tls: {certificate: a.pem, key: a.key}\n");
+
+    assertThatExceptionOfType(CommandException.class)
+        .isThrownBy(() -> Configuration.read(file))
+        .withMessageContaining("take one of them out");
   }
 
   @Test

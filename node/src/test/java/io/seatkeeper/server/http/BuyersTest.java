@@ -169,7 +169,7 @@ class BuyersTest {
         server.post(shop.path("/orders/" + order.order() + "/mails"), "{\"kind\":\"tickets\"}");
 
     assertThat(asked.code()).isEqualTo("MAIL_NOT_POSSIBLE");
-    assertThat(asked.body()).contains("'mail' in its configuration");
+    assertThat(asked.body()).contains("'mail' in the configuration");
     assertThat(server.get(path(shop, order)).json()).doesNotContainKey("mails");
     assertThat(server.get("/v1/mails/reminder").json("sends")).isEqualTo(false);
   }

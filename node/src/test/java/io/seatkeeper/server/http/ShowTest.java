@@ -94,6 +94,25 @@ class ShowTest {
   }
 
   @Test
+  void shouldCountCompulsoryFeesInTheLowestPrice() {
+    String fees = PRICES.replace("Ticket\":0", "Ticket\":150").replace("Order\":0", "Order\":100");
+    server.send("PUT", "/v1/events/gala/prices", server.secretKey(), fees, Map.of());
+    set("gala", SHOW);
+
+    awaitListed("67.50");
+  }
+
+  @Test
+  void shouldSayDateAndPlaceWithoutMarksInSharedLinks() {
+    set("gala", SHOW.replace("Line one", "**Line** [one](https://example.org)"));
+
+    Until.holds("the page has it", () -> page("/e/gala", "en").contains("Old Harbour"));
+    assertThat(page("/e/gala", "en"))
+        .containsPattern("og:description\" content=\"[^\"]*March 2099[^\"]*Old Harbour Theatre")
+        .contains("Line one (https://example.org)");
+  }
+
+  @Test
   void shouldListShowsForPeopleAndSearchEngines() {
     set("gala", SHOW);
 

@@ -1,0 +1,57 @@
+// @ts-check
+import { html, nothing } from 'lit';
+import { eventPath } from './office-desk.js';
+import { OfficePart } from './office-part.js';
+import { eventPlace } from './office-places.js';
+import { office } from './office-style.js';
+import { ownZone } from './office-time.js';
+import './order-search.js';
+import { eveningOf, orderTable, tableStyle } from './order-table.js';
+import { textsOf } from './texts.js';
+
+const text = textsOf('orders');
+
+const MOST_EVENINGS = 12;
+const MOST_ORDERS = 15;
+
+/** @typedef {import('./order-table.js').Listed} Listed */
+
+/** The orders of all evenings: a search, and the latest ones of the next evenings. */
+export class OfficeFind extends OfficePart {
+  static properties = { orders: { state: true } };
+
+  static styles = [office, tableStyle];
+
+  constructor() {
+    super();
+    /** @type {Listed[]} */
+    this.orders = [];
+    /** @type {Map<string, string>} */
+    this.names = new Map();
+  }
+
+  connectedCallback() {
+    super.connectedCallback();
+    this.latest(() => this.read(), (/** @type {{items: Listed[], names?: {order: string, name: string}[]}[]} */ pages) => {
+      this.names = new Map(pages.flatMap(({ names = [] }) => names.map(({ order, name }) => [order, name])));
+      const orders = new Map(pages.flatMap(({ items }) => items.map((order) => [order.order, order])));
+      this.orders = [...orders.values()].sort((one, other) => Date.parse(other.openedAt) - Date.parse(one.openedAt)).slice(0, MOST_ORDERS);
+    });
+  }
+
+  async read() {
+    /** @type {import('./office-names.js').Evening[]} */
+    const evenings = await this.desk.names.read();
+    return Promise.all(evenings.filter(({ saleState }) => saleState !== 'draft').slice(0, MOST_EVENINGS)
+      .map(({ key }) => this.desk.get(`${eventPath(key, 'orders')}?direction=newest&limit=${MOST_ORDERS}`)));
+  }
+
+  render() {
+    return html`<div class="stack"><h1>${text('title')}</h1>
+      <order-search .desk=${this.desk} @found=${(/** @type {CustomEvent} */ { detail }) => (location.hash = eventPlace(eveningOf(detail), 'orders', detail.order))}></order-search>
+      ${this.orders.length > 0 ? html`<section class="card stack"><h2>${text('latest')}</h2><div class="scroll" tabindex="0" role="region" aria-label=${text('latest')}>
+        ${orderTable(this.orders, { zone: ownZone(), names: this.names, evenings: this.desk.names })}</div></section>` : nothing}</div>`;
+  }
+}
+
+customElements.define('office-find', OfficeFind);
