@@ -1,12 +1,14 @@
 // @ts-check
 import { html, nothing } from 'lit';
+import { eveningName } from './office-names.js';
 import { OfficePart } from './office-part.js';
 import { office } from './office-style.js';
 import { ownZone } from './office-time.js';
 import { when } from './office-words.js';
 import { textsOf } from './texts.js';
 
-/** @typedef {{event: string, key: string, name: string, keyTaken: boolean, deletedAt: string, until: string, booked: number}} DeletedEvent */
+/** @typedef {{event: string, key: string, name: string, keyTaken: boolean, deletedAt: string, until: string, booked: number, startsAt?: string,
+ *   timeZone?: string}} DeletedEvent */
 
 const text = textsOf('office');
 
@@ -16,13 +18,12 @@ const EVERY_MILLIS = 10_000;
  * Brings a deleted event back, and says so.
  * @param {OfficePart} part
  * @param {string} event the key that it had, or its own name among deleted ones
- * @param {string} key
+ * @param {string} evening what it is called
  */
-export async function bringBack(part, event, key) {
+export async function bringBack(part, event, evening) {
   await part.desk.put(`/v1/deleted-events/${encodeURIComponent(event)}`, { deleted: false });
-  await part.desk.names.read();
-  part.tell('back', { event: key });
-  part.say(text('broughtBack', { event: part.desk.names.evening(key) }));
+  part.tell('back', null);
+  part.say(text('broughtBack', { event: evening }));
 }
 
 /** The events that can be brought back; nothing is shown while there are none. */
@@ -54,9 +55,9 @@ export class OfficeDeleted extends OfficePart {
   }
 
   /** @param {DeletedEvent} deleted */
-  back({ event, key }) {
+  back(deleted) {
     return this.attempt(async () => {
-      await bringBack(this, event, key);
+      await bringBack(this, deleted.event, eveningName(deleted));
       await this.load();
     });
   }
@@ -72,12 +73,12 @@ export class OfficeDeleted extends OfficePart {
 
   /** @param {DeletedEvent} deleted */
   renderEvent(deleted) {
-    const { key, name, keyTaken, until, booked } = deleted;
+    const { key, keyTaken, until, booked } = deleted;
     // The button comes early: a phone shows the first columns only.
-    return html`<tr><td>${name || key}<br><small>/e/${key}</small></td>
+    return html`<tr><td>${eveningName(deleted)}</td>
       <td>${keyTaken ? html`<span class="hint">${text('deletedTaken', { event: key })}</span>`
         : html`<button class="small" ?disabled=${this.busy} @click=${() => this.back(deleted)}
-          aria-label=${text('bringBackEvent', { event: name || key })}>${text('bringBack')}</button>`}</td>
+          aria-label=${text('bringBackEvent', { event: eveningName(deleted) })}>${text('bringBack')}</button>`}</td>
       <td class="number">${booked}</td><td>${when(until, ownZone())}</td></tr>`;
   }
 }

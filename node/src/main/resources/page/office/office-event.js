@@ -86,8 +86,8 @@ export class OfficeEvent extends OfficePart {
     this.failure = '';
     /** Whether it was deleted, and its orders are all that is left. */
     this.past = false;
-    /** Whether it can still be brought back, and money be returned. */
-    this.kept = false;
+    /** What is known of it while it can still be brought back, and money be returned. */
+    this.kept = null;
   }
 
   connectedCallback() {
@@ -167,8 +167,7 @@ export class OfficeEvent extends OfficePart {
     } catch (error) {
       this.past = error.code === 'EVENT_UNKNOWN'
         && await this.desk.get(`${this.path('orders')}?limit=1`).then(() => true, () => false);
-      this.kept = this.past && (await this.desk.get('/v1/deleted-events').catch(() => ({ items: [] }))).items
-        .some(({ key }) => key === this.event);
+      this.kept = this.past ? (await this.desk.get('/v1/deleted-events').catch(() => ({ items: [] }))).items.find(({ key }) => key === this.event) : null;
       this.failure = error.message;
       throw error;
     }
@@ -202,7 +201,7 @@ export class OfficeEvent extends OfficePart {
   }
 
   renderPast() {
-    return html`<div class="head"><div class="title"><h1>${this.desk.names.evening(this.event)}</h1><p class="hint">${text('past')}</p></div>
+    return html`<div class="head"><div class="title"><h1>${this.kept ? eveningName(this.kept) : this.desk.names.evening(this.event)}</h1><p class="hint">${text('past')}</p></div>
         <div><a class="button small" href="${this.path('report.xlsx')}" download="${this.event}-report.xlsx">${text('report')}</a></div></div>
       <office-deleted .desk=${this.desk} .only=${this.event} @back=${this.load}></office-deleted>
       <office-orders ?past=${!this.kept} .desk=${this.desk} .event=${this.event} .about=${this.tab === 'orders' ? this.about : ''}></office-orders>`;

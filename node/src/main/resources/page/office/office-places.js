@@ -21,7 +21,6 @@ const AREAS = {
 
 /** Views that no link leads to, by the one that they belong to. @type {Record<string, string>} */
 const BELOW = { new: 'events', event: 'events', house: 'events', real: 'profile', cards: 'connections' };
-const OWNERS = new Set(['profile', 'connections', 'keys', 'texts']);
 
 /**
  * `#/event/show/map` and so on, taken apart.
@@ -54,7 +53,7 @@ function addressOf(view) {
  * @param {string} role
  */
 function viewsOf(area, role) {
-  return AREAS[area].filter((view) => role === 'owner' || (role === 'door' ? view === 'events' : !OWNERS.has(view)));
+  return AREAS[area].filter((view) => role === 'owner' || (role === 'door' ? view === 'events' : view !== 'connections'));
 }
 
 /** @param {string} view */

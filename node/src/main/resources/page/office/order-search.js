@@ -96,7 +96,7 @@ export class OrderSearch extends OfficePart {
     const { orders } = this;
     return html`<div class="stack tight ${this.bare ? '' : 'card'}"><form class="line" role="search" @submit=${this.find}>
         <label class="grow"><span class=${this.bare ? 'unseen' : ''}>${text('findHint')}</span>
-          <input id="reference" type="search" required maxlength="64" autocomplete="off" spellcheck="false" placeholder=${this.bare ? text('findHint') : ''}></label>
+          <input id="reference" type="search" required maxlength="64" autocomplete="off" spellcheck="false" placeholder=${this.bare ? text('findShort') : ''}></label>
         <button class="${this.bare ? 'plain' : 'go'} low" id="find" ?disabled=${this.busy}>${text('find')}</button></form>
       ${orders?.length === 0 ? html`<p class="notice warn" role="status" id="nobody">${text('nobody')}</p>` : nothing}
       ${orders?.length ? html`<div class="scroll" id="buyers" tabindex="0" role="region" aria-label=${text('title')}>

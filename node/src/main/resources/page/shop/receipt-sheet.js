@@ -7,7 +7,7 @@ import { textsOf } from './texts.js';
 /**
  * @typedef {{name: string, address: string, vatNumber: string}} Recipient
  * @typedef {{kind: string, event: string, eventName: string, startsAt?: string, timeZone: string, place: string,
- *   ticketTypeName: string, quantity: number, price: number, amount: number, percent?: string}} Line
+ *   seat?: {section: string, row: string, number: string}, ticketTypeName: string, quantity: number, price: number, amount: number, percent?: string}} Line
  * @typedef {{percent: string, reason: string, net: number, tax: number, total: number}} Tax
  * @typedef {{number: string, corrects?: string, date: string, lines: Line[], taxes?: Tax[], net: number, tax: number,
  *   total: number}} Receipt
@@ -68,7 +68,7 @@ export class ReceiptSheet extends LitElement {
     a:focus-visible { outline: 2px solid var(--accent); outline-offset: 2px; }
     @media print { a { display: none; } section { padding: 0; box-shadow: none; } }
     /* A receipt printer has 72 mm, and no grey. */
-    @media print and (max-width: 90mm) { section, section * { color: #000; font-size: 11px; } h1, tfoot tr:last-child { font-size: 14px; }
+    @media print and (max-width: 90mm) { section, .muted, small, thead th { color: #000; font-size: 11px; } h1, tfoot tr:last-child { font-size: 14px; }
       th, td { padding-left: 5px; } tfoot th { white-space: normal; } header { margin-bottom: 10px; } }
   `;
 
@@ -124,7 +124,7 @@ export class ReceiptSheet extends LitElement {
         const its = showOf(line);
         const isNew = its !== '' && its !== show;
         show = its;
-        const name = [line.place, line.ticketTypeName].filter(Boolean).join(', ') || CHARGES[line.kind]?.();
+        const name = [placeOf(line), line.ticketTypeName].filter(Boolean).join(', ') || CHARGES[line.kind]?.();
         return html`${isNew ? html`<tr><th colspan="4">${its}</th></tr>` : nothing}
           <tr><td>${line.quantity} × ${name}</td><td>${line.percent ? rateOf(line.percent) : ''}</td>
             <td>${say(line.price)}</td><td>${say(line.amount)}</td></tr>`;
@@ -139,6 +139,12 @@ export class ReceiptSheet extends LitElement {
 /** @param {string} percent such as 8.875 */
 function rateOf(percent) {
   return `${decimal(Number(percent), percent.split('.')[1]?.length ?? 0)}${language === 'en' ? '' : '\u00A0'}%`;
+}
+
+/** @param {Line} line */
+function placeOf({ place, seat }) {
+  const parts = seat && { section: seat.section, row: seat.row, seat: seat.number };
+  return !parts ? place : parts.section ? text('seatOfSection', parts) : text('seatInRow', parts);
 }
 
 /** @param {Line} line */

@@ -289,7 +289,7 @@ class DrawingTableTest {
     clerk.page().route("**/drawing", Route::abort);
     clerk.click("#tool-round");
     clickFloor(300, 200);
-    clerk.awaitText("Not saved: The node cannot be reached.");
+    clerk.awaitText("Not saved: The server cannot be reached.");
 
     clerk.page().unroute("**/drawing");
     clerk.click("#duplicate");

@@ -34,6 +34,14 @@ public final class ReceiptWords {
     return text("receipt.corrects").replace("{number}", number);
   }
 
+  /** A seat in a row; its section may be empty. */
+  public String seat(String section, String row, String number) {
+    return (section.isEmpty() ? text("receipt.seatInRow") : text("receipt.seatOfSection"))
+        .replace("{seat}", number)
+        .replace("{row}", row)
+        .replace("{section}", section);
+  }
+
   public String test() {
     return text("receipt.test");
   }

@@ -79,11 +79,25 @@ public final class ReceiptDocuments {
       @Says("When the show begins.") @Nullable String startsAt,
       @Says("The venue's.") String timeZone,
       @Says("What people call the place.") String place,
+      @Says("The parts of that name, for a seat in a row.") @Nullable ReceiptSeat seat,
       String ticketTypeName,
       int quantity,
       @Says("Of one, as buyers read it: without its tax where that comes on top.") long price,
       @Says("Of all.") long amount,
       @Says("The rate of its tax.") @Nullable String percent) {}
+
+  /** A seat as its ticket names it. */
+  @Json
+  @Answered
+  public record ReceiptSeat(@Says("Empty for none.") String section, String row, String number) {
+    /** The parts of a label; null for what is in no row. */
+    public static @Nullable ReceiptSeat of(String label, String section, String row) {
+      String before = (label.startsWith(section + "-") ? section + "-" : "") + row + "-";
+      return row.isEmpty() || !label.startsWith(before)
+          ? null
+          : new ReceiptSeat(section, row, label.substring(before.length()));
+    }
+  }
 
   /** What is of one rate. */
   @Json

@@ -3,6 +3,7 @@ package io.seatkeeper.server.receipt;
 import io.seatkeeper.server.page.ReceiptWords;
 import io.seatkeeper.server.receipt.ReceiptDocuments.Receipt;
 import io.seatkeeper.server.receipt.ReceiptDocuments.ReceiptLine;
+import io.seatkeeper.server.receipt.ReceiptDocuments.ReceiptSeat;
 import io.seatkeeper.server.receipt.ReceiptDocuments.ReceiptSeller;
 import io.seatkeeper.server.receipt.ReceiptDocuments.ReceiptTax;
 import io.seatkeeper.server.receipt.ReceiptDocuments.Receipts;
@@ -102,8 +103,11 @@ public final class ReceiptPaper {
         sheets.text(its, BOLD, 2);
       }
       show = its;
+      ReceiptSeat seat = line.seat();
+      String place =
+          seat == null ? line.place() : words.seat(seat.section(), seat.row(), seat.number());
       String name =
-          Stream.of(line.place(), line.ticketTypeName())
+          Stream.of(place, line.ticketTypeName())
               .filter(part -> !part.isEmpty())
               .collect(Collectors.joining(", "));
       String percent = line.percent();

@@ -151,7 +151,7 @@ class ReceiptTest {
         .contains("Theatre Ltd", "Quay 1", "Riverton", "USt-IdNr. DE123")
         .contains("Example Ltd", "Main Street 2")
         .contains("Beleg PAPER-", "Bestellung " + order.order())
-        .contains("16. Januar 2027", "19:30", "Stalls-A-1, Adult", "67,50 EUR")
+        .contains("16. Januar 2027", "19:30", "Stalls, Reihe A, Platz 1, Adult", "67,50 EUR")
         .contains("Mit Karte bezahlt.");
   }
 

@@ -108,8 +108,17 @@ class ShowTest {
 
     Until.holds("the page has it", () -> page("/e/gala", "en").contains("Old Harbour"));
     assertThat(page("/e/gala", "en"))
-        .containsPattern("og:description\" content=\"[^\"]*March 2099[^\"]*Old Harbour Theatre")
+        .containsPattern("og:description\" content=\"[^\"]*March 5, 2099[^\"]*Old Harbour Theatre")
         .contains("Line one (https://example.org)");
+  }
+
+  @Test
+  void shouldTellWhenADeletedShowWas() {
+    set("gala", SHOW);
+    server.send("DELETE", "/v1/events/gala", server.secretKey(), null, Map.of());
+
+    assertThat(server.get("/v1/deleted-events").body())
+        .contains("2099-03-05T19:30:00Z", "Europe/Zurich");
   }
 
   @Test

@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Test;
 /** Prints receipts and reads the paper. */
 class ReceiptPaperTest {
   private static ReceiptLine line(String place) {
-    return new ReceiptLine("ticket", "gala", "Gala", null, "UTC", place, "", 1, 100, 100, null);
+    return new ReceiptLine(
+        "ticket", "gala", "Gala", null, "UTC", place, null, "", 1, 100, 100, null);
   }
 
   private static ReadPaper print(ReceiptLine... lines) throws IOException {

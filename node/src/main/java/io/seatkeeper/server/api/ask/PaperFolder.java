@@ -72,6 +72,13 @@ public final class PaperFolder<T extends Record> implements EventPapers {
     return paper == null ? new Kept<>(workspace, name, 0, 0, none) : read(paper);
   }
 
+  /** The record that waits with a deleted event. */
+  public T ofDeleted(String workspace, int event) {
+    String name = DeletedPapers.aside(event, folder.substring(0, folder.length() - 1));
+    PaperView paper = catalogue.read(view -> view.paper(workspace, name));
+    return paper == null ? none : parse(paper);
+  }
+
   /** All of a workspace, by their names. */
   public Map<String, Kept<T>> all(String workspace) {
     Map<String, Kept<T>> all = new TreeMap<>();

@@ -37,6 +37,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Events are deleted, found again and brought back. */
@@ -142,18 +144,19 @@ public final class DeletionEndpoints {
     String workspace = exchange.credential().workspace();
     List<DeletedEvent> found = new ArrayList<>();
     for (Shard shard : shards.ofEvents()) {
-      found.addAll(shard.read(view -> deleted(view, workspace)));
+      shard
+          .read(view -> deleted(view, workspace))
+          .forEach((number, event) -> found.add(event.of(shows.ofDeleted(workspace, number))));
     }
     found.sort(Comparator.comparing(DeletedEvent::deletedAt).reversed());
     return Answer.json(200, Json.type(DeletedEvents.class), new DeletedEvents(found));
   }
 
-  private static List<DeletedEvent> deleted(ShardView view, String workspace) {
+  private static Map<Integer, DeletedEvent> deleted(ShardView view, String workspace) {
     return view.deletedEvents().stream()
         .filter(event -> event.workspace().equals(workspace))
         .filter(event -> view.group(event.group()).state() == GroupState.ACTIVE)
-        .map(event -> document(view, event))
-        .toList();
+        .collect(Collectors.toMap(EventView::event, event -> document(view, event)));
   }
 
   private static DeletedEvent document(ShardView view, EventView event) {
@@ -165,7 +168,9 @@ public final class DeletionEndpoints {
         view.eventByKey(event.key()) != null,
         Instant.ofEpochMilli(event.deletion().wallMillis()).toString(),
         Instant.ofEpochMilli(view.wallMillis() + left).toString(),
-        event.counts().booked());
+        event.counts().booked(),
+        null,
+        null);
   }
 
   private Answer bringBack(Exchange exchange) throws InterruptedException {

@@ -25,6 +25,7 @@ import io.seatkeeper.server.receipt.PaidTurn;
 import io.seatkeeper.server.receipt.PricePart;
 import io.seatkeeper.server.receipt.ReceiptDocuments.Receipt;
 import io.seatkeeper.server.receipt.ReceiptDocuments.ReceiptLine;
+import io.seatkeeper.server.receipt.ReceiptDocuments.ReceiptSeat;
 import io.seatkeeper.server.receipt.ReceiptDocuments.ReceiptSeller;
 import io.seatkeeper.server.receipt.ReceiptDocuments.ReceiptTax;
 import io.seatkeeper.server.receipt.ReceiptDocuments.Receipts;
@@ -257,6 +258,9 @@ public final class ReceiptBook {
           event == null ? null : event.startsAt(),
           event == null ? "" : event.zone().getId(),
           named == null ? "" : named.displayedLabel(),
+          named == null
+              ? null
+              : ReceiptSeat.of(named.displayedLabel(), named.section(), named.row()),
           named == null ? "" : named.ticketTypeName(),
           charge.quantity(),
           price,

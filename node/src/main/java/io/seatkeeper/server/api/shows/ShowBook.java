@@ -25,6 +25,11 @@ public final class ShowBook implements EventPapers {
     return papers.of(workspace, event);
   }
 
+  /** What was told of an event that is deleted, by its number. */
+  public Show ofDeleted(String workspace, int event) {
+    return papers.ofDeleted(workspace, event);
+  }
+
   /** What is told of all events, by their keys. */
   public Map<String, Kept<Show>> all() {
     return PaperFolder.byName(papers.all());
