@@ -20,7 +20,9 @@ export const pathStyle = css`
   .tabs.rest { margin-top: -10px; }
   .tabs.rest a { padding: 7px 12px; font-size: 13.5px; }
   .onward { position: sticky; bottom: 0; z-index: 3; margin-top: 16px; padding-block: 12px; box-shadow: var(--shadow), 0 0 0 1px var(--line); }
-  @media (max-width: 640px) { .tabs.main a { flex: 1 1 auto; justify-content: center; gap: 4px; padding-inline: 5px; font-size: 13.5px; } .tabs i { width: 16px; height: 16px; font-size: 10px; } }
+  @media (min-width: 481px) { #more .short { display: none; } }
+  @media (max-width: 480px) { #more .long { display: none; } }
+  @media (max-width: 640px) { .tabs.main a { flex: 1 1 auto; justify-content: center; gap: 4px; padding-inline: 3px; font-size: 13px; } .tabs i { width: 16px; height: 16px; font-size: 10px; } }
 `;
 
 /**
@@ -74,7 +76,8 @@ export function renderTabs(event, tab, draft, lacks) {
   const sign = (/** @type {string} */ step, /** @type {number} */ at) => (step === 'sale' || lacks.some((lack) => lack.step === step)
     ? html`<i aria-hidden="true">${at + 1}</i>` : html`<i class="done" role="img" aria-label=${text('stepDone')}>✓</i>`);
   return html`<nav class="tabs main" aria-label=${text('parts')}>${main.map((one, at) => link(one, draft ? sign(one, at) : nothing))}
-      <a id="more" href=${eventPlace(event, rest[0])} aria-current=${rest.includes(tab) ? 'true' : nothing}>${draft ? text('moreTabs') : text('area.settings')}</a></nav>
+      <a id="more" href=${eventPlace(event, rest[0])} aria-current=${rest.includes(tab) ? 'true' : nothing}>
+        ${draft ? text('moreTabs') : html`<span class="long">${text('area.settings')}</span><span class="short">${text('moreTabs')}</span>`}</a></nav>
     ${rest.includes(tab) ? html`<nav class="tabs rest" aria-label=${text('moreTabs')}>${rest.map((one) => link(one))}</nav>` : nothing}`;
 }
 

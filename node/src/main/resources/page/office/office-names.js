@@ -116,6 +116,11 @@ export class OfficeNames {
     return chart && object >= 0 ? placeName(chart.describe(object)) : label;
   }
 
+  /** A category of that hall. @param {string} key */
+  category(key) {
+    return this.hall?.chart?.categories.find((category) => category.key === key)?.label ?? key;
+  }
+
   /**
    * What a refusal names: an evening, a seat, or something else.
    * @param {string} name

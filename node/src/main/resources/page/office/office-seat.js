@@ -92,7 +92,7 @@ export class OfficeSeat extends OfficePart {
     const taken = seat.status === 'held' || seat.status === 'booked';
     return html`<section class="card stack" id="seat"><h2>${this.desk.names.seat(seat.label)}</h2>
         <div class="facts"><dl><dt>${text('seat.status')}</dt><dd>${statusWords(seat)}</dd>
-            ${seat.section ? html`<dt>${text('seat.section')}</dt><dd>${seat.section}</dd>` : nothing}<dt>${text('seat.category')}</dt><dd>${seat.category}</dd>
+            ${seat.section ? html`<dt>${text('seat.section')}</dt><dd>${seat.section}</dd>` : nothing}<dt>${text('seat.category')}</dt><dd>${this.desk.names.category(seat.category)}</dd>
             ${seat.accessible ? html`<dt>${text('seat.place')}</dt><dd>${text('seat.forWheelchair')}</dd>` : nothing}
             ${seat.companion ? html`<dt>${text('seat.place')}</dt><dd>${text('seat.forCompanion')}</dd>` : nothing}
             ${seat.restrictedView ? html`<dt>${text('seat.view')}</dt><dd>${text('seat.restricted')}</dd>` : nothing}</dl>

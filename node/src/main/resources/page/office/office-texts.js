@@ -72,7 +72,7 @@ export class OfficeTexts extends OfficePart {
   renderItem(item) {
     const { name, original, own } = item;
     const said = { ...original, ...own };
-    return html`<li>${FORMS.filter((form) => original[form]).map((form) => html`<label>${titleOf(name, form)}
+    return html`<li>${FORMS.filter((form) => original[form]).map((form) => html`<label title=${name}><span class="unseen">${name}</span>${formOf(form)}
         <textarea rows="1" maxlength="2000" lang=${this.language} .value=${said[form] ?? ''}
           @change=${(/** @type {{target: HTMLTextAreaElement}} */ { target }) => this.word(item, { ...said, [form]: target.value })}></textarea>
         ${own ? html`<small lang=${this.language}>${original[form]}</small>` : nothing}</label>`)}
@@ -100,12 +100,11 @@ export class OfficeTexts extends OfficePart {
 }
 
 /**
- * What stands above a field: the text's name, and which number it is for.
- * @param {string} name
+ * Which number a text is for.
  * @param {'text' | 'one' | 'other'} form
  */
-function titleOf(name, form) {
-  return form === 'text' ? name : form === 'one' ? text('one', { name }) : text('other', { name });
+function formOf(form) {
+  return form === 'text' ? '' : form === 'one' ? text('one') : text('other');
 }
 
 customElements.define('office-texts', OfficeTexts);

@@ -45,7 +45,7 @@ export class OfficeTill extends OfficePart {
     .bar #evening { flex: 1 1 260px; font-weight: 660; }
     .bar order-search { flex: 1 1 300px; }
     .bar order-search[listing] { flex-basis: 100%; order: 1; }
-    .bar #paper { flex: 0 1 auto; }
+    @media (max-width: 640px) { .bar #paper { flex: 1 1 150px; } .bar #count-till { flex: 1 1 110px; white-space: normal; line-height: 1.15; } .bar #evening { font-size: 14px; } }
   `];
 
   constructor() {

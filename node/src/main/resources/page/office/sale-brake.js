@@ -19,7 +19,7 @@ export class SaleBrake extends OfficePart {
     :host { display: contents; }
     .big { margin-left: auto; min-height: 50px; padding: 0 24px; font-size: 16px; border-radius: 14px; }
     .notice { flex-basis: 100%; gap: 10px; }
-    @media (max-width: 640px) { .big { min-height: 44px; padding: 0 14px; font-size: 14.5px; } }
+    @media (max-width: 640px) { .big { max-width: 160px; min-height: 44px; padding: 0 12px; font-size: 14.5px; line-height: 1.15; white-space: normal; } .big span { white-space: nowrap; } }
   `];
 
   constructor() {

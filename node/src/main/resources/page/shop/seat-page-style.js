@@ -43,6 +43,7 @@ export const style = [placesStyle, css`
   #proof b { margin-left: 6px; color: var(--text); font-variant-numeric: tabular-nums; }
   #proof.broken { color: var(--warn); box-shadow: 0 0 0 2px var(--warn); }
 
+  @media screen and (min-width: 861px) { .house:has(show-about[dated]) seatkeeper-map { top: 36px; } }
   @media (max-width: 1300px) { #proof { bottom: 96px; } }
 
   .legend.inline { display: none; }
@@ -236,7 +237,7 @@ export const style = [placesStyle, css`
     padding: 40px; background: var(--map-ground); pointer-events: none; }
 
   /* The panel grows over the map, which keeps its size: what was tapped stays where it was. */
-  @media (max-width: 860px) {
+  @media screen and (max-width: 860px) {
     :host { --choosing: 268px; position: relative; display: block; }
     .house { height: calc(100% - var(--choosing)); }
     aside { position: absolute; z-index: 2; inset: auto 0 0; height: var(--choosing); border-radius: 16px 16px 0 0; box-shadow: 0 -1px 0 var(--line); }
@@ -265,11 +266,14 @@ export const style = [placesStyle, css`
   }
   @media print {
     :host { display: block; height: auto; }
-    .house { height: 165mm; }
+    .house { display: flex; flex-direction: column; }
+    header { position: static; order: -1; }
+    header::before { content: none; }
+    .house seatkeeper-map { position: relative; inset: 0; margin: 0 auto; width: calc(var(--screen-width) * 1px); height: calc(var(--screen-height) * 1px);
+      zoom: min(680 / var(--screen-width), 600 / var(--screen-height)); }
     aside { box-shadow: none; }
-    /* The map is a picture, painted for the screen. */
     .house:has(.tools.dark) seatkeeper-map { filter: invert(1) hue-rotate(180deg); }
-    .tools, .told, .banner, .onward, .skip, .find, .acts, .drop, .presale, .choice .ways, form, language-choice { display: none !important; }
+    .tools, .legend, .told, .banner, .onward, .skip, .find, .acts, .drop, .presale, .choice .ways, form, language-choice { display: none !important; }
   }
   @media (prefers-reduced-motion: reduce) { *, *::before { transition: none !important; animation: none !important; } }
 `];

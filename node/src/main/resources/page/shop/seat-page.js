@@ -104,6 +104,12 @@ export class SeatPage extends LitElement {
     /** What the panel showed last. */
     this.shown = '';
     this.connectionChanged = () => (this.offline = !navigator.onLine);
+    /** The map is not painted again for paper: it keeps its size, and is made smaller. */
+    this.printing = () => {
+      const { clientWidth, clientHeight } = this.map;
+      this.map.style.setProperty('--screen-width', String(clientWidth));
+      this.map.style.setProperty('--screen-height', String(clientHeight));
+    };
   }
 
   connectedCallback() {
@@ -118,6 +124,7 @@ export class SeatPage extends LitElement {
     this.shop.terms.learned = this.describeEvent();
     addEventListener('online', this.connectionChanged);
     addEventListener('offline', this.connectionChanged);
+    addEventListener('beforeprint', this.printing);
   }
 
   /** @param {URLSearchParams} told what the link says */
@@ -150,6 +157,7 @@ export class SeatPage extends LitElement {
     clearInterval(this.recount);
     removeEventListener('online', this.connectionChanged);
     removeEventListener('offline', this.connectionChanged);
+    removeEventListener('beforeprint', this.printing);
   }
 
   updated() {

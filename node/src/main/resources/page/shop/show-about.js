@@ -85,6 +85,8 @@ export class ShowAbout extends LitElement {
     if (answer?.ok) {
       const { show, calledOff, ...around } = await answer.json();
       Object.assign(this, { show, calledOff, around });
+      // The line of dates needs room above the map.
+      this.toggleAttribute('dated', around.otherDates?.length > 0);
       if (calledOff !== undefined) {
         this.dispatchEvent(new CustomEvent('called-off'));
       }

@@ -157,7 +157,7 @@ class BoxOfficePicturesTest {
       clerk.find("#free").uncheck();
       clerk.click("#add-type");
       clerk.show("office-prices-new");
-      clerk.go("event/gala/sale");
+      clerk.go("event/gala/sale").click("#leave-unsaved");
       clerk.fill("#zone", "Europe/Zurich");
       clerk.fill("#opens", "2099-12-01T10:00");
       clerk.click("#add-window");

@@ -110,6 +110,7 @@ class ManagersTasksTest {
     press("Best available");
     press("To pay: €135.00");
     field("Buyer’s name").fill("Ole Berg");
+    clerk.show("office-till");
     press("Cash");
     Until.holds(
         "his name is kept",

@@ -91,6 +91,23 @@ class OfficePathTest {
   }
 
   @Test
+  void shouldBeginWithARealSaleForWhoWantsNoTrial() throws IOException {
+    try (RunningHouse empty = new RunningHouse(folder.resolve("empty"), Mode.TEST);
+        BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.PHONE, empty).logIn()) {
+      clerk.fill("#house-name", "Harbour Theatre");
+      clerk.click("#real");
+      clerk.show("path-welcome");
+      clerk.click("#begin");
+
+      assertThat(clerk.find("#real-key").inputValue()).startsWith("sk_live_");
+      clerk.click("#kept");
+      clerk.click("text=House and seller");
+      assertThat(clerk.find("#house-name").inputValue()).isEqualTo("Harbour Theatre");
+      assertThat(clerk.find(".mode").count()).as("signs of a trial").isZero();
+    }
+  }
+
+  @Test
   void shouldListOrdersByNameTheNewestFirst() {
     try (BoxOfficeClerk clerk = enter(Look.DARK).go("event/tempest/orders")) {
       clerk.awaitText("Eva Müller");

@@ -64,7 +64,7 @@ class TillTest {
     clerk.fill("#received", "100");
     clerk.find("#change").waitFor();
     assertThat(clerk.find("#change").textContent()).isEqualTo("€10.00");
-    clerk.show("office-till");
+    clerk.show("till-paying");
     clerk.click("#cash");
     clerk.find("#given").waitFor();
     return clerk.find("#sold code").textContent();
