@@ -142,7 +142,8 @@ class ManagersTasksTest {
     clerk.find(".head").getByText("Draft").waitFor();
     String year = String.valueOf(season.day().getYear() + 1);
     assertThat(clerk.find(".head h1").textContent()).contains("The Tempest", year, "19:30");
-    assertThat(house.get("/shows")).contains("The Tempest").doesNotContain(", " + year);
+    assertThat(house.get("/v1/events/tempest." + season.day().plusYears(1) + "/sale"))
+        .contains("\"state\":\"draft\"");
   }
 
   @Test
