@@ -147,9 +147,9 @@ class RealWorkspaceTest {
     Until.holds(
         "the page knows the trial", () -> server.get("/e/practice").body().contains("og:title"));
 
-    assertThat(server.get("/").body())
-        .contains("/e/gala", "Our season")
-        .doesNotContain("/e/practice");
+    Until.holds(
+        "the list has the moved words", () -> server.get("/").body().contains("Our season"));
+    assertThat(server.get("/").body()).contains("/e/gala").doesNotContain("/e/practice");
   }
 
   @Test
