@@ -75,6 +75,8 @@ final class PutBackDiskTest {
       Nodes.await("another node has heard of it", () -> knownAge(cluster, 1, 2) > keptAge);
       cluster.kill(0);
       cluster.stop(2);
+      // The third one may have elected it just before it stopped; a leader lets a new node follow.
+      Nodes.await("nobody leads", () -> !cluster.node(1).shard("main").status().leader());
       putBack(kept, directory);
 
       assertThatExceptionOfType(NodeStartException.class)

@@ -99,6 +99,8 @@ class OwnCertificateTest {
       want(node.url(), key, "https://Tickets.Example/");
       awaitState(node.url(), key, "certificate", "valid");
       Until.holds("it speaks HTTPS", () -> ends(authority, "127.0.0.1").isPresent());
+      assertThat(send(HttpRequest.newBuilder(node.url().resolve("/metrics"))).body())
+          .containsPattern("seatkeeper_https_certificate_expiry_timestamp_seconds\\S* \\d");
     }
   }
 

@@ -36,6 +36,7 @@ final class OwnHttps implements AutoCloseable {
   private final AcmeSettings settings;
   private final Listeners listeners;
   private final Path folder;
+  private final Meters meters;
   private final Upkeep upkeep;
   private volatile String name = "";
   private volatile @Nullable Proof proof;
@@ -44,15 +45,14 @@ final class OwnHttps implements AutoCloseable {
   private Listeners.@Nullable Opened https;
   private @Nullable PeerCertificates certificates;
   private String fault = "";
+  private boolean metered;
 
   OwnHttps(CertificateKeeper keeper, Listeners listeners, Path dataDirectory, Meters meters) {
     this.keeper = keeper;
     this.settings = keeper.settings();
     this.listeners = listeners;
     this.folder = dataDirectory.resolve("https");
-    if (settings.allowed()) {
-      meters.gauge(HttpsSettings.EXPIRY, HttpsSettings.EXPIRY_MEANS, this::expirySeconds);
-    }
+    this.meters = meters;
     this.upkeep = Upkeep.every(EVERY_MILLIS, "own-https", this::follow);
   }
 
@@ -103,6 +103,11 @@ final class OwnHttps implements AutoCloseable {
       PrivateFile.write(files.key(), issued.key());
       PrivateFile.write(files.certificate(), issued.chain());
       shown = issued;
+    }
+    if (!metered) {
+      // Only nodes with a certificate have this meter.
+      metered = true;
+      meters.gauge(HttpsSettings.EXPIRY, HttpsSettings.EXPIRY_MEANS, this::expirySeconds);
     }
     certificates = certificates == null ? files.open() : certificates;
     https =
