@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.StreamSupport;
 
 /** The Dockerfile, instruction by instruction. */
 record ImageFile(List<Instruction> instructions) {
@@ -53,7 +54,12 @@ record ImageFile(List<Instruction> instructions) {
       Path from = Path.of("..");
       for (Path name : Path.of(source)) {
         try (DirectoryStream<Path> found = Files.newDirectoryStream(from, name.toString())) {
-          from = found.iterator().next();
+          // The archives beside the folder have the same beginning; the build ignores them.
+          from =
+              StreamSupport.stream(found.spliterator(), false)
+                  .filter(path -> !path.toString().endsWith(".tar.gz"))
+                  .findFirst()
+                  .orElseThrow();
         }
       }
       copied.put(Files.isDirectory(from) ? to : to.resolve(from.getFileName()), from.toRealPath());
