@@ -79,13 +79,12 @@ export class OfficeHistory extends OfficePart {
     let page = { items: [], next: behind };
     for (let pages = 0; pages < PAGES_AT_ONCE && page.items.length === 0 && (pages === 0 || page.next); pages++) {
       const query = new URLSearchParams({ ...about, direction: 'newest', limit: PAGE, ...(page.next ? { after: page.next } : {}) });
-      page = await this.desk.get(`${eventPath(this.event, 'audit')}?${query}`);
+      [page] = await Promise.all([this.desk.get(`${eventPath(this.event, 'audit')}?${query}`), this.desk.names.learnSeats(this.event)]);
       if (this.asked !== asked) {
         return;
       }
     }
     this.items = [...known, ...page.items];
-    this.desk.names.learnSeats(this.event).then(() => this.requestUpdate());
     this.next = page.next;
   }
 

@@ -156,7 +156,9 @@ class OfficePathTest {
         String place = page.substring(0, page.indexOf('='));
         clerk.go(place).awaitText(page.substring(place.length() + 1));
 
-        assertThat(clerk.find("main").innerText()).doesNotContain("S-A-", season.saturday().key());
+        for (String jargon : List.of("S-A-", season.saturday().key())) {
+          assertThat(clerk.page().getByText(jargon).allTextContents()).as(place).isEmpty();
+        }
         clerk.show("%d-%s-%s".formatted(width, scheme, place.replace('/', '-')));
       }
       clerk.assertContent();
