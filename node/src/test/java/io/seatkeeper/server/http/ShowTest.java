@@ -151,6 +151,16 @@ class ShowTest {
   }
 
   @Test
+  void shouldTellCalendarsOfANewDateAtOnce() {
+    set("gala", SHOW);
+    assertThat(page("/e/gala/show.ics", "en")).contains("DTSTART:20990305");
+
+    set("gala", "{\"startsAt\":\"2099-04-01T19:30:00Z\"}");
+
+    assertThat(page("/e/gala/show.ics", "en")).contains("DTSTART:20990401");
+  }
+
+  @Test
   void shouldTellCalendarsAndSearchEnginesOfAShowThatIsCalledOff() {
     set("gala", SHOW);
     awaitListed("EventScheduled");

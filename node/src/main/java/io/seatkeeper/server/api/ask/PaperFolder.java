@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.ask;
 
+import java.util.concurrent.atomic.AtomicLong;
 import static java.util.Comparator.comparingLong;
 import static java.util.function.BinaryOperator.maxBy;
 import static java.util.stream.Collectors.toMap;
@@ -35,6 +36,7 @@ public final class PaperFolder<T extends Record> implements EventPapers {
   private final JsonType<T> lenient;
   private final T none;
   private final Map<String, Kept<T>> parsed = new ConcurrentHashMap<>();
+  private final AtomicLong stores = new AtomicLong();
 
   /**
    * A folder in the catalogue.
@@ -156,10 +158,18 @@ public final class PaperFolder<T extends Record> implements EventPapers {
   public Reply store(String workspace, String name, long revision, T record)
       throws InterruptedException {
     Bytes bytes = Bytes.copyOf(written.toJsonBytes(record));
-    return sender.sendAndWait(
-        catalogue,
-        null,
-        Request.unkeyed(new StorePaper(workspace, folder + name, revision, bytes)));
+    Reply reply =
+        sender.sendAndWait(
+            catalogue,
+            null,
+            Request.unkeyed(new StorePaper(workspace, folder + name, revision, bytes)));
+    stores.incrementAndGet();
+    return reply;
+  }
+
+  /** How many records were stored through this node. Does not block. */
+  public long stores() {
+    return stores.get();
   }
 
   /** The revision under which something was stored. */

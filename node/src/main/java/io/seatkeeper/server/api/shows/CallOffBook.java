@@ -55,6 +55,11 @@ public final class CallOffBook implements EventPapers {
     }
   }
 
+  /** How many shows were called off through this node. */
+  long stores() {
+    return papers.stores();
+  }
+
   @Override
   public String folder() {
     return papers.folder();

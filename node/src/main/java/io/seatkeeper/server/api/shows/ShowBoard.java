@@ -36,6 +36,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The shows that pages tell of, read together at most every two seconds, however many people ask.
+ * An organiser who has just changed a show or called it off sees that at once.
  */
 public final class ShowBoard implements ShowList {
   private static final Logger LOG = LoggerFactory.getLogger(ShowBoard.class);
@@ -60,6 +61,7 @@ public final class ShowBoard implements ShowList {
   private final Shard catalogue;
   private @Nullable CompletableFuture<List<ListedShow>> read;
   private long readNanos;
+  private long readStores;
 
   ShowBoard(
       Ground ground, ShowBook book, CallOffBook calledOff, CodeBook codes, ProfileBook profiles) {
@@ -74,7 +76,11 @@ public final class ShowBoard implements ShowList {
   @Override
   public synchronized CompletionStage<List<ListedShow>> shows() {
     CompletableFuture<List<ListedShow>> last = read;
-    if (last == null || (last.isDone() && System.nanoTime() - readNanos > FRESH_NANOS)) {
+    long stores = book.papers().stores() + calledOff.stores();
+    if (last == null
+        || stores != readStores
+        || (last.isDone() && System.nanoTime() - readNanos > FRESH_NANOS)) {
+      readStores = stores;
       readNanos = System.nanoTime();
       last = CompletableFuture.supplyAsync(this::readAll, Thread::startVirtualThread);
       read = last;
