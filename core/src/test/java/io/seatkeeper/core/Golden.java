@@ -31,6 +31,7 @@ public final class Golden {
           ", draft=false",
           ", over=false",
           ", withoutFees=false",
+          ", note=ShopNote[reference=, metadata=, basket=]",
           ", evenSecond=false",
           ", taken=0",
           ", role=OWNER",

@@ -19,6 +19,9 @@ public interface AuditReader {
    */
   AuditPage read(AuditQuery query);
 
+  /** The numbers of the events that were changed by the entry with an index, or by a later one. */
+  List<Integer> changedSince(long index);
+
   /** The direction of a page. */
   enum Direction {
     OLDEST_FIRST,

@@ -51,6 +51,7 @@ final class CommandReader {
       case RELEASE_OBJECTS -> release(known(request.getReleaseObjects()));
       case END_TOKEN -> end(known(request.getEndToken()));
       case CHANGE_OBJECT_STATUS -> changeStatus(known(request.getChangeObjectStatus()));
+      case CHANGE_PLACES -> SelectionWire.read(request.getChangePlaces());
       case TICK -> {
         known(request.getTick());
         yield new Command.Tick();
@@ -255,7 +256,7 @@ final class CommandReader {
         message.getBuyer());
   }
 
-  private static ChannelAccess access(boolean present, ChannelAccessMessage message) {
+  static ChannelAccess access(boolean present, ChannelAccessMessage message) {
     if (!present) {
       return ChannelAccess.GENERAL;
     }

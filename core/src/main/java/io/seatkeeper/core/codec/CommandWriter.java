@@ -103,6 +103,7 @@ final class CommandWriter {
               ExtendTokenMessage.newBuilder()
                   .setToken(token)
                   .setDeadlineLogMillis(deadlineLogMillis));
+      case Command.ChangePlaces change -> request.setChangePlaces(SelectionWire.write(change));
       case Command.ChangeObjectStatus change -> {
         ChangeObjectStatusMessage.Builder message = ChangeObjectStatusMessage.newBuilder();
         for (Selection selection : change.selections()) {
@@ -303,7 +304,7 @@ final class CommandWriter {
         .build();
   }
 
-  private static ChannelAccessMessage access(ChannelAccess access) {
+  static ChannelAccessMessage access(ChannelAccess access) {
     ChannelAccessMessage.Builder message =
         ChannelAccessMessage.newBuilder()
             .setEveryChannel(access.everyChannel())

@@ -6,8 +6,10 @@ import static io.seatkeeper.core.codec.Wire.text;
 import io.seatkeeper.core.codec.wire.OrderCodeMessage;
 import io.seatkeeper.core.codec.wire.OrderMarksMessage;
 import io.seatkeeper.core.codec.wire.ProlongOrderMessage;
+import io.seatkeeper.core.codec.wire.ShopNoteMessage;
 import io.seatkeeper.core.command.OrderCode;
 import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
+import io.seatkeeper.core.command.OrderCommand.ShopNote;
 import io.seatkeeper.core.state.OrderMarks;
 
 /** Codes, more time and what else orders remember, to and from their messages. */
@@ -49,7 +51,11 @@ final class MarksWire {
   }
 
   static OrderMarksMessage write(OrderMarks marks) {
-    return OrderMarksMessage.newBuilder()
+    OrderMarksMessage.Builder message = OrderMarksMessage.newBuilder();
+    if (!marks.note().isNone()) {
+      message.setNote(write(marks.note()));
+    }
+    return message
         .setCode(marks.code())
         .setCodeEvent(marks.codeEvent())
         .setSaved(marks.saved())
@@ -67,6 +73,22 @@ final class MarksWire {
         message.getSaved(),
         message.getProlonged(),
         message.getReceipt(),
-        message.getFailedRefundsList());
+        message.getFailedRefundsList(),
+        read(message.getNote()));
+  }
+
+  static ShopNoteMessage write(ShopNote note) {
+    return ShopNoteMessage.newBuilder()
+        .setReference(text(note.reference()))
+        .setMetadata(text(note.metadata()))
+        .setBasket(text(note.basket()))
+        .build();
+  }
+
+  static ShopNote read(ShopNoteMessage message) {
+    known(message);
+    ShopNote note =
+        new ShopNote(message.getReference(), message.getMetadata(), message.getBasket());
+    return note.isNone() ? ShopNote.NONE : note;
   }
 }

@@ -11,6 +11,7 @@ import io.seatkeeper.core.command.Command.BookObjects;
 import io.seatkeeper.core.command.Command.BringEventBack;
 import io.seatkeeper.core.command.Command.ChangeChart;
 import io.seatkeeper.core.command.Command.ChangeObjectStatus;
+import io.seatkeeper.core.command.Command.ChangePlaces;
 import io.seatkeeper.core.command.Command.Checkpoint;
 import io.seatkeeper.core.command.Command.ConfigureShard;
 import io.seatkeeper.core.command.Command.CopyChartChunk;
@@ -54,6 +55,7 @@ import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
 import io.seatkeeper.core.command.OrderCommand.RecordRefund;
 import io.seatkeeper.core.command.OrderCommand.RecordRefundFailure;
+import io.seatkeeper.core.command.OrderCommand.ShopNote;
 import io.seatkeeper.core.command.OrderCommand.VoidOrder;
 import io.seatkeeper.core.command.RoomCommand;
 import io.seatkeeper.core.command.RoomCommand.Enter;
@@ -154,6 +156,7 @@ public final class NeededBehaviour {
       case EndToken(_) -> FIRST;
       case ExtendToken(_, _) -> THIRD;
       case ChangeObjectStatus(_, _, _, _) -> FIRST;
+      case ChangePlaces(_) -> THIRTEENTH;
     };
   }
 
@@ -165,8 +168,8 @@ public final class NeededBehaviour {
 
   private static int ofOrder(OrderCommand command) {
     return switch (command) {
-      case OpenOrder(_, _, _, _, _, _, _, OrderCode code, boolean withoutFees) ->
-          withoutFees ? THIRTEENTH : code.isNone() ? THIRD : TENTH;
+      case OpenOrder(_, _, _, _, _, _, _, OrderCode code, boolean withoutFees, ShopNote note) ->
+          withoutFees || !note.isNone() ? THIRTEENTH : code.isNone() ? THIRD : TENTH;
       case ProlongOrder(_, _, _) -> TENTH;
       case RecordRefundFailure(_, _, _) -> TENTH;
       case ConfirmOrder(_, _, _) -> THIRD;

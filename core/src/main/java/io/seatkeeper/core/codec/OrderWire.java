@@ -73,6 +73,9 @@ final class OrderWire {
     if (!open.code().isNone()) {
       message.setCode(MarksWire.write(open.code()));
     }
+    if (!open.note().isNone()) {
+      message.setNote(MarksWire.write(open.note()));
+    }
     return message.build();
   }
 
@@ -136,7 +139,8 @@ final class OrderWire {
         message.getIdempotencyId(),
         SaleWire.caller(message.hasBuyer(), message.getBuyer()),
         message.hasCode() ? MarksWire.read(message.getCode()) : OrderCode.NONE,
-        message.getWithoutFees());
+        message.getWithoutFees(),
+        MarksWire.read(message.getNote()));
   }
 
   /** Makes something of an event and an order. */

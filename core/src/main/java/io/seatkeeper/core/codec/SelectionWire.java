@@ -1,12 +1,20 @@
 package io.seatkeeper.core.codec;
 
+import static io.seatkeeper.core.codec.Wire.known;
+import static io.seatkeeper.core.codec.Wire.text;
+
+import io.seatkeeper.core.codec.wire.ChangePlacesMessage;
+import io.seatkeeper.core.codec.wire.PlaceStepMessage;
 import io.seatkeeper.core.codec.wire.SelectionMessage;
+import io.seatkeeper.core.command.ChannelAccess;
+import io.seatkeeper.core.command.Command.ChangePlaces;
+import io.seatkeeper.core.command.PlaceStep;
 import io.seatkeeper.core.command.Selection;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Selections to and from their messages. */
+/** Selections, and steps that change places, to and from their messages. */
 final class SelectionWire {
   private SelectionWire() {}
 
@@ -37,7 +45,7 @@ final class SelectionWire {
   }
 
   private static Selection read(SelectionMessage message) {
-    Wire.known(message);
+    known(message);
     int[] objects = new int[message.getObjectsCount()];
     for (int position = 0; position < objects.length; position++) {
       objects[position] = message.getObjects(position);
@@ -54,5 +62,51 @@ final class SelectionWire {
           objects.length + " objects, but " + message.getQuantitiesCount() + " quantities");
     }
     return Selection.withQuantities(message.getEvent(), objects, quantities);
+  }
+
+  static ChangePlacesMessage write(ChangePlaces change) {
+    return ChangePlacesMessage.newBuilder()
+        .addAllSteps(change.steps().stream().map(SelectionWire::writeStep).toList())
+        .build();
+  }
+
+  private static PlaceStepMessage writeStep(PlaceStep step) {
+    PlaceStepMessage.Builder message =
+        PlaceStepMessage.newBuilder()
+            .setEvent(step.event())
+            .setObject(step.object())
+            .setQuantity(step.quantity())
+            .setStatus(text(step.status()))
+            .setToken(step.token())
+            .setOrder(text(step.order()));
+    step.allowedPrevious().forEach(status -> message.addAllowedPrevious(text(status)));
+    step.rejectedPrevious().forEach(status -> message.addRejectedPrevious(text(status)));
+    if (!step.access().equals(ChannelAccess.GENERAL)) {
+      message.setAccess(CommandWriter.access(step.access()));
+    }
+    if (step.extraData() != null) {
+      message.setExtraData(text(step.extraData()));
+    }
+    return message.build();
+  }
+
+  static ChangePlaces read(ChangePlacesMessage message) {
+    return new ChangePlaces(
+        known(message).getStepsList().stream().map(SelectionWire::readStep).toList());
+  }
+
+  private static PlaceStep readStep(PlaceStepMessage message) {
+    known(message);
+    return new PlaceStep(
+        message.getEvent(),
+        message.getObject(),
+        message.getQuantity(),
+        message.getStatus(),
+        message.getToken(),
+        message.getOrder(),
+        CommandReader.access(message.hasAccess(), message.getAccess()),
+        message.getAllowedPreviousList(),
+        message.getRejectedPreviousList(),
+        message.hasExtraData() ? message.getExtraData() : null);
   }
 }

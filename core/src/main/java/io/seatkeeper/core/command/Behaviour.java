@@ -76,7 +76,16 @@ public enum Behaviour {
   CAPTURING(12),
 
   /** An order can be without booking fees, as at a counter. */
-  WAIVING(13);
+  WAIVING(13),
+
+  /** Orders have a shop's reference and metadata, and those of one basket are open at once. */
+  NOTING(13),
+
+  /** Several places get different statuses in one command. */
+  STEPPING(13),
+
+  /** A phone's scans say when each of them was stored. */
+  DATING_SCANS(13);
 
   private final int since;
 

@@ -315,6 +315,17 @@ public sealed interface Command
     }
   }
 
+  /**
+   * Books, frees and marks objects of one placement group, whoever has them: step by step, and all
+   * steps or none. A step finds a seat as the steps before it left it; in an area it cannot count
+   * on places that they free or book.
+   */
+  record ChangePlaces(List<PlaceStep> steps) implements SaleCommand {
+    public ChangePlaces {
+      steps = List.copyOf(steps);
+    }
+  }
+
   /** Lets time pass: deadlines are met even when nobody asks for anything. */
   record Tick() implements ShardCommand {}
 

@@ -16,7 +16,7 @@ public sealed interface OrderCommand extends Command {
   /**
    * Freezes what a token's places cost, and keeps them for it until they are paid.
    *
-   * @param token the hold token that holds them; it may have one open order
+   * @param token the hold token that holds them; it may have one open order, or those of one basket
    * @param items what is ordered of what the token holds; empty for all it holds in the event's
    *     placement group, as tickets of the first type
    * @param payByLogMillis when the order ends if it is not confirmed, in log time
@@ -25,6 +25,7 @@ public sealed interface OrderCommand extends Command {
    * @param caller a buyer is refused when the event is not on sale
    * @param code of {@code event}, whose tickets it makes cheaper
    * @param withoutFees whether it has no booking fees, whatever its events' prices say
+   * @param note what the shop says of it
    */
   record OpenOrder(
       int event,
@@ -35,13 +36,14 @@ public sealed interface OrderCommand extends Command {
       String idempotencyId,
       Caller caller,
       OrderCode code,
-      boolean withoutFees)
+      boolean withoutFees,
+      ShopNote note)
       implements OrderCommand {
     public OpenOrder {
       items = List.copyOf(items);
     }
 
-    /** Opens it with its fees. */
+    /** Opens it with its fees, and without a note. */
     public OpenOrder(
         int event,
         String order,
@@ -51,7 +53,17 @@ public sealed interface OrderCommand extends Command {
         String idempotencyId,
         Caller caller,
         OrderCode code) {
-      this(event, order, token, items, payByLogMillis, idempotencyId, caller, code, false);
+      this(
+          event,
+          order,
+          token,
+          items,
+          payByLogMillis,
+          idempotencyId,
+          caller,
+          code,
+          false,
+          ShopNote.NONE);
     }
 
     /** Opens it without a code. */
@@ -178,4 +190,21 @@ public sealed interface OrderCommand extends Command {
    * @param refund the provider's reference of the refund, 1 to 128 characters
    */
   record RecordRefundFailure(int event, String order, String refund) implements OrderCommand {}
+
+  /**
+   * What a shop says of an order. The log keeps it for ever: no personal data.
+   *
+   * @param reference the shop's own name for the order; empty for none
+   * @param metadata a text that the engine does not read; empty for none
+   * @param basket the name of orders that are bought together, which one hold token may have open
+   *     at once; empty for an order by itself
+   */
+  record ShopNote(String reference, String metadata, String basket) {
+    /** The shop says nothing. */
+    public static final ShopNote NONE = new ShopNote("", "", "");
+
+    public boolean isNone() {
+      return equals(NONE);
+    }
+  }
 }

@@ -94,13 +94,12 @@ final class BestAvailableHandler implements Handler<HoldBestAvailable> {
 
     @Override
     public boolean mayTakeChannelOf(int object) {
-      return OpenChannels.admits(reach, event, object);
+      return reach.admits(event, object);
     }
 
     @Override
     public boolean areaHasRoom(int object, int people) {
-      return event.objects().isOpen(object)
-          && OpenChannels.room(reach, event, event.area(object)) >= people;
+      return event.objects().isOpen(object) && reach.room(event, event.area(object)) >= people;
     }
 
     private static long[] both(long[] some, long[] others) {

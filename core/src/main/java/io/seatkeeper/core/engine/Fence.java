@@ -6,6 +6,7 @@ import io.seatkeeper.core.command.Command.BringEventBack;
 import io.seatkeeper.core.command.Command.CatalogueCommand;
 import io.seatkeeper.core.command.Command.ChangeChart;
 import io.seatkeeper.core.command.Command.ChangeObjectStatus;
+import io.seatkeeper.core.command.Command.ChangePlaces;
 import io.seatkeeper.core.command.Command.CreateEvent;
 import io.seatkeeper.core.command.Command.DeleteEvent;
 import io.seatkeeper.core.command.Command.EndToken;
@@ -26,6 +27,7 @@ import io.seatkeeper.core.command.Command.UpdateObjects;
 import io.seatkeeper.core.command.OrderCommand;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.OrderItem;
+import io.seatkeeper.core.command.PlaceStep;
 import io.seatkeeper.core.command.RoomCommand;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.outcome.Change.EventFact;
@@ -124,6 +126,8 @@ final class Fence {
       case BookObjects book -> eventsOf(book.selections());
       case ReleaseObjects release -> eventsOf(release.selections());
       case ChangeObjectStatus change -> eventsOf(change.selections());
+      case ChangePlaces change ->
+          change.steps().stream().mapToInt(PlaceStep::event).distinct().toArray();
       case HoldBestAvailable best -> new int[] {best.event()};
       case UpdateEvent update -> new int[] {update.event()};
       case UpdateObjects update -> new int[] {update.event()};

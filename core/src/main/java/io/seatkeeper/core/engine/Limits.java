@@ -5,6 +5,9 @@ public final class Limits {
   /** Objects in one command. */
   public static final int OBJECTS_PER_COMMAND = 100;
 
+  /** Steps of one change of places: a family's seats in each show of a season. */
+  public static final int STEPS_PER_COMMAND = 1000;
+
   /** People in one request for the best available. */
   public static final int BEST_AVAILABLE_COUNT = 50;
 
@@ -13,6 +16,12 @@ public final class Limits {
 
   /** Characters of a payment's, a refund's or an idempotency reference. */
   public static final int PAYMENT_CHARACTERS = 128;
+
+  /** Characters of a shop's own reference of an order, and of a basket's name. */
+  public static final int SHOP_REFERENCE_CHARACTERS = 128;
+
+  /** Characters of what else a shop says of an order. */
+  public static final int METADATA_CHARACTERS = 2048;
 
   /** Orders one token may open, one after the other. */
   public static final int ORDERS_PER_TOKEN = 10;

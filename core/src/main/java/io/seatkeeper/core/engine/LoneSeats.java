@@ -95,6 +95,6 @@ final class LoneSeats {
         && seat < venue.runEnd(run)
         && !chosen.get(seat)
         && event.objects().isOpen(venue.objectAt(seat))
-        && OpenChannels.admits(reach, event, venue.objectAt(seat));
+        && reach.admits(event, venue.objectAt(seat));
   }
 }

@@ -3,6 +3,7 @@ package io.seatkeeper.core.engine;
 import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.OrderCode;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
+import io.seatkeeper.core.command.OrderCommand.ShopNote;
 import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
@@ -56,7 +57,7 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
     if (known != null) {
       return again(known, command);
     }
-    refused = token(command);
+    refused = token(command, group);
     if (refused != null) {
       return refused;
     }
@@ -89,23 +90,32 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
             "",
             "",
             OrderLedger.EMPTY,
-            command.code().isNone()
-                ? OrderMarks.NONE
-                : OrderMarks.ofCode(command.code().code(), command.event(), quote.saved()));
+            marks(command));
     quote = Quote.NOTHING;
     TokenUse use = tokens.use(slot);
+    // The orders of a basket count as one.
+    int orders = use.orders() + (state.orders().openOf(command.token()).isEmpty() ? 1 : 0);
     tokens.prolong(
         slot,
         Math.max(tokens.deadline(slot), command.payByLogMillis() + Limits.AFTER_ORDER_MILLIS),
-        new TokenUse(use.extensions(), use.extendedMillis(), use.orders() + 1));
+        new TokenUse(use.extensions(), use.extendedMillis(), orders));
     state.orders().put(order);
     changes.order(event, order);
     return opened(order);
   }
 
+  private OrderMarks marks(OpenOrder command) {
+    OrderMarks marks =
+        command.code().isNone()
+            ? OrderMarks.NONE
+            : OrderMarks.ofCode(command.code().code(), command.event(), quote.saved());
+    return command.note().isNone() ? marks : marks.withNote(command.note());
+  }
+
   private @Nullable Refused shape(OpenOrder command) {
     Behaviour needed = command.code().isNone() ? Behaviour.SELLING : Behaviour.MARKING;
-    Refused refused = selectionCheck.behaviour(command.withoutFees() ? Behaviour.WAIVING : needed);
+    needed = command.withoutFees() ? Behaviour.WAIVING : needed;
+    Refused refused = selectionCheck.behaviour(command.note().isNone() ? needed : Behaviour.NOTING);
     if (refused != null) {
       return refused;
     }
@@ -121,6 +131,9 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
     if (!isPossible(command.code())) {
       return new Refused(Rejection.MALFORMED_COMMAND, "code");
     }
+    if (!isPossible(command.note())) {
+      return new Refused(Rejection.MALFORMED_COMMAND, "note");
+    }
     if (command.items().size() > Limits.OBJECTS_PER_COMMAND) {
       return tooMany();
     }
@@ -130,6 +143,12 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
       }
     }
     return null;
+  }
+
+  private static boolean isPossible(ShopNote note) {
+    return note.reference().length() <= Limits.SHOP_REFERENCE_CHARACTERS
+        && note.basket().length() <= Limits.SHOP_REFERENCE_CHARACTERS
+        && note.metadata().length() <= Limits.METADATA_CHARACTERS;
   }
 
   /** It has a name, and takes percent or an amount. */
@@ -162,16 +181,22 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
         : new Refused(Rejection.ORDER_ENDED, known.state().name());
   }
 
-  private @Nullable Refused token(OpenOrder command) {
+  private @Nullable Refused token(OpenOrder command, String group) {
     int slot = tokens.slotOf(command.token());
     if (slot == TokenTable.UNKNOWN || tokens.isEnded(slot)) {
       return new Refused(Rejection.TOKEN_EXPIRED, "");
     }
     List<OrderView> open = state.orders().openOf(command.token());
-    if (!open.isEmpty()) {
-      return new Refused(Rejection.ORDER_STILL_OPEN, open.getFirst().reference());
+    String basket = command.note().basket();
+    for (OrderView other : open) {
+      // Two orders of one group could ask for the same place.
+      if (basket.isEmpty()
+          || !other.marks().note().basket().equals(basket)
+          || other.group().equals(group)) {
+        return new Refused(Rejection.ORDER_STILL_OPEN, other.reference());
+      }
     }
-    return tokens.use(slot).orders() >= Limits.ORDERS_PER_TOKEN
+    return open.isEmpty() && tokens.use(slot).orders() >= Limits.ORDERS_PER_TOKEN
         ? new Refused(Rejection.TOKEN_ORDERS_USED_UP, Integer.toString(Limits.ORDERS_PER_TOKEN))
         : null;
   }

@@ -6,6 +6,7 @@ import io.seatkeeper.core.command.Command.BookObjects;
 import io.seatkeeper.core.command.Command.BringEventBack;
 import io.seatkeeper.core.command.Command.ChangeChart;
 import io.seatkeeper.core.command.Command.ChangeObjectStatus;
+import io.seatkeeper.core.command.Command.ChangePlaces;
 import io.seatkeeper.core.command.Command.CopyChartChunk;
 import io.seatkeeper.core.command.Command.CreateEvent;
 import io.seatkeeper.core.command.Command.CreateWorkspace;
@@ -71,6 +72,7 @@ public final class SeatEngine {
   private final BookHandler book;
   private final ReleaseHandler release;
   private final StatusHandler changeStatus;
+  private final StepHandler changePlaces;
   private final EndTokenHandler endToken;
   private final ExtendTokenHandler extendToken;
   private final UpdateHandler updateObjects;
@@ -122,6 +124,7 @@ public final class SeatEngine {
     book = new BookHandler(selectionCheck, leaseCheck, saleGate, state.tokens(), transfers);
     release = new ReleaseHandler(selectionCheck, state.tokens(), transfers);
     changeStatus = new StatusHandler(selectionCheck, transfers);
+    changePlaces = new StepHandler(selectionCheck, saleGate, state.tokens(), transfers, changes);
     endToken = new EndTokenHandler(leaseCheck, state.tokens(), transfers);
     extendToken = new ExtendTokenHandler(state, selectionCheck);
     updateObjects = new UpdateHandler(selectionCheck, changes);
@@ -277,6 +280,7 @@ public final class SeatEngine {
       case BookObjects booked -> run(book, booked, key);
       case ReleaseObjects released -> run(release, released, key);
       case ChangeObjectStatus changed -> run(changeStatus, changed, key);
+      case ChangePlaces changed -> run(changePlaces, changed, key);
       case EndToken ended -> run(endToken, ended, key);
       case ExtendToken extended -> run(extendToken, extended, key);
       case OrderCommand step -> run(order, step, key);

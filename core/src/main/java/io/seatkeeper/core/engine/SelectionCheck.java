@@ -174,11 +174,11 @@ final class SelectionCheck {
       return refused;
     }
     if (event.objects().isArea(object)) {
-      return OpenChannels.room(reach, event, event.area(object)) < quantity
+      return reach.room(event, event.area(object)) < quantity
           ? new Refused(Rejection.AREA_FULL, label(event, object))
           : null;
     }
-    if (!OpenChannels.admits(reach, event, object)) {
+    if (!reach.admits(event, object)) {
       return new Refused(Rejection.CHANNEL_NOT_ALLOWED, label(event, object));
     }
     return event.objects().status(object) == EventView.FREE

@@ -27,10 +27,7 @@ final class StatusHandler implements Handler<ChangeObjectStatus> {
   public @Nullable Outcome check(ChangeObjectStatus command) {
     String status = command.status();
     Refused refused = selectionCheck.shape(command.selections());
-    if (refused == null
-        && (status.equals("held")
-            || status.equals("booked")
-            || !CUSTOM.matcher(status).matches())) {
+    if (refused == null && !isSettable(status)) {
       refused = new Refused(Rejection.STATUS_NOT_SETTABLE, status);
     }
     if (refused == null) {
@@ -90,6 +87,11 @@ final class StatusHandler implements Handler<ChangeObjectStatus> {
     return allowed && !command.rejectedPrevious().contains(now)
         ? null
         : new Refused(Rejection.STATUS_NOT_ALLOWED, label);
+  }
+
+  /** Whether a status has no owner: it is {@code free}, or can be a custom one. */
+  static boolean isSettable(String status) {
+    return !status.equals("held") && !status.equals("booked") && CUSTOM.matcher(status).matches();
   }
 
   private static boolean has(EventState event, int object, String status) {

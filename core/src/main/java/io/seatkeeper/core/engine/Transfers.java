@@ -36,7 +36,7 @@ final class Transfers {
     if (event.objects().isArea(object)) {
       int left = quantity;
       AreaState area = event.area(object);
-      for (int place : OpenChannels.places(reach, event, area)) {
+      for (int place : reach.places(event, area)) {
         int taken = Math.min(left, area.room(place));
         if (taken > 0) {
           event.holdInArea(object, place, token, buyer, taken);
@@ -72,7 +72,7 @@ final class Transfers {
     if (event.objects().isArea(object)) {
       int left = quantity;
       AreaState area = event.area(object);
-      for (int place : OpenChannels.places(reach, event, area)) {
+      for (int place : reach.places(event, area)) {
         int taken = Math.min(left, area.room(place));
         if (taken > 0) {
           event.bookInArea(object, place, order, buyer, taken);

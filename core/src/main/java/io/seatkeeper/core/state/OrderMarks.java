@@ -1,5 +1,6 @@
 package io.seatkeeper.core.state;
 
+import io.seatkeeper.core.command.OrderCommand.ShopNote;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -12,6 +13,7 @@ import java.util.List;
  * @param prolonged whether it got more time to be paid
  * @param receipt the number of its receipt, counted in the first of its events; 0 for none
  * @param failedRefunds the providers' references of refunds that came back
+ * @param note what the shop said of it
  */
 public record OrderMarks(
     String code,
@@ -19,9 +21,11 @@ public record OrderMarks(
     long saved,
     boolean prolonged,
     int receipt,
-    List<String> failedRefunds) {
+    List<String> failedRefunds,
+    ShopNote note) {
   /** Nothing of that kind. */
-  public static final OrderMarks NONE = new OrderMarks("", 0, 0, false, 0, List.of());
+  public static final OrderMarks NONE =
+      new OrderMarks("", 0, 0, false, 0, List.of(), ShopNote.NONE);
 
   public OrderMarks {
     failedRefunds = List.copyOf(failedRefunds);
@@ -29,28 +33,33 @@ public record OrderMarks(
 
   /** Of an order that was opened with a code. */
   public static OrderMarks ofCode(String code, int event, long saved) {
-    return new OrderMarks(code, event, saved, false, 0, List.of());
+    return new OrderMarks(code, event, saved, false, 0, List.of(), ShopNote.NONE);
   }
 
   public boolean isNone() {
     return equals(NONE);
   }
 
+  /** The same with what the shop says. */
+  public OrderMarks withNote(ShopNote said) {
+    return new OrderMarks(code, codeEvent, saved, prolonged, receipt, failedRefunds, said);
+  }
+
   OrderMarks withSaved(long now) {
-    return new OrderMarks(code, codeEvent, now, prolonged, receipt, failedRefunds);
+    return new OrderMarks(code, codeEvent, now, prolonged, receipt, failedRefunds, note);
   }
 
   OrderMarks withMoreTime() {
-    return new OrderMarks(code, codeEvent, saved, true, receipt, failedRefunds);
+    return new OrderMarks(code, codeEvent, saved, true, receipt, failedRefunds, note);
   }
 
   OrderMarks withReceipt(int number) {
-    return new OrderMarks(code, codeEvent, saved, prolonged, number, failedRefunds);
+    return new OrderMarks(code, codeEvent, saved, prolonged, number, failedRefunds, note);
   }
 
   OrderMarks withFailedRefund(String refund) {
     List<String> more = new ArrayList<>(failedRefunds);
     more.add(refund);
-    return new OrderMarks(code, codeEvent, saved, prolonged, receipt, more);
+    return new OrderMarks(code, codeEvent, saved, prolonged, receipt, more, note);
   }
 }

@@ -10,6 +10,7 @@ public final class PaperTable {
   private final StateHash hash;
   private final TreeMap<PaperName, Paper> papers = new TreeMap<>();
   private long bytes;
+  private long highestRevision;
 
   /** What a paper is found by, in the order of workspaces, then names. */
   private record PaperName(String workspace, String name) implements Comparable<PaperName> {
@@ -47,6 +48,11 @@ public final class PaperTable {
     return bytes;
   }
 
+  /** No paper has a higher one. Nothing is decided by it: a snapshot forgets removed papers. */
+  long highestRevision() {
+    return highestRevision;
+  }
+
   /** Stores a paper, in place of the one with its name. */
   public void put(PaperView view) {
     remove(view.workspace(), view.name());
@@ -54,6 +60,7 @@ public final class PaperTable {
     papers.put(new PaperName(view.workspace(), view.name()), paper);
     bytes += view.bytes().length();
     hash.add(paper.term);
+    highestRevision = Math.max(highestRevision, view.revision());
   }
 
   /** Forgets a paper, if it is there. */

@@ -72,6 +72,11 @@ final class ShardReader implements ShardView {
   }
 
   @Override
+  public long paperRevision() {
+    return state.papers().highestRevision();
+  }
+
+  @Override
   public List<PaperView> papers(String workspace, String beginning) {
     return state.papers().papers(workspace, beginning);
   }

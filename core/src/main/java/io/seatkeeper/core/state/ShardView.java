@@ -54,6 +54,11 @@ public interface ShardView {
   /** A workspace's papers whose names begin with a text, by name. */
   List<PaperView> papers(String workspace, String beginning);
 
+  /** No paper has a higher revision. Cheap, for who follows papers. */
+  default long paperRevision() {
+    return position();
+  }
+
   /** The newest version of a chart, or null. */
   @Nullable ChartView chart(String workspace, String chart);
 

@@ -4,6 +4,7 @@ import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.command.EventSettings;
 import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.command.KeyRole;
+import io.seatkeeper.core.command.OrderCommand.ShopNote;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.Prices.Price;
 import io.seatkeeper.core.command.Prices.TicketType;
@@ -55,6 +56,7 @@ final class StateTerms {
   private static final long PAPER = 0x70;
   private static final long ORDER_MARKS = 0x71;
   private static final long DELETION = 0x72;
+  private static final long SHOP_NOTE = 0x73;
 
   private StateTerms() {}
 
@@ -301,6 +303,12 @@ final class StateTerms {
     term = StateHash.fold(term, 2L * marks.receipt() + (marks.prolonged() ? 1 : 0));
     for (String refund : marks.failedRefunds()) {
       term = StateHash.fold(term, StateHash.of(refund));
+    }
+    ShopNote note = marks.note();
+    if (!note.isNone()) {
+      term = StateHash.fold(term ^ SHOP_NOTE, StateHash.of(note.reference()));
+      term = StateHash.fold(term, StateHash.of(note.metadata()));
+      term = StateHash.fold(term, StateHash.of(note.basket()));
     }
     return term;
   }

@@ -9,6 +9,7 @@ import static io.seatkeeper.core.codec.Samples.token;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.OrderCode;
 import io.seatkeeper.core.command.OrderCommand;
+import io.seatkeeper.core.command.OrderCommand.ShopNote;
 import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.SaleSchedule;
@@ -50,7 +51,10 @@ final class OrderSamples {
                 text(random),
                 Samples.caller(random),
                 random.nextBoolean() ? OrderCode.NONE : code(random),
-                random.nextBoolean()));
+                random.nextBoolean(),
+                random.nextBoolean()
+                    ? ShopNote.NONE
+                    : new ShopNote(text(random), text(random), text(random))));
     kinds.put(
         OrderCommand.ConfirmOrder.class,
         random -> new OrderCommand.ConfirmOrder(number(random), text(random), text(random)));

@@ -8,6 +8,7 @@ import io.seatkeeper.core.command.EventSettings;
 import io.seatkeeper.core.command.KeyRole;
 import io.seatkeeper.core.command.ObjectUpdate;
 import io.seatkeeper.core.command.ObjectUpdate.ChannelCapacity;
+import io.seatkeeper.core.command.PlaceStep;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.Selection;
@@ -158,6 +159,9 @@ final class Samples {
                 text(random),
                 list(random, Samples::text),
                 list(random, Samples::text)));
+    kinds.put(
+        Command.ChangePlaces.class,
+        random -> new Command.ChangePlaces(list(random, Samples::step)));
     kinds.put(Command.Tick.class, _ -> new Command.Tick());
     kinds.put(
         Command.Checkpoint.class,
@@ -455,5 +459,19 @@ final class Samples {
   @SafeVarargs
   static <T> T pick(Random random, T... values) {
     return values[random.nextInt(values.length)];
+  }
+
+  private static PlaceStep step(Random random) {
+    return new PlaceStep(
+        number(random),
+        number(random),
+        number(random),
+        text(random),
+        random.nextLong(),
+        text(random),
+        access(random),
+        list(random, Samples::text),
+        list(random, Samples::text),
+        random.nextBoolean() ? null : text(random));
   }
 }

@@ -18,6 +18,7 @@ import io.seatkeeper.core.command.OrderCode;
 import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
 import io.seatkeeper.core.command.OrderCommand.NewPlace;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
+import io.seatkeeper.core.command.OrderCommand.ShopNote;
 import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
@@ -59,7 +60,8 @@ final class OrderCodeTest {
   private Command withoutFees(OrderCode code) {
     house.done(house.hold(1, event, 0, 1));
     long payBy = house.now + OrderFixture.PAY_MILLIS;
-    return new OpenOrder(event, "o1", 1, List.of(), payBy, "idem", Caller.ORGANISER, code, true);
+    return new OpenOrder(
+        event, "o1", 1, List.of(), payBy, "idem", Caller.ORGANISER, code, true, ShopNote.NONE);
   }
 
   @Test

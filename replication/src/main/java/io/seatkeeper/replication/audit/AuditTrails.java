@@ -141,6 +141,10 @@ public final class AuditTrails implements AutoCloseable {
     return writer.head(event);
   }
 
+  List<AuditHead> heads() {
+    return writer.heads();
+  }
+
   /** Waits until everything appended before this call is in the files; false when it takes long. */
   boolean awaitWritten(long nanos) throws InterruptedException {
     long target = enqueuedIndex;

@@ -3,6 +3,7 @@ package io.seatkeeper.replication.audit;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.replication.AuditDamagedException;
 import io.seatkeeper.replication.AuditReader;
+import io.seatkeeper.replication.AuditReader.AuditPage;
 import io.seatkeeper.replication.ShardUnavailableException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -29,11 +30,8 @@ final class TrailReader implements AuditReader {
 
   @Override
   public AuditPage read(AuditQuery query) {
+    awaitWritten();
     try {
-      if (!trails.awaitWritten(WAIT_NANOS)) {
-        throw new ShardUnavailableException(
-            "The audit trail is being written and not complete yet. Try again in a second.");
-      }
       AuditHead head = trails.head(query.event());
       if (head == null || head.length() == Long.MAX_VALUE) {
         return new AuditPage(List.of(), 0);
@@ -41,11 +39,29 @@ final class TrailReader implements AuditReader {
       return query.direction() == Direction.OLDEST_FIRST
           ? oldestFirst(query, head)
           : newestFirst(query, head);
+    } catch (IOException e) {
+      throw new UncheckedIOException("the trail of event " + query.event() + " cannot be read", e);
+    }
+  }
+
+  @Override
+  public List<Integer> changedSince(long index) {
+    awaitWritten();
+    return trails.heads().stream()
+        .filter(head -> head.index() >= index)
+        .map(AuditHead::event)
+        .toList();
+  }
+
+  private void awaitWritten() {
+    try {
+      if (!trails.awaitWritten(WAIT_NANOS)) {
+        throw new ShardUnavailableException(
+            "The audit trail is being written and not complete yet. Try again in a second.");
+      }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new ShardUnavailableException("The read was interrupted.");
-    } catch (IOException e) {
-      throw new UncheckedIOException("the trail of event " + query.event() + " cannot be read", e);
     }
   }
 

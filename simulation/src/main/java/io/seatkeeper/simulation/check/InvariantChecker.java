@@ -376,6 +376,8 @@ public final class InvariantChecker {
       case BookObjects book -> ofFirst(book.selections());
       case Command.ReleaseObjects release -> ofFirst(release.selections());
       case Command.ChangeObjectStatus change -> ofFirst(change.selections());
+      case Command.ChangePlaces change ->
+          ofFirst(change.steps().stream().map(step -> Selection.of(step.event())).toList());
       case HoldBestAvailable best -> ofEvent(best.event());
       case Command.UpdateEvent update -> ofEvent(update.event());
       case Command.SetPrices prices -> ofEvent(prices.event());

@@ -152,7 +152,7 @@ final class KeptAnswers {
     return switch (applied.outcome()) {
       case Outcome.Refused refused -> false;
       case ObjectsBooked done -> done.objects() > 0;
-      case Outcome.StatusChanged done -> done.objects() > 0;
+      case Outcome.StatusChanged done -> done.objects() > 0 || view.outcomeOf(key) != null;
       case Outcome.ObjectsUpdated done -> done.objects() > 0;
       case Outcome.EventUpdated done -> eventChanged(applied);
       case Outcome.EventDeleted done -> view.outcomeOf(key) != null;

@@ -2,6 +2,7 @@ package io.seatkeeper.simulation.check;
 
 import io.seatkeeper.core.command.Command.BookObjects;
 import io.seatkeeper.core.command.Command.ChangeObjectStatus;
+import io.seatkeeper.core.command.Command.ChangePlaces;
 import io.seatkeeper.core.command.Command.ReleaseObjects;
 import io.seatkeeper.core.command.OrderCommand;
 import io.seatkeeper.core.command.OrderCommand.CancelOrder;
@@ -9,6 +10,7 @@ import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
 import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
 import io.seatkeeper.core.command.OrderCommand.VoidOrder;
 import io.seatkeeper.core.command.OrderItem;
+import io.seatkeeper.core.command.PlaceStep;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.outcome.Applied;
@@ -46,6 +48,7 @@ final class Promises {
       switch (request.command()) {
         case ReleaseObjects release -> noteRelease(release);
         case ChangeObjectStatus status -> noteStatus(status);
+        case ChangePlaces change -> change.steps().forEach(step -> noteStep(step, view));
         case ConfirmOrder confirm -> {
           if (KeptAnswers.orderChanged(applied)) {
             noteOrder(confirm, 1, view);
@@ -165,6 +168,18 @@ final class Promises {
       for (int position = 0; position < selection.size(); position++) {
         lose(new Held(selection.event(), selection.object(position)));
       }
+    }
+  }
+
+  private void noteStep(PlaceStep step, ShardView view) {
+    Held place = new Held(step.event(), step.object());
+    if (!isArea(place, view)) {
+      lose(place);
+    } else if (step.frees() && step.token() == 0) {
+      add(place, step.order(), -step.quantity());
+    }
+    if (step.books()) {
+      add(place, step.order(), step.quantity());
     }
   }
 

@@ -98,6 +98,11 @@ final class Town implements Scene, WorldClock {
   }
 
   @Override
+  public int behaviourVersion() {
+    return view(home()).behaviourVersion();
+  }
+
+  @Override
   public long logMillis() {
     return home().logMillis(worldMillis);
   }
@@ -218,6 +223,8 @@ final class Town implements Scene, WorldClock {
           case BookObjects book -> groupOf(book.selections());
           case ReleaseObjects release -> groupOf(release.selections());
           case ChangeObjectStatus change -> groupOf(change.selections());
+          case Command.ChangePlaces change ->
+              groupOf(change.steps().stream().map(step -> Selection.of(step.event())).toList());
           case OrderCommand order -> groupOf(order.event());
           case RoomCommand room -> groupOf(room.event());
           case Command.UpdateEvent update -> groupOf(update.event());

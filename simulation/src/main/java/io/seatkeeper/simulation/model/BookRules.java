@@ -83,7 +83,7 @@ final class BookRules {
     }
   }
 
-  private void carryOutBooking(BookObjects command, @Nullable NaiveToken token, Pick pick) {
+  void carryOutBooking(BookObjects command, @Nullable NaiveToken token, Pick pick) {
     NaiveObject object = pick.object();
     String buyer = token == null ? command.buyer() : token.buyer;
     String previous = object.status;

@@ -115,7 +115,8 @@ final class MarkRules {
     OrderMarks marks = order.marks();
     return marked(
         order.payableUntil(payBy),
-        new OrderMarks(marks.code(), marks.codeEvent(), marks.saved(), true, 0, List.of()));
+        new OrderMarks(
+            marks.code(), marks.codeEvent(), marks.saved(), true, 0, List.of(), marks.note()));
   }
 
   /** A paid order with the next number of its first event. */
@@ -136,7 +137,8 @@ final class MarkRules {
             marks.saved(),
             marks.prolonged(),
             receipts + 1,
-            marks.failedRefunds()));
+            marks.failedRefunds(),
+            marks.note()));
   }
 
   /** An order after a refund came back; the same one when that is known. */
@@ -161,7 +163,8 @@ final class MarkRules {
                 marks.saved(),
                 marks.prolonged(),
                 marks.receipt(),
-                all));
+                all,
+                marks.note()));
 
     OrderView open =
         marked

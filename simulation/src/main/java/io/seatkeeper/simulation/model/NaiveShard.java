@@ -64,7 +64,6 @@ public final class NaiveShard extends NaiveView {
   private final HoldRules holdRules = new HoldRules(this, saleRules);
   private final BookRules bookRules = new BookRules(this, saleRules);
   private final ReleaseRules releaseRules = new ReleaseRules(this);
-  private final StatusRules statusRules = new StatusRules(this, releaseRules);
   private final OrderRules orderRules = new OrderRules(this, releaseRules, saleRules);
   private final RoomRules roomRules = new RoomRules(this, saleRules);
   private final PlacementRules placementRules = new PlacementRules(this);
@@ -140,7 +139,8 @@ public final class NaiveShard extends NaiveView {
       case BookObjects book -> bookRules.book(book);
       case ReleaseObjects release -> releaseRules.release(release);
       case EndToken end -> releaseRules.endToken(end);
-      case ChangeObjectStatus change -> statusRules.changeStatus(change);
+      case ChangeObjectStatus change -> statusRules().changeStatus(change);
+      case Command.ChangePlaces change -> statusRules().change(change);
       case ExtendToken extend -> tokenRules.extend(extend);
       case SetPrices prices -> saleRules.setPrices(prices);
       case ScheduleSale schedule -> saleRules.schedule(schedule);
@@ -280,5 +280,9 @@ public final class NaiveShard extends NaiveView {
   @Override
   public List<PlacementView> placements() {
     return placementRules.views();
+  }
+
+  private StatusRules statusRules() {
+    return new StatusRules(this, saleRules, bookRules, releaseRules);
   }
 }

@@ -2,6 +2,7 @@ package io.seatkeeper.simulation.model;
 
 import io.seatkeeper.core.command.OrderCode;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
+import io.seatkeeper.core.command.OrderCommand.ShopNote;
 import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.outcome.OrderState;
@@ -34,6 +35,14 @@ final class OpenOrderRules {
     this.markRules = new MarkRules(shard);
   }
 
+  /** The first behaviour version that has all of an opening. */
+  static int version(OpenOrder open) {
+    if (open.withoutFees() || !open.note().equals(ShopNote.NONE)) {
+      return 13;
+    }
+    return open.code().equals(OrderCode.NONE) ? 3 : 10;
+  }
+
   Outcome open(OpenOrder command) {
     String reference = command.order();
     checkShape(command);
@@ -43,7 +52,7 @@ final class OpenOrderRules {
         return again(known, command);
       }
     }
-    NaiveToken token = token(command);
+    NaiveToken token = token(command, group);
     List<OrderItem> items = command.items().isEmpty() ? all(token, group) : command.items();
     checkItems(items, command, group);
     markRules.checkUses(command);
@@ -81,12 +90,14 @@ final class OpenOrderRules {
       String code = command.code().code();
       order =
           MarkRules.marked(
-              order, new OrderMarks(code, command.event(), saved, false, 0, List.of()));
+              order,
+              new OrderMarks(code, command.event(), saved, false, 0, List.of(), ShopNote.NONE));
     }
+    order = MarkRules.marked(order, order.marks().withNote(command.note()));
+    int orders = token.use.orders() + (shard.openOrders(token.token).isEmpty() ? 1 : 0);
     token.deadlineLogMillis =
         Math.max(token.deadlineLogMillis, command.payByLogMillis() + AFTERWARDS_MILLIS);
-    token.use =
-        new TokenUse(token.use.extensions(), token.use.extendedMillis(), token.use.orders() + 1);
+    token.use = new TokenUse(token.use.extensions(), token.use.extendedMillis(), orders);
     shard.orders.add(order);
     shard.changed(selectionRules.event(lines.getFirst().event()).orderChanged(order));
     return answer(order);
@@ -99,6 +110,13 @@ final class OpenOrderRules {
     Refusal.when(
         command.idempotencyId().length() > 128, Rejection.MALFORMED_COMMAND, "idempotencyId");
     markRules.checkShape(command.code());
+    ShopNote note = command.note();
+    Refusal.when(
+        note.reference().length() > 128
+            || note.basket().length() > 128
+            || note.metadata().length() > 2048,
+        Rejection.MALFORMED_COMMAND,
+        "note");
     Refusal.when(command.items().size() > MOST_ITEMS, Rejection.TOO_MANY_OBJECTS, MOST_ITEMS);
     for (OrderItem item : command.items()) {
       Refusal.when(item.quantity() < 1, Rejection.QUANTITY_INVALID, item.object());
@@ -129,16 +147,21 @@ final class OpenOrderRules {
     return answer(known);
   }
 
-  private NaiveToken token(OpenOrder command) {
+  private NaiveToken token(OpenOrder command, String group) {
     NaiveToken token = shard.knownToken(command.token());
     if (token == null || token.ended) {
       throw Refusal.of(Rejection.TOKEN_EXPIRED, "");
     }
     for (OrderView open : shard.openOrders(command.token())) {
-      throw Refusal.of(Rejection.ORDER_STILL_OPEN, open.reference());
+      String basket = open.marks().note().basket();
+      boolean together =
+          !basket.isEmpty()
+              && basket.equals(command.note().basket())
+              && !open.group().equals(group);
+      Refusal.when(!together, Rejection.ORDER_STILL_OPEN, open.reference());
     }
     Refusal.when(
-        token.use.orders() >= MOST_ORDERS_A_TOKEN,
+        shard.openOrders(command.token()).isEmpty() && token.use.orders() >= MOST_ORDERS_A_TOKEN,
         Rejection.TOKEN_ORDERS_USED_UP,
         MOST_ORDERS_A_TOKEN);
     return token;

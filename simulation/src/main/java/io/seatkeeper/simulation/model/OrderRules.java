@@ -3,7 +3,6 @@ package io.seatkeeper.simulation.model;
 import static io.seatkeeper.simulation.model.NaiveObject.BOOKED;
 import static io.seatkeeper.simulation.model.NaiveObject.FREE;
 
-import io.seatkeeper.core.command.OrderCode;
 import io.seatkeeper.core.command.OrderCommand;
 import io.seatkeeper.core.command.OrderCommand.CancelOrder;
 import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
@@ -54,8 +53,7 @@ final class OrderRules {
         switch (command) {
           case ProlongOrder prolong -> 10;
           case RecordRefundFailure failure -> 10;
-          case OpenOrder open ->
-              open.withoutFees() ? 13 : open.code().equals(OrderCode.NONE) ? 3 : 10;
+          case OpenOrder open -> OpenOrderRules.version(open);
           case CorrectOrder correct -> 9;
           case RecordPayment payment -> payment.taken() != 0 ? 9 : payment.evenSecond() ? 5 : 3;
           case RecordRefund refund -> refund.payment().isEmpty() && refund.amount() == 0 ? 3 : 5;

@@ -35,28 +35,27 @@ final class ReleaseRules {
 
     shard.aboutToChange();
     for (Pick pick : picks) {
-      NaiveObject object = pick.object();
-      if (object.isArea()) {
-        AreaRules.leave(
-            object,
-            pick.quantity(),
-            share ->
-                command.token() != 0
-                    ? share.isHold() && share.token == command.token()
-                    : share.order.equals(command.order()));
-        forgetWhatIsNotHeld(command.token());
-        shard.changed(
-            object,
-            Change.Reason.RELEASED,
-            FREE,
-            pick.quantity(),
-            command.token(),
-            command.order());
-      } else {
-        setStatus(object, FREE, Change.Reason.RELEASED);
-      }
+      carryOutRelease(command, pick);
     }
     return new Outcome.ObjectsReleased(picks.size());
+  }
+
+  void carryOutRelease(ReleaseObjects command, Pick pick) {
+    NaiveObject object = pick.object();
+    if (object.isArea()) {
+      AreaRules.leave(
+          object,
+          pick.quantity(),
+          share ->
+              command.token() != 0
+                  ? share.isHold() && share.token == command.token()
+                  : share.order.equals(command.order()));
+      forgetWhatIsNotHeld(command.token());
+      shard.changed(
+          object, Change.Reason.RELEASED, FREE, pick.quantity(), command.token(), command.order());
+    } else {
+      setStatus(object, FREE, Change.Reason.RELEASED);
+    }
   }
 
   private void checkReleasable(ReleaseObjects command, Pick pick) {

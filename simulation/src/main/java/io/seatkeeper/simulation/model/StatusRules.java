@@ -3,28 +3,54 @@ package io.seatkeeper.simulation.model;
 import static io.seatkeeper.simulation.model.NaiveObject.BOOKED;
 import static io.seatkeeper.simulation.model.NaiveObject.FREE;
 import static io.seatkeeper.simulation.model.NaiveObject.HELD;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.seatkeeper.core.command.Caller;
+import io.seatkeeper.core.command.ChannelAccess;
+import io.seatkeeper.core.command.Command.BookObjects;
 import io.seatkeeper.core.command.Command.ChangeObjectStatus;
+import io.seatkeeper.core.command.Command.ChangePlaces;
+import io.seatkeeper.core.command.Command.ReleaseObjects;
+import io.seatkeeper.core.command.PlaceStep;
 import io.seatkeeper.core.outcome.Change;
+import io.seatkeeper.core.outcome.Change.Reason;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.simulation.model.SelectionRules.Pick;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
-/** Custom statuses. */
+/** Statuses that the organiser sets: one for many seats, or step by step, all or none. */
 final class StatusRules {
-  private static final String CUSTOM_STATUS = "[A-Za-z0-9_-]{1,32}";
-  private static final int MOST_CUSTOM_STATUSES = 60;
+  static final String CUSTOM_STATUS = "[A-Za-z0-9_-]{1,32}";
+  static final int MOST_CUSTOM_STATUSES = 60;
 
   private final NaiveShard shard;
-  private final SelectionRules selectionRules;
+  private final SaleRules saleRules;
+  private final BookRules bookRules;
   private final ReleaseRules releaseRules;
+  private final SelectionRules selectionRules;
 
-  StatusRules(NaiveShard shard, ReleaseRules releaseRules) {
+  /** What the steps so far would make of seats. */
+  private final Map<NaiveObject, String> statuses = new HashMap<>();
+
+  /** How many people they take of an area from a token, an order or the free room. */
+  private final Map<List<Object>, Long> people = new HashMap<>();
+
+  private final Map<NaiveEvent, Set<String>> custom = new HashMap<>();
+
+  /** The rules for one command. */
+  StatusRules(
+      NaiveShard shard, SaleRules saleRules, BookRules bookRules, ReleaseRules releaseRules) {
     this.shard = shard;
-    this.selectionRules = new SelectionRules(shard);
+    this.saleRules = saleRules;
+    this.bookRules = bookRules;
     this.releaseRules = releaseRules;
+    this.selectionRules = new SelectionRules(shard);
   }
 
   Outcome changeStatus(ChangeObjectStatus command) {
@@ -64,5 +90,129 @@ final class StatusRules {
       releaseRules.setStatus(object, status, Change.Reason.STATUS_CHANGED);
     }
     return new Outcome.StatusChanged(needed.size());
+  }
+
+  Outcome change(ChangePlaces command) {
+    Refusal.when(shard.behaviourVersion < 13, Rejection.BEHAVIOUR_TOO_OLD, 13);
+    Refusal.when(command.steps().isEmpty(), Rejection.NOTHING_SELECTED, "");
+    Refusal.when(command.steps().size() > 1000, Rejection.TOO_MANY_OBJECTS, 1000);
+    String group = selectionRules.event(command.steps().getFirst().event()).group();
+    for (PlaceStep step : command.steps()) {
+      NaiveEvent event = selectionRules.event(step.event());
+      Refusal.when(!event.group().equals(group), Rejection.EVENTS_IN_DIFFERENT_GROUPS, event.key);
+      NaiveObject object = pick(step).object();
+      checkStep(step, object);
+      if (object.isArea()) {
+        checkArea(step, object);
+      } else {
+        checkSeat(step, object);
+      }
+    }
+    shard.aboutToChange();
+    return new Outcome.StatusChanged(command.steps().stream().mapToInt(this::take).sum());
+  }
+
+  private Pick pick(PlaceStep step) {
+    return new Pick(selectionRules.event(step.event()), step.object(), step.quantity());
+  }
+
+  private void checkStep(PlaceStep step, NaiveObject object) {
+    String label = object.drawn.label();
+    String status = step.status();
+    Refusal.when(step.quantity() < 1, Rejection.QUANTITY_INVALID, label);
+    Refusal.when(
+        status.equals(HELD) || !status.matches(CUSTOM_STATUS),
+        Rejection.STATUS_NOT_SETTABLE,
+        status);
+    if (status.equals(BOOKED)) {
+      String order = step.order();
+      Refusal.when(order.isEmpty() || order.length() > 64, Rejection.MALFORMED_COMMAND, "order");
+      Refusal.when(shard.isOrder(object.event, order), Rejection.ORDER_EXISTS, order);
+    }
+    Refusal.when(
+        step.extraData() != null && step.extraData().getBytes(UTF_8).length > 1024,
+        Rejection.EXTRA_DATA_TOO_LONG,
+        label);
+    if (!status.equals(FREE)) {
+      if (step.token() == 0) {
+        saleRules.checkOpen(object.event, Caller.ORGANISER);
+      }
+      SelectionRules.checkNotWithdrawn(object);
+    }
+  }
+
+  private void checkSeat(PlaceStep step, NaiveObject object) {
+    String label = object.drawn.label();
+    String now = statuses.getOrDefault(object, object.status);
+    boolean wrong =
+        (!step.allowedPrevious().isEmpty() && !step.allowedPrevious().contains(now))
+            || step.rejectedPrevious().contains(now);
+    Refusal.when(wrong, Rejection.STATUS_NOT_ALLOWED, label);
+    boolean held = now.equals(HELD) && object.token == step.token();
+    Refusal.when(step.token() != 0 && !held, Rejection.NOT_HELD_BY_TOKEN, label);
+    Refusal.when(step.books() && now.equals(BOOKED), Rejection.OBJECT_NOT_FREE, label);
+    if (step.token() == 0 && !step.frees()) {
+      SelectionRules.checkOnSale(object, access(step));
+    }
+    shard.tokenRules.checkInNoOrder(object);
+    statuses.put(object, step.status());
+    if (!step.books() && !step.frees()) {
+      Set<String> names =
+          custom.computeIfAbsent(object.event, event -> new HashSet<>(event.customStatuses));
+      names.add(step.status());
+      Refusal.when(
+          names.size() > MOST_CUSTOM_STATUSES, Rejection.EVENT_NAMES_USED_UP, "custom statuses");
+    }
+  }
+
+  private void checkArea(PlaceStep step, NaiveObject area) {
+    String label = area.drawn.label();
+    Refusal.when(!step.books() && !step.frees(), Rejection.AREA_HAS_NO_STATUS, label);
+    Object source = step.token() != 0 ? step.token() : step.books() ? area : step.order();
+    long sum = people.merge(List.of(area, source), (long) step.quantity(), Long::sum);
+    if (step.token() != 0) {
+      Refusal.when(area.heldBy(step.token()) < sum, Rejection.NOT_HELD_BY_TOKEN, label);
+      shard.tokenRules.checkLeft(area, (int) sum, step.token());
+    } else if (step.books()) {
+      Refusal.when(AreaRules.room(area, access(step)) < sum, Rejection.AREA_FULL, label);
+    } else {
+      Refusal.when(step.order().isEmpty(), Rejection.AREA_OWNER_NEEDED, label);
+      Refusal.when(area.bookedBy(step.order()) < sum, Rejection.NOT_BOOKED_BY_ORDER, label);
+      Refusal.when(shard.isOrder(area.event, step.order()), Rejection.OBJECT_IN_ORDER, label);
+    }
+  }
+
+  /** A step is the organiser's, whoever its access names. */
+  private static ChannelAccess access(PlaceStep step) {
+    return new ChannelAccess(step.access().everyChannel(), step.access().channels());
+  }
+
+  /** Takes a step; says how many changes that made. */
+  private int take(PlaceStep step) {
+    Pick pick = pick(step);
+    NaiveObject object = pick.object();
+    long before = object.event.version;
+    boolean ofToken = step.token() != 0;
+    if (step.books()) {
+      if (!ofToken && !object.isArea() && !object.status.equals(FREE)) {
+        releaseRules.setStatus(object, FREE, Reason.RELEASED);
+      }
+      BookObjects booking =
+          new BookObjects(step.token(), step.order(), "", List.of(), access(step));
+      bookRules.carryOutBooking(booking, ofToken ? shard.knownToken(step.token()) : null, pick);
+    } else if (object.isArea()) {
+      releaseRules.carryOutRelease(
+          new ReleaseObjects(step.token(), ofToken ? "" : step.order(), List.of()), pick);
+    } else if (!object.status.equals(step.status())) {
+      Reason reason = step.frees() ? Reason.RELEASED : Reason.STATUS_CHANGED;
+      releaseRules.setStatus(object, step.status(), reason);
+    }
+    if (step.extraData() != null && !step.extraData().equals(object.extraData)) {
+      object.extraData = step.extraData();
+      if (object.event.version == before) {
+        shard.changed(object, Reason.UPDATED, object.status, 1, 0, "");
+      }
+    }
+    return (int) (object.event.version - before);
   }
 }

@@ -1,5 +1,6 @@
 package io.seatkeeper.simulation.world;
 
+import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Caller;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.ExtendToken;
@@ -10,6 +11,7 @@ import io.seatkeeper.core.command.OrderCommand.FailOrder;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
 import io.seatkeeper.core.command.OrderCommand.RecordRefund;
+import io.seatkeeper.core.command.OrderCommand.ShopNote;
 import io.seatkeeper.core.command.OrderCommand.VoidOrder;
 import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.command.Prices.TicketType;
@@ -100,7 +102,8 @@ final class OrderCommands {
             caller(),
             marks.code(event),
             // By the count, so that the dice fall as they did for older seeds.
-            orders % 7 == 0);
+            orders % 7 == 0,
+            note());
     if (opened.size() == REMEMBERED) {
       opened.remove(dice.between(0, REMEMBERED - 1));
     }
@@ -120,7 +123,21 @@ final class OrderCommands {
         kind == 3 ? "another" : earlier.idempotencyId(),
         caller(),
         dice.chance(95) ? earlier.code() : OrderCode.NONE,
-        earlier.withoutFees());
+        earlier.withoutFees(),
+        earlier.note());
+  }
+
+  /** Of the newest order; most are of one basket, so that tokens have several open. */
+  private ShopNote note() {
+    if (!Behaviour.NOTING.isIn(scene.behaviourVersion()) && orders % 23 != 0) {
+      return ShopNote.NONE;
+    }
+    return switch (orders % 9) {
+      case 0, 1 -> ShopNote.NONE;
+      case 2 -> new ShopNote("shop-" + orders, "{}", "");
+      case 3 -> new ShopNote("", "x".repeat(2047 + orders % 4), "another");
+      default -> new ShopNote("", "", "basket");
+    };
   }
 
   private List<OrderItem> items(EventView event, long token) {

@@ -1,13 +1,16 @@
 package io.seatkeeper.simulation.world;
 
+import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.BookObjects;
 import io.seatkeeper.core.command.Command.ChangeObjectStatus;
+import io.seatkeeper.core.command.Command.ChangePlaces;
 import io.seatkeeper.core.command.Command.EndToken;
 import io.seatkeeper.core.command.Command.HoldBestAvailable;
 import io.seatkeeper.core.command.Command.HoldObjects;
 import io.seatkeeper.core.command.Command.ReleaseObjects;
+import io.seatkeeper.core.command.PlaceStep;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.command.TokenLease;
 import io.seatkeeper.core.state.EventView;
@@ -50,7 +53,11 @@ final class SaleCommands {
     } else if (kind <= 89) {
       return release(event);
     } else if (kind <= 97) {
-      return changeStatus(event);
+      boolean known = Behaviour.STEPPING.isIn(scene.behaviourVersion());
+      // By the count, so that the dice fall as they did for worlds of older versions.
+      return (known ? kind <= 92 : kind == 90 && orders % 9 == 0)
+          ? changePlaces(event)
+          : changeStatus(event);
     }
     return new EndToken(dice.chance(40) ? lease(event) : leaseThatIsNew(event));
   }
@@ -185,6 +192,40 @@ final class SaleCommands {
         status,
         allowed,
         rejected);
+  }
+
+  /** A few steps, which often meet the same place again. */
+  private Command changePlaces(EventView event) {
+    List<PlaceStep> steps = new ArrayList<>();
+    long holder = isAnyHeld(event) && dice.chance(35) ? tokenThatHolds(event) : 0;
+    Places.Wanted wanted = (at, object) -> holder == 0 || Places.heldBy(at, object, holder) > 0;
+    for (Selection selection : inOneOrTwoEvents(event, wanted)) {
+      for (int at = 0; at < selection.size(); at++) {
+        for (int times = dice.chance(70) ? 1 : 2; times > 0; times--) {
+          steps.add(
+              new PlaceStep(
+                  selection.event(),
+                  selection.object(at),
+                  selection.quantity(at),
+                  dice.onceIn(30)
+                      ? dice.oneOf("held", "", "own" + orders)
+                      : dice.oneOf("booked", "booked", "free", "free", "press"),
+                  times == 1 && dice.chance(10) ? 0 : holder,
+                  dice.onceIn(30) ? dice.oneOf("", "paid-1") : orderBookedOrNew(event),
+                  access(),
+                  dice.chance(90) ? List.of() : List.of("free", dice.oneOf("held", "booked")),
+                  dice.chance(90) ? List.of() : List.of(dice.oneOf("booked", "press")),
+                  dice.chance(50)
+                      ? null
+                      : dice.onceIn(30) ? "x".repeat(1025) : dice.oneOf("", "a")));
+        }
+      }
+    }
+    return new ChangePlaces(steps);
+  }
+
+  private String orderBookedOrNew(EventView event) {
+    return orders == 0 || dice.chance(40) ? "order-" + ++orders : orderBookedIn(event);
   }
 
   /** More custom statuses than an event may have, one after the other. */

@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /** What whoever makes commands sees of the world, so that the commands have a chance. */
 public interface Scene {
+  /** The behaviour version that the world has come to. */
+  int behaviourVersion();
+
   /** All events that are not deleted, by number. */
   List<? extends EventView> events();
 
@@ -35,6 +38,11 @@ public interface Scene {
   /** The scene that a model shows. */
   static Scene of(NaiveShard shard) {
     return new Scene() {
+      @Override
+      public int behaviourVersion() {
+        return shard.behaviourVersion();
+      }
+
       @Override
       public List<? extends EventView> events() {
         return shard.allEvents();

@@ -44,7 +44,8 @@ public final class TimeShift {
               open.idempotencyId(),
               open.caller(),
               open.code(),
-              open.withoutFees());
+              open.withoutFees(),
+              open.note());
       case ProlongOrder prolong ->
           new ProlongOrder(prolong.event(), prolong.order(), prolong.payByLogMillis() + millis);
       default -> command;
