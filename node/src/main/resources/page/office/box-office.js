@@ -7,6 +7,7 @@ import './office-event.js';
 import './office-events.js';
 import './office-find.js';
 import './office-keys.js';
+import './office-webhooks.js';
 import './office-texts.js';
 import './office-login.js';
 import './office-new-event.js';
@@ -240,6 +241,8 @@ export class BoxOffice extends OfficePart {
         return html`<office-refunds .desk=${this.desk}></office-refunds>`;
       case 'keys':
         return html`<office-keys .desk=${this.desk}></office-keys>`;
+      case 'webhooks':
+        return html`<office-webhooks .desk=${this.desk}></office-webhooks>`;
       case 'texts':
         return html`<office-texts .desk=${this.desk}></office-texts>`;
       case 'find':

@@ -226,6 +226,7 @@ export class OfficeOrder extends OfficePart {
           <tr><td colspan="2">${text('total')}</td><td class="wide" colspan="3"></td><td class="number">${price(order.total)}</td></tr></tfoot></table></div>
       <dl><dt>${text('opened')}</dt><dd>${when(order.openedAt, this.zone)}</dd><dt>${text('lastChange')}</dt><dd>${when(order.changedAt, this.zone)}</dd>
         ${order.buyer && !order.buyer.startsWith('token:') ? html`<dt>${text('buyer')}</dt><dd><code>${order.buyer}</code></dd>` : nothing}
+        ${order.reference ? html`<dt>${text('shopReference')}</dt><dd id="shop-reference"><code>${order.reference}</code></dd>` : nothing}
         ${order.payment ? html`<dt>${text('payment')}</dt><dd>${paymentName(order.payment)}</dd>` : nothing}
         ${(order.paymentsDue ?? []).map(({ payment, amount }) => html`<dt>${text('toBeReturned')}</dt><dd>${order.paymentsDue.length > 1 || payment !== order.payment ? text('ofPayment', { amount: price(amount), payment }) : price(amount)}</dd>`)}
         ${(order.refunds ?? []).map(({ refund, amount }) => html`<dt>${text('refund')}</dt><dd>${price(amount)}: ${paymentName(refund)}</dd>`)}

@@ -16,7 +16,7 @@ const AREAS = {
   events: ['events'],
   orders: ['find'],
   money: ['books', 'payments', 'refunds'],
-  settings: ['profile', 'connections', 'keys', 'texts', 'cluster'],
+  settings: ['profile', 'connections', 'keys', 'webhooks', 'texts', 'cluster'],
 };
 
 /** Views that no link leads to, by the one that they belong to. @type {Record<string, string>} */
@@ -53,7 +53,7 @@ function addressOf(view) {
  * @param {string} role
  */
 function viewsOf(area, role) {
-  return AREAS[area].filter((view) => role === 'owner' || (role === 'door' ? view === 'events' : view !== 'connections'));
+  return AREAS[area].filter((view) => role === 'owner' || (role === 'door' ? view === 'events' : view !== 'connections' && view !== 'webhooks'));
 }
 
 /** @param {string} view */

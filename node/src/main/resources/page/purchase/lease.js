@@ -22,6 +22,8 @@ export class Lease {
     this.basket = basket;
     this.listener = listener;
     this.token = '';
+    /** The token that the page's own server has made; empty for none. */
+    this.given = '';
     this.clock = new HoldClock(listener);
     this.wholeMillis = HOLD_MILLIS;
     /** By how much a hold is extended at once, so that the event's time is enough for all its extensions. */
@@ -48,7 +50,7 @@ export class Lease {
     const { desk, basket } = this;
     if (!this.token || this.clock.remainingMillis <= 0) {
       const wish = { holdMillis: this.wholeMillis, ...buyer };
-      this.token = entryToken(desk.event) || (await desk.ask('POST', '/v1/hold-tokens', wish)).holdToken;
+      this.token = this.given || entryToken(desk.event) || (await desk.ask('POST', '/v1/hold-tokens', wish)).holdToken;
       this.extensionsLeft = this.mostExtensions;
       // Whoever loads the page again before the answer finds what was held.
       this.listener.changed();

@@ -62,6 +62,7 @@ export function heldNow({ held, basket }) {
 export function tellLapsed(shop, lapsed) {
   shop.lapsed = lapsed;
   shop.say(text('timeOver'), 'warn');
+  shop.fire('lapsed', lapsed.places);
 }
 
 /** Holds again what was held; for what has gone meanwhile, others are offered. @param {Shop} shop */

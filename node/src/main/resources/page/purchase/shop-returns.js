@@ -39,7 +39,7 @@ export class ShopReturns {
     }
     const kept = shop.memory.read();
     // What is kept from now on names all of it, whether it has been looked up or not.
-    lease.token = kept.token ?? '';
+    lease.token = lease.given || (kept.token ?? '');
     shop.basket.rememberTypes(kept.till?.types ?? []);
     till.remember(kept.till ?? {});
     terms.useCode(kept.code || terms.presaleCode);

@@ -1,7 +1,7 @@
 import { speakAsAround } from './language.js';
 import { ListModel } from './list-model.js';
 import { STYLE, TEMPLATE } from './list-style.js';
-import { choose } from './map-choice.js';
+import { reflect, takeEarlyValues, TEXT } from './map-attributes.js';
 import { AREA } from './map-chart.js';
 import { sign } from './map-signs.js';
 import { readTheme } from './map-theme.js';
@@ -23,6 +23,8 @@ const PAGE = 10;
  * Only what is in sight is in the document, whatever the size of the house.
  */
 export class SeatkeeperList extends HTMLElement {
+  static observedAttributes = ['for'];
+
   constructor() {
     super();
     const root = this.attachShadow({ mode: 'open' });
@@ -57,9 +59,16 @@ export class SeatkeeperList extends HTMLElement {
     this.now = () => this.refresh();
   }
 
+  attributeChangedCallback() {
+    if (this.isConnected && this.for) {
+      this.map = this.getRootNode().getElementById(this.for);
+    }
+  }
+
   connectedCallback() {
-    if (!this.map && this.getAttribute('for')) {
-      this.map = this.getRootNode().getElementById(this.getAttribute('for'));
+    takeEarlyValues(this);
+    if (!this.map?.isConnected) {
+      this.attributeChangedCallback();
     }
     speakAsAround(this.map ?? this);
     texts('map').then(() => this.label());
@@ -281,8 +290,8 @@ export class SeatkeeperList extends HTMLElement {
   act(node) {
     if (node.object === undefined) {
       this.fold(node, !this.model.open.has(node.key));
-    } else if (this.map.selectable) {
-      choose(this.map, node.object);
+    } else {
+      this.map.offerPick(node.object);
     }
   }
 
@@ -338,7 +347,9 @@ export class SeatkeeperList extends HTMLElement {
       return;
     }
     const count = (shop.selected.get(node.object) ?? 0) + by;
-    if (count <= 0) {
+    if (by > 0) {
+      this.map.offerPick(node.object);
+    } else if (count <= 0) {
       this.map.deselect(chart.labels[node.object]);
     } else {
       shop.setQuantity(node.object, count);
@@ -366,4 +377,5 @@ function fold() {
   return svg;
 }
 
+reflect(SeatkeeperList, { for: TEXT });
 customElements.define('seatkeeper-list', SeatkeeperList);

@@ -1,5 +1,6 @@
 import { Absence } from './absence.js';
 import { speakAsAround } from './language.js';
+import { COUNTS, FLAG, LABELS, reflect, takeEarlyValues, TEXT, WORDS } from './map-attributes.js';
 import { AREA, Chart } from './map-chart.js';
 import { choose } from './map-choice.js';
 import { Counts } from './map-counts.js';
@@ -16,13 +17,14 @@ import { takeEntry } from './room-entry.js';
 import { buyerOf } from './shop-desk.js';
 import { Shop } from './shop.js';
 import { texts, textsOf } from './texts.js';
+import { addTyped, setType, typesOf } from './type-choice.js';
 
 const text = textsOf('map');
 
 const AGE_MILLIS = 200;
 const STALE_MILLIS = 20_000;
-const RESTART = new Set(['event', 'node', 'public-key', 'channels']);
-const SHOP_EVENTS = ['change', 'say', 'gone', 'wait', 'kept', 'prices', 'room'];
+const RESTART = new Set(['event', 'node', 'public-key', 'channels', 'hold-token']);
+const SHOP_EVENTS = ['change', 'say', 'gone', 'wait', 'kept', 'prices', 'room', 'lapsed'];
 
 /** The live map of an event, for any page; docs/MAP.md describes it. */
 export class SeatkeeperMap extends MapView {
@@ -57,21 +59,17 @@ export class SeatkeeperMap extends MapView {
     return new URL(this.getAttribute('node') || own, location.href).origin;
   }
 
+  set node(origin) {
+    this.setAttribute('node', origin ?? '');
+  }
+
   get base() {
     return `${this.node}/v1/events/${encodeURIComponent(this.getAttribute('event'))}`;
   }
 
   /** Who buys, by the shop's word. */
-  get buyer() {
+  get signedBuyer() {
     return buyerOf(this.getAttribute('buyer'), this.getAttribute('buyer-signature'));
-  }
-
-  get selectable() {
-    return this.hasAttribute('selectable');
-  }
-
-  set selectable(wanted) {
-    this.toggleAttribute('selectable', wanted);
   }
 
   /** Whether the map is drawn and its statuses are known. */
@@ -93,21 +91,26 @@ export class SeatkeeperMap extends MapView {
 
   /** What is chosen and not held yet. */
   get selection() {
-    return [...this.shop.selected].map(([object, count]) => detailOf(this.chart, object, count));
+    return [...this.shop.selected].map(([object, count]) => this.ticketsOf(object, count, this.shop.held.get(object) ?? 0));
   }
 
-  /** What is held for the visitor: `{holdToken, remainingMillis, objects}`; null for nothing. */
+  /** An object with the types of its tickets, from one of them on. */
+  ticketsOf(object, count, from) {
+    return { ...detailOf(this.chart, object, count), ticketTypes: typesOf(this.shop, object).slice(from, from + count).filter(Boolean) };
+  }
+
+  /** What is held for the visitor: `{holdToken, remainingMillis, objects, items}`; null for nothing. */
   get held() {
     const { held, lease: { token }, remainingMillis } = this.shop;
-    const objects = [...held].map(([object, count]) => detailOf(this.chart, object, count));
-    return held.size > 0 ? { holdToken: token, remainingMillis, objects } : null;
+    const objects = [...held].map(([object, count]) => this.ticketsOf(object, count, 0));
+    return held.size > 0 ? { holdToken: token, remainingMillis, objects, items: this.shop.basket.items() } : null;
   }
 
   /** Chooses free objects by their labels; those that cannot be had are left out. */
   select(...labels) {
     for (const object of labels.map((label) => this.chart.indexOf(label))) {
       if (object >= 0 && !this.shop.selected.has(object) && this.isFree(object)) {
-        this.shop.toggle(object);
+        addTyped(this, object, () => this.shop.toggle(object), false);
       }
     }
   }
@@ -118,6 +121,12 @@ export class SeatkeeperMap extends MapView {
         this.shop.toggle(object);
       }
     }
+  }
+
+  /** Gives a ticket that is chosen or held a type; answers whether that was possible. */
+  setTicketType(label, type, at = 0) {
+    const object = this.chart.indexOf(label);
+    return (this.shop.selected.has(object) || this.shop.held.has(object)) && setType(this, object, type, at);
   }
 
   clear() {
@@ -149,6 +158,7 @@ export class SeatkeeperMap extends MapView {
   // ---- life ----
 
   connectedCallback() {
+    takeEarlyValues(this);
     speakAsAround(this);
     super.connectedCallback();
     addEventListener('pageshow', this.shown);
@@ -168,7 +178,7 @@ export class SeatkeeperMap extends MapView {
     if (name === 'theme') {
       this.applyTheme();
     } else if (name.startsWith('buyer') && this.shop) {
-      this.shop.buyer = this.buyer;
+      this.shop.buyer = this.signedBuyer;
     } else if (RESTART.has(name) && this.link) {
       this.end();
       this.shop = undefined;
@@ -179,14 +189,15 @@ export class SeatkeeperMap extends MapView {
 
   /** @param chartVersion that the drawing must have at least; nothing for any */
   begin(chartVersion) {
-    this.shop ??= new Shop(this.node, this.getAttribute('event'), this.getAttribute('public-key'), this.buyer);
+    this.shop ??= new Shop(this.node, this.getAttribute('event'), this.getAttribute('public-key'), this.signedBuyer);
+    this.shop.lease.given = this.holdToken;
     this.shop.isFree = (object) => this.isFree(object);
     if (this.hasAttribute('public-key')) {
       takeEntry(this.shop.event, 'holdToken');
     }
     // A server may take places of any channel, a browser only what a presale's code opens.
     const served = !this.hasAttribute('public-key');
-    this.shop.terms.channels = (served && this.getAttribute('channels')?.match(/\S+/g)) || [];
+    this.shop.terms.channels = served ? this.channels : [];
     this.shopListener = (event) => this.shopSaid(event);
     for (const name of SHOP_EVENTS) {
       this.shop.addEventListener(name, this.shopListener);
@@ -309,6 +320,7 @@ export class SeatkeeperMap extends MapView {
     this.fire('state', { fenced: news.fenced });
     this.wake();
     if (first) {
+      this.select(...this.startSelection);
       this.fire('ready', { name: this.chart.name, categories: this.chart.categories });
     }
     if (news.soldOut !== wasSoldOut) {
@@ -358,6 +370,8 @@ export class SeatkeeperMap extends MapView {
     } else if (type === 'gone') {
       const details = (objects) => objects.map((object) => detailOf(this.chart, object));
       this.fire('gone', { gone: details(detail.gone), offer: details(detail.offer), text: detail.text });
+    } else if (type === 'lapsed') {
+      this.fire('expired', { objects: [...detail].map(([object, count]) => detailOf(this.chart, object, count)) });
     } else if (type === 'room') {
       this.fire('room', null);
       this.fire('say', { text: text('roomFirst'), tone: 'warn' });
@@ -413,13 +427,18 @@ export class SeatkeeperMap extends MapView {
     this.fire('age', { ageMillis, live });
   }
 
-  /** What happens when a visitor points at an object: the page may prevent the choice. What has become of it is spoken. */
-  pick(object) {
-    const { sign, status, plain } = this.describe(object);
-    const detail = { ...detailOf(this.chart, object), status: plain, free: sign === FREE };
-    if (this.fire('pick', detail) && this.selectable) {
+  /** What happens when a visitor points at an object, here or in the list: the page may prevent the choice. */
+  offerPick(object) {
+    const { sign, plain } = this.describe(object);
+    if (this.fire('pick', { ...detailOf(this.chart, object), status: plain, free: sign === FREE }) && this.selectable) {
       choose(this, object);
     }
+  }
+
+  /** The same on the map, which speaks what has become of the object. */
+  pick(object) {
+    const { status } = this.describe(object);
+    this.offerPick(object);
     if (this.describe(object).status !== status) {
       this.tellObject(object);
     }
@@ -458,4 +477,8 @@ export class SeatkeeperMap extends MapView {
   }
 }
 
+reflect(SeatkeeperMap, {
+  'event': TEXT, 'public-key': TEXT, 'hold-token': TEXT, 'buyer': TEXT, 'buyer-signature': TEXT, 'channels': WORDS, 'selectable': FLAG,
+  'theme': TEXT, 'start-selection': LABELS, 'ask-ticket-type': FLAG, 'ticket-type-limits': COUNTS,
+});
 customElements.define('seatkeeper-map', SeatkeeperMap);

@@ -6,6 +6,8 @@ import io.seatkeeper.server.api.ask.ProgramFile;
 import io.seatkeeper.server.api.ask.Requests;
 import io.seatkeeper.server.api.books.SettlementDocuments;
 import io.seatkeeper.server.api.buyers.PersonDocuments;
+import io.seatkeeper.server.api.changes.ChangeDocuments;
+import io.seatkeeper.server.api.changes.WebhookDocuments;
 import io.seatkeeper.server.api.events.DeletionDocuments;
 import io.seatkeeper.server.api.events.EventAnswers;
 import io.seatkeeper.server.api.events.EventRequests;
@@ -14,6 +16,7 @@ import io.seatkeeper.server.api.money.DisputeDocuments;
 import io.seatkeeper.server.api.money.TillRequests;
 import io.seatkeeper.server.api.money.WayRequests;
 import io.seatkeeper.server.api.money.WebhookEndpoint;
+import io.seatkeeper.server.api.orders.BasketDocuments;
 import io.seatkeeper.server.api.orders.CorrectionDocuments;
 import io.seatkeeper.server.api.orders.OrderDocuments;
 import io.seatkeeper.server.api.receipts.SellerRequests;
@@ -55,7 +58,7 @@ import java.util.List;
  * made of records.
  */
 final class ApiDocument {
-  /** The files in {@code openapi}, each called like the package that has the routes. */
+  /** The files in {@code openapi}, most of them called like the package that has the routes. */
   static final List<String> PARTS =
       List.of(
           "seats",
@@ -71,6 +74,8 @@ final class ApiDocument {
           "books",
           "buyers",
           "mails",
+          "changes",
+          "baskets",
           "texts",
           "setup",
           "api",
@@ -96,6 +101,9 @@ final class ApiDocument {
             PeopleRequests.class,
             LineRequests.class,
             OrderDocuments.class,
+            BasketDocuments.class,
+            ChangeDocuments.class,
+            WebhookDocuments.class,
             DoorDocuments.class,
             CorrectionDocuments.class,
             WayRequests.class,

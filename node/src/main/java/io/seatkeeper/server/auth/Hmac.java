@@ -5,17 +5,17 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /** HMAC-SHA-256, by which nodes know what one of them has made. */
-final class Hmac {
+public final class Hmac {
   private static final String ALGORITHM = "HmacSHA256";
 
   private Hmac() {}
 
-  static SecretKeySpec key(byte[] secret) {
+  public static SecretKeySpec key(byte[] secret) {
     return new SecretKeySpec(secret, ALGORITHM);
   }
 
   /** Signs all parts as one text. */
-  static byte[] sign(SecretKeySpec key, byte[]... parts) {
+  public static byte[] sign(SecretKeySpec key, byte[]... parts) {
     try {
       Mac mac = Mac.getInstance(ALGORITHM);
       mac.init(key);

@@ -19,6 +19,7 @@ import io.seatkeeper.server.mail.MailSettings;
 import io.seatkeeper.server.payment.stripe.StripeSettings;
 import io.seatkeeper.server.telemetry.LogFormat;
 import io.seatkeeper.server.telemetry.Telemetry;
+import io.seatkeeper.server.webhook.Destinations;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -128,7 +129,9 @@ public record Configuration(
     AcmeSettings acme = HttpsSection.read(root, https == null && !gatewayOnly);
     MailSettings mail =
         MailSection.read(root, acme.name().isEmpty() ? "" : acme.origin(acme.name()));
-    OutsideSettings outside = new OutsideSettings(PaymentSection.standIn(root), acme);
+    OutsideSettings outside =
+        new OutsideSettings(
+            PaymentSection.standIn(root), acme, destinations(root.section("webhooks")));
     BackupSettings backup = BackupSection.read(root);
     root.end();
     return new Configuration(
@@ -268,5 +271,15 @@ public record Configuration(
             usual.windowMillis(),
             RetryMemory.SHORTEST_WINDOW_MILLIS,
             30 * DAY_MILLIS));
+  }
+
+  private static Destinations destinations(YamlSection webhooks) {
+    try {
+      Destinations destinations = Destinations.and(webhooks.texts("own-network"));
+      webhooks.end();
+      return destinations;
+    } catch (IllegalArgumentException e) {
+      throw webhooks.wrong("own-network", String.valueOf(e.getMessage()));
+    }
   }
 }

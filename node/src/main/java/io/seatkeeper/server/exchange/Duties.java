@@ -1,6 +1,7 @@
 package io.seatkeeper.server.exchange;
 
 import io.seatkeeper.core.command.KeyRole;
+import io.seatkeeper.server.seatsio.SeatsioWire;
 import io.vertx.core.http.HttpMethod;
 import java.util.List;
 
@@ -16,6 +17,7 @@ final class Duties {
           "/v1/events/{event}/labels",
           "/v1/events/{event}/status-changes",
           "/v1/status-changes",
+          "/v1/baskets",
           "/v1/tills",
           "/v1/people/search",
           "/v1/events/{event}/waiting-room/guests");
@@ -30,6 +32,10 @@ final class Duties {
   /** Whether a role is for a route, which takes secret keys. */
   static boolean isFor(KeyRole role, Route route) {
     String template = route.template();
+    if (template.startsWith("/v1/webhooks") || SeatsioWire.has(template)) {
+      // Their answers have secrets and hold tokens.
+      return role == KeyRole.OWNER;
+    }
     return switch (role) {
       case OWNER -> true;
       case BOX_OFFICE ->

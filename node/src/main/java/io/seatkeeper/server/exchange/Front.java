@@ -10,6 +10,7 @@ import io.seatkeeper.server.metrics.Meters;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.seatsio.SeatsioWire;
 import io.seatkeeper.server.telemetry.CurrentTrace;
 import io.seatkeeper.server.telemetry.RequestTrace;
 import io.seatkeeper.server.telemetry.Tracing;
@@ -128,9 +129,9 @@ public final class Front implements Reception {
     draining = true;
   }
 
-  /** Every route, in the order they were given. */
+  /** Every route of the API's own description, in the order they were given. */
   public List<Route> routes() {
-    return table.routes();
+    return table.routes().stream().filter(route -> !SeatsioWire.has(route.template())).toList();
   }
 
   @Override
@@ -401,6 +402,6 @@ public final class Front implements Reception {
   }
 
   private static boolean isApi(@Nullable String path) {
-    return path == null || path.startsWith("/v1");
+    return path == null || path.startsWith("/v1") || SeatsioWire.has(path);
   }
 }

@@ -6,6 +6,7 @@ import io.seatkeeper.server.auth.KeyRing;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.seatsio.SeatsioWire;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
@@ -64,7 +65,7 @@ final class Gate {
 
   /** The query's parameters, decoded. */
   static Map<String, String> query(Route route, @Nullable String query) {
-    if (query == null || query.isEmpty()) {
+    if (query == null || query.isEmpty() || SeatsioWire.has(route.template())) {
       return Map.of();
     }
     Map<String, String> values = new HashMap<>();
@@ -100,7 +101,10 @@ final class Gate {
     if (headers.isEmpty()) {
       return null;
     }
-    String header = headers.getFirst();
+    String header =
+        SeatsioWire.has(request.path())
+            ? SeatsioWire.asBearer(headers.getFirst())
+            : headers.getFirst();
     if (headers.size() > 1
         || !header.regionMatches(true, 0, BEARER, 0, BEARER.length())
         || !WorkspaceKeys.isKey(header.substring(BEARER.length()).strip())) {
@@ -208,6 +212,9 @@ final class Gate {
 
   /** The idempotency key of a route that needs one; empty for the others. */
   static String idempotencyKey(Route route, HttpServerRequest request) {
+    if (SeatsioWire.has(route.template())) {
+      return SeatsioWire.idempotencyKey(request.getHeader(IDEMPOTENCY_KEY));
+    }
     if (!route.keyed()) {
       return "";
     }
@@ -267,7 +274,7 @@ final class Gate {
           .thrown();
     }
     String type = request.getHeader(HttpHeaders.CONTENT_TYPE);
-    if (route.packed() && isTable(type)) {
+    if ((route.packed() && isTable(type)) || SeatsioWire.has(route.template())) {
       return;
     }
     if (route.picture()) {

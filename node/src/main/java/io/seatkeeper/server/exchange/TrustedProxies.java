@@ -1,5 +1,6 @@
 package io.seatkeeper.server.exchange;
 
+import io.seatkeeper.server.network.Network;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.SocketAddress;
@@ -48,29 +49,6 @@ public final class TrustedProxies {
     GATEWAY
   }
 
-  /** Addresses that begin with the same bits. */
-  private record Network(InetAddress address, int bits) {
-    boolean has(InetAddress other) {
-      byte[] own = address.getAddress();
-      byte[] its = other.getAddress();
-      if (its.length != own.length) {
-        return false;
-      }
-      for (int bit = 0; bit < bits; bit++) {
-        int mask = 0x80 >> (bit & 7);
-        if (((own[bit >> 3] ^ its[bit >> 3]) & mask) != 0) {
-          return false;
-        }
-      }
-      return true;
-    }
-
-    @Override
-    public String toString() {
-      return address.getHostAddress() + '/' + bits;
-    }
-  }
-
   /**
    * Proxies by their addresses, or networks of them: {@code 10.0.0.5}, {@code 10.0.0.0/8}, {@code
    * ::1}.
@@ -83,7 +61,7 @@ public final class TrustedProxies {
     }
     List<Network> networks = new ArrayList<>();
     for (String text : texts) {
-      networks.add(network(text));
+      networks.add(Network.of(text));
     }
     return new TrustedProxies(networks, 0);
   }
@@ -91,25 +69,6 @@ public final class TrustedProxies {
   /** The same with whoever is connected to a port that only gateways can be connected to. */
   public TrustedProxies andGatewaysAt(int port) {
     return new TrustedProxies(networks, port);
-  }
-
-  private static Network network(String text) {
-    int slash = text.indexOf('/');
-    InetAddress address = parsed(slash < 0 ? text : text.substring(0, slash));
-    int most = address == null ? 0 : 8 * address.getAddress().length;
-    int bits = slash < 0 ? most : number(text.substring(slash + 1));
-    if (address == null || bits < 0 || bits > most) {
-      throw new IllegalArgumentException(
-          "has '"
-              + text
-              + "', which is no address. Write addresses or networks, such as 10.0.0.5,"
-              + " 10.0.0.0/8 or ::1");
-    }
-    return new Network(address, bits);
-  }
-
-  private static int number(String digits) {
-    return digits.matches("[0-9]{1,3}") ? Integer.parseInt(digits) : -1;
   }
 
   /** Who has opened a connection. */
@@ -227,26 +186,13 @@ public final class TrustedProxies {
     boolean ported = bracketed ? text.indexOf("]:") > 0 : colon > 0 && text.indexOf(':') == colon;
     String address = ported ? text.substring(0, colon) : text;
     InetAddress parsed =
-        parsed(
+        Network.parsed(
             bracketed && address.endsWith("]")
                 ? address.substring(1, address.length() - 1)
                 : address);
     return parsed == null
         ? null
         : new ClientConnection(parsed, ported ? portOf(text.substring(colon + 1)) : 0);
-  }
-
-  /** Java would read 10.1 as 10.0.0.1: nobody means that. */
-  private static @Nullable InetAddress parsed(String text) {
-    int zone = text.indexOf('%');
-    if (text.indexOf(':') < 0 && text.chars().filter(each -> each == '.').count() != 3) {
-      return null;
-    }
-    try {
-      return InetAddress.ofLiteral(zone < 0 ? text : text.substring(0, zone));
-    } catch (IllegalArgumentException _) {
-      return null;
-    }
   }
 
   @Override

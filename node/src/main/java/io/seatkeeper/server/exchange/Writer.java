@@ -8,6 +8,7 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.seatsio.SeatsioWire;
 import io.vertx.core.Context;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
@@ -243,7 +244,13 @@ public final class Writer {
   }
 
   private static void problem(HttpServerRequest request, Problem problem) {
-    end(request, PROBLEM, head(request, problem));
+    Buffer body = head(request, problem);
+    if (SeatsioWire.has(request.path())) {
+      request.response().setStatusCode(SeatsioWire.status(problem));
+      end(request, Answer.JSON, Buffer.buffer(SeatsioWire.body(problem)));
+    } else {
+      end(request, PROBLEM, body);
+    }
   }
 
   /** Sets a problem's status and headers; its body. */

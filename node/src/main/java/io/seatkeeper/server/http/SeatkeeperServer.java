@@ -270,7 +270,7 @@ public final class SeatkeeperServer implements AutoCloseable {
     OutsideSettings its =
         config.https() == null
             ? outside
-            : new OutsideSettings(outside.stripeStandIn(), AcmeSettings.OFF);
+            : new OutsideSettings(outside.stripeStandIn(), AcmeSettings.OFF, outside.webhooks());
     Tracing tracing = Tracing.open(config.telemetry());
     Node node = null;
     try {

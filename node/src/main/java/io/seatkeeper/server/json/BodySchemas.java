@@ -133,7 +133,7 @@ public final class BodySchemas {
           case Shape.Whole _ -> "integer";
           case Shape.Flag _ -> "boolean";
           case Shape.Items _ -> "array";
-          case Shape.Fields _, Shape.TextOrFields _ -> "object";
+          case Shape.Fields _, Shape.TextOrFields _, Shape.Pairs _ -> "object";
         };
     Map<String, Object> schema = new LinkedHashMap<>();
     schema.put("type", nullable ? List.of(type, "null") : type);
@@ -154,6 +154,10 @@ public final class BodySchemas {
         schema.put("items", value(items.item(), each, "", false));
         bound(schema, "minItems", items.least(), 0);
         schema.put("maxItems", items.most());
+      }
+      case Shape.Pairs pairs -> {
+        schema.put("additionalProperties", value(pairs.value(), each, "", false));
+        schema.put("maxProperties", pairs.most());
       }
       case Shape.Flag _, Shape.Fields _, Shape.TextOrFields _ -> {}
     }

@@ -21,6 +21,9 @@ public @interface Bounds {
   /** The greatest value, length or size. */
   long most() default Long.MAX_VALUE;
 
+  /** Whether a list that is too long is left to whoever takes it, who has a refusal of its own. */
+  boolean later() default false;
+
   /** The greatest length of a string in the list. */
   int each() default MOST_CHARACTERS;
 

@@ -10,10 +10,12 @@ import io.seatkeeper.server.json.JsonFault.Kind;
 public final class JsonBody<T extends Record> {
   private final Shape.Fields shape;
   private final JsonType<T> type;
+  private final Class<T> record;
 
   private JsonBody(Class<T> record) {
     this.shape = Shape.of(record);
     this.type = Json.type(record);
+    this.record = record;
   }
 
   /** The reader of a record's JSON form. */
@@ -34,7 +36,10 @@ public final class JsonBody<T extends Record> {
   public T read(byte[] json) {
     JsonCheck.check(json, shape);
     try {
-      return type.fromJson(json);
+      // The generated readers cannot make a record without components.
+      return shape.fields().isEmpty() ? record.getConstructor().newInstance() : type.fromJson(json);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalArgumentException(record + " is not public", e);
     } catch (JsonException | IllegalStateException e) {
       throw new JsonFault(
           Kind.JSON_MALFORMED, "", "The body cannot be read: " + e.getMessage() + ". Correct it.");

@@ -10,7 +10,10 @@ import io.seatkeeper.server.json.Shape.Items;
 import io.seatkeeper.server.json.Shape.Text;
 import io.seatkeeper.server.json.Shape.TextOrFields;
 import io.seatkeeper.server.json.Shape.Whole;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JsonCheck {
   private static final int DEEPEST = 16;
+  private static final Pattern PAIR_NAME = Pattern.compile("[A-Za-z0-9._-]{1,40}");
 
   private final JsonText text;
   private final @Nullable String[] names = new @Nullable String[DEEPEST];
@@ -59,6 +63,7 @@ public final class JsonCheck {
     switch (shape) {
       case Fields fields -> object(fields);
       case Items items -> array(items);
+      case Shape.Pairs pairs -> pairs(pairs);
       case Text string -> string(string);
       case Whole whole -> number(whole);
       case Flag _ -> flag();
@@ -121,6 +126,35 @@ public final class JsonCheck {
     return bit;
   }
 
+  private void pairs(Shape.Pairs shape) {
+    need('{', "an object");
+    text.next();
+    text.skipSpace();
+    if (text.peek() == '}') {
+      text.next();
+      return;
+    }
+    Set<String> seen = new HashSet<>();
+    do {
+      if (seen.size() == shape.most()) {
+        throw fault(Kind.OUT_OF_RANGE, "At most " + shape.most() + " names go here.");
+      }
+      text.skipSpace();
+      String name = text.name();
+      enter(name);
+      if (!PAIR_NAME.matcher(name).matches()) {
+        throw fault(
+            Kind.OUT_OF_RANGE, "A name here has 1 to 40 of A to Z, a to z, digits, dots, _ and -.");
+      }
+      if (!seen.add(name)) {
+        throw fault(Kind.FIELD_REPEATED, "This name is given twice. Give each name once.");
+      }
+      text.colon();
+      string(shape.value());
+      leave();
+    } while (text.separator('}') == ',');
+  }
+
   private void array(Items shape) {
     need('[', "an array");
     text.next();
@@ -132,7 +166,7 @@ public final class JsonCheck {
       int separator;
       do {
         enter(items);
-        if (items == shape.most()) {
+        if (items == shape.read()) {
           leave();
           throw fault(Kind.OUT_OF_RANGE, "At most " + shape.most() + " items go here.");
         }

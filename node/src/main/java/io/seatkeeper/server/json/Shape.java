@@ -25,8 +25,16 @@ public sealed interface Shape {
   /** {@code true} or {@code false}. */
   record Flag() implements Shape {}
 
-  /** An array with a bounded number of items. */
-  record Items(Shape item, int least, int most) implements Shape {}
+  /**
+   * An array with a bounded number of items.
+   *
+   * @param read how many get through the check of the body: {@code most}, or more that are refused
+   *     later
+   */
+  record Items(Shape item, int least, int most, int read) implements Shape {}
+
+  /** An object of strings under names that the caller chooses. */
+  record Pairs(Text value, int most) implements Shape {}
 
   /** An object with these fields and no others. */
   record Fields(List<Field> fields) implements Shape {
@@ -64,11 +72,18 @@ public sealed interface Shape {
   }
 
   private static Shape shape(AnnotatedType annotated, @Nullable Bounds bounds) {
+    if (annotated instanceof AnnotatedParameterizedType map
+        && map.getAnnotatedActualTypeArguments().length == 2
+        && bounds != null) {
+      return new Pairs(new Text(0, bounds.each(), List.of()), (int) bounds.most());
+    }
     if (annotated instanceof AnnotatedParameterizedType list) {
       Shape item = item(list.getAnnotatedActualTypeArguments()[0], bounds);
-      return bounds == null
-          ? new Items(item, 0, Bounds.MOST_ITEMS)
-          : new Items(item, (int) bounds.least(), (int) Math.min(bounds.most(), Bounds.MOST_ITEMS));
+      if (bounds == null) {
+        return new Items(item, 0, Bounds.MOST_ITEMS, Bounds.MOST_ITEMS);
+      }
+      int most = (int) Math.min(bounds.most(), Bounds.MOST_ITEMS);
+      return new Items(item, (int) bounds.least(), most, bounds.later() ? Bounds.MOST_ITEMS : most);
     }
     Class<?> type = (Class<?>) annotated.getType();
     if (type == String.class) {

@@ -33,14 +33,18 @@ import org.jspecify.annotations.Nullable;
  * shop's own page ({@code ?shop=}), {@code /o/{event}/{order}} with an order's, with a ticket's and
  * the receipts' below it, {@code /orders} with where buyers find theirs again, {@code /admin} with
  * the box office, {@code /admin/cluster} with its part for operators, {@code /door} with the page
- * of an entrance, {@code /page/…} and {@code /webjars/…} with their files, and what is left with
- * 404.
+ * of an entrance, {@code /page/…}, {@code /map/1/…} and {@code /webjars/…} with their files, and
+ * what is left with 404.
  *
  * <p>All files are read when this is made; a request only looks one up. Safe for concurrent use,
  * never blocks, unless it follows a developer's edits.
  */
 public final class Page implements Handler<HttpServerRequest> {
   private static final String EVENT_PATH = "/e/";
+
+  /** Where other sites load the map: what docs/MAP.md says holds below it in every release. */
+  private static final String MAP_PATH = "/map/1/";
+
   private static final String LIVE_KEY = "pk_live_";
   private static final String SHOP = "shop=";
   private static final String ORDER_PATH = "/o/";
@@ -145,6 +149,9 @@ public final class Page implements Handler<HttpServerRequest> {
   }
 
   private @Nullable PageFile file(String path) {
+    if (path.startsWith(MAP_PATH)) {
+      return file(ShippedFiles.PAGE + path.substring(MAP_PATH.length()));
+    }
     edited.refresh(texts);
     PageFile newer = edited.file(ShippedFiles.DOOR_WORKERS.contains(path) ? "/page" + path : path);
     return newer != null ? newer : ShippedFiles.OURS.files().getOrDefault(path, texts.file(path));

@@ -6,38 +6,65 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Some of a phone's scans as they are stored: version 1, the entrance's name with its length in one
- * byte before it, then {@value Scan#BYTES} bytes a scan.
+ * byte before it, then {@value Scan#BYTES} bytes a scan. Version 2 has the revisions between them:
+ * their number in one byte, then 8 bytes each.
  *
  * <p>A sheet is written again for each scan that is added, so that a small one keeps the log short.
  *
  * @param scans in the order in which the phone made them, at most {@value #MOST}
+ * @param revisions of the papers that first had its first scans; the others came with this paper
  */
-public record ScanSheet(String entrance, List<Scan> scans) {
+public record ScanSheet(String entrance, List<Scan> scans, List<Long> revisions) {
   /** Scans of a full sheet. */
   public static final int MOST = 32;
 
-  private static final byte VERSION = 1;
+  private static final byte PLAIN = 1;
+  private static final byte DATED = 2;
 
   public ScanSheet {
     scans = List.copyOf(scans);
+    revisions = List.copyOf(revisions);
+  }
+
+  /** A sheet whose scans all come with the paper that has it. */
+  public ScanSheet(String entrance, List<Scan> scans) {
+    this(entrance, scans, List.of());
+  }
+
+  /** The revision that first had a scan, where the sheet is in a paper with a revision. */
+  public long revisionOf(int scan, long ofPaper) {
+    return scan < revisions.size() ? revisions.get(scan) : ofPaper;
+  }
+
+  /** The same sheet, which remembers that it was read from a paper with a revision. */
+  public ScanSheet dated(long ofPaper) {
+    List<Long> all =
+        IntStream.range(0, scans.size()).mapToObj(at -> revisionOf(at, ofPaper)).toList();
+    return new ScanSheet(entrance, scans, all);
   }
 
   /**
    * The sheet that was stored.
    *
-   * @throws IllegalArgumentException when it is none of this version
+   * @throws IllegalArgumentException when it is of no version that this build knows
    */
   public static ScanSheet read(byte[] stored) {
     ByteBuffer bytes = ByteBuffer.wrap(stored);
     try {
-      if (bytes.get() != VERSION) {
+      byte version = bytes.get();
+      if (version != PLAIN && version != DATED) {
         throw new IllegalArgumentException("the scans were stored by a newer build");
       }
       byte[] entrance = new byte[bytes.get() & 0xFF];
       bytes.get(entrance);
+      List<Long> revisions = new ArrayList<>();
+      for (int left = version == DATED ? bytes.get() : 0; left > 0; left--) {
+        revisions.add(bytes.getLong());
+      }
       List<Scan> scans = new ArrayList<>(bytes.remaining() / Scan.BYTES);
       while (bytes.hasRemaining()) {
         Scan scan = Scan.read(bytes);
@@ -46,7 +73,7 @@ public record ScanSheet(String entrance, List<Scan> scans) {
         }
         scans.add(scan);
       }
-      return new ScanSheet(new String(entrance, UTF_8), scans);
+      return new ScanSheet(new String(entrance, UTF_8), scans, revisions);
     } catch (BufferUnderflowException e) {
       throw new IllegalArgumentException("the scans are cut off", e);
     }
@@ -55,8 +82,13 @@ public record ScanSheet(String entrance, List<Scan> scans) {
   /** The bytes to be stored. */
   public byte[] write() {
     byte[] name = entrance.getBytes(UTF_8);
-    ByteBuffer bytes = ByteBuffer.allocate(2 + name.length + Scan.BYTES * scans.size());
-    bytes.put(VERSION).put((byte) name.length).put(name);
+    int dates = revisions.isEmpty() ? 0 : 1 + Long.BYTES * revisions.size();
+    ByteBuffer bytes = ByteBuffer.allocate(2 + name.length + dates + Scan.BYTES * scans.size());
+    bytes.put(dates == 0 ? PLAIN : DATED).put((byte) name.length).put(name);
+    if (dates > 0) {
+      bytes.put((byte) revisions.size());
+      revisions.forEach(bytes::putLong);
+    }
     scans.forEach(scan -> scan.write(bytes));
     return bytes.array();
   }
@@ -65,6 +97,6 @@ public record ScanSheet(String entrance, List<Scan> scans) {
   public ScanSheet with(List<Scan> more) {
     List<Scan> all = new ArrayList<>(scans);
     all.addAll(more.subList(0, Math.min(more.size(), MOST - scans.size())));
-    return new ScanSheet(entrance, all);
+    return new ScanSheet(entrance, all, revisions);
   }
 }

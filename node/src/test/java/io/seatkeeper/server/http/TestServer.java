@@ -15,6 +15,7 @@ import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.moves.GroupMover;
 import io.seatkeeper.server.moves.MoveStep;
 import io.seatkeeper.server.payment.PaymentSettings;
+import io.seatkeeper.server.webhook.Destinations;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
 import java.io.InputStream;
@@ -43,7 +44,8 @@ public final class TestServer implements AutoCloseable {
 
   /** Whatever a test's owner connects, nothing leaves this machine. */
   private static final OutsideSettings NOTHING_OUTSIDE =
-      new OutsideSettings("http://127.0.0.1:9", AcmeSettings.OFF);
+      new OutsideSettings(
+          "http://127.0.0.1:9", AcmeSettings.OFF, Destinations.and(List.of("127.0.0.1")));
 
   private final SeatkeeperServer server;
   private final WorkspaceKeys keys;

@@ -149,6 +149,11 @@ final class FakeShard implements Shard, AuditReader {
   }
 
   @Override
+  public List<Integer> changedSince(long index) {
+    throw new UnsupportedOperationException("the live map follows single events");
+  }
+
+  @Override
   public AuditReader audit() {
     return this;
   }

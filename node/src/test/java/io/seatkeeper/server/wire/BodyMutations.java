@@ -56,10 +56,10 @@ final class BodyMutations {
             "half a surrogate pair",
             Skeleton::shaped,
             (draft, _, random) -> insert(draft, random, "\\ud800".getBytes(UTF_8))),
-        new Mutation("field twice", Skeleton::shaped, BodyMutations::repeatField),
+        new Mutation("field twice", Skeleton::hasField, BodyMutations::repeatField),
         new Mutation("unknown field", Skeleton::shaped, BodyMutations::addField),
         new Mutation("field missing or null", BodyMutations::hasRequired, BodyMutations::dropField),
-        new Mutation("wrong type or size", Skeleton::shaped, BodyMutations::misshape),
+        new Mutation("wrong type or size", Skeleton::hasField, BodyMutations::misshape),
         new Mutation(
             "deep nesting",
             Skeleton::shaped,
@@ -187,6 +187,11 @@ final class BodyMutations {
       case Shape.Items items -> {
         values.addAll(List.of("{}", "\"x\"", "0", "false", "[null]", "[,]", "[[1]]"));
         values.add("[" + "\"x\",".repeat(items.most()) + "\"x\"]");
+      }
+      case Shape.Pairs pairs -> {
+        values.addAll(
+            List.of("[]", "\"x\"", "{\"x\":1}", "{\"\":\"x\"}", "{\"x\":\"\",\"x\":\"\"}"));
+        values.add("{\"x\":" + JsonTree.quoted("x".repeat(pairs.value().most() + 1)) + "}");
       }
       case Shape.Fields _ -> values.addAll(List.of("[]", "\"x\"", "0", "false", "{\"x\":{}}"));
       case Shape.TextOrFields _ ->

@@ -70,8 +70,10 @@ final class Callers {
     String query = String.join("&", withoutKey(sound.query()));
     String path = "/" + String.join("/", sound.segments()) + (query.isEmpty() ? "" : "?" + query);
     String body = sound.body();
-    // The changes of a map have no end.
-    boolean endless = sound.route().template().endsWith("/changes");
+    // Streams of changes have no end.
+    boolean endless =
+        sound.route().template().matches(".*(}/changes|/changes/stream)")
+            && server.send("HEAD", path, key, null, Map.of()).status() == 200;
     return server.send(
         endless ? "HEAD" : sound.method(),
         path,

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** An event that costs money, with an order in every state that a step goes from. */
 final class OrderSkeletons {
-  private static final String PRICES =
+  static final String PRICES =
       """
       {"currency":"EUR","feePerTicket":150,"feePerOrder":100,
        "ticketTypes":[{"key":"adult","name":"Adult"},{"key":"child","name":"Child"}],

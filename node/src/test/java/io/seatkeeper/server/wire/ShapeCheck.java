@@ -43,6 +43,11 @@ final class ShapeCheck {
         bound(place, schema, "minimum", whole.least(), Long.MIN_VALUE);
         bound(place, schema, "maximum", whole.most(), Long.MAX_VALUE);
       }
+      case Shape.Pairs pairs -> {
+        type(place, schema, "object", nullable);
+        bound(place, schema, "maxProperties", pairs.most(), Long.MAX_VALUE);
+        compare(place + "{}", map(schema, "additionalProperties"), pairs.value(), false);
+      }
       case Shape.Flag _ -> type(place, schema, "boolean", nullable);
       case Shape.Items items -> {
         type(place, schema, "array", nullable);

@@ -51,6 +51,10 @@ record Skeleton(
     return shape != null;
   }
 
+  boolean hasField() {
+    return shaped() && !"{}".equals(body);
+  }
+
   boolean isDrawing() {
     return hasJson() && shape == null;
   }

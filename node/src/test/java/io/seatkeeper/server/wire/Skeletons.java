@@ -66,6 +66,7 @@ final class Skeletons {
     skeletons.sales();
     new OrderSkeletons(server).each(skeletons::change);
     new RoomSkeletons(server).each(skeletons::change);
+    new ShopSkeletons(server).each(skeletons::change);
     skeletons.shows();
     new DoorSkeletons(server).each(skeletons::change);
     skeletons.ends();

@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.ask;
 
-import java.util.concurrent.atomic.AtomicLong;
 import static java.util.Comparator.comparingLong;
 import static java.util.function.BinaryOperator.maxBy;
 import static java.util.stream.Collectors.toMap;
@@ -22,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,6 +1,7 @@
 package io.seatkeeper.server.api.ask;
 
 import io.avaje.jsonb.Json;
+import io.seatkeeper.core.engine.Limits;
 import io.seatkeeper.server.json.Bounds;
 import io.seatkeeper.server.json.Says;
 import io.seatkeeper.server.json.TextForm;
@@ -39,5 +40,6 @@ public final class Requests {
   @Says
   public record EventObjects(
       @Says("The event's key.") @Bounds(least = 1, most = KEY) String event,
-      @Says(OBJECTS) List<ObjectRef> objects) {}
+      @Says(OBJECTS) @Bounds(most = Limits.OBJECTS_PER_COMMAND, later = true)
+          List<ObjectRef> objects) {}
 }

@@ -226,7 +226,7 @@ public final class EventEndpoints {
             event.number(), body.name(), EventRequests.Settings.change(body.settings()));
     Reply reply =
         body.chartVersion() != null
-            ? charts.change(exchange, event, body.chartVersion())
+            ? charts.change(exchange.requestKey(event.group(), null), event, body.chartVersion())
             : sender.sendAndWait(
                 shard, event, new Request(command, exchange.requestKey(event.group(), null)));
     ask(event.workspace(), event.key(), body.settings());

@@ -39,7 +39,7 @@ public final class EventPlaces {
   }
 
   /** Where an event is to be created, pinned to a version of its chart. */
-  record Place(Shard shard, int chartVersion) {}
+  public record Place(Shard shard, int chartVersion) {}
 
   /**
    * The place for an event of a group; its shard has workspace and chart from now on.
@@ -47,7 +47,7 @@ public final class EventPlaces {
    * @param version the chart's version; 0 for the newest
    * @throws io.seatkeeper.server.problem.ProblemException when the chart is unknown
    */
-  Place prepare(String workspace, String group, String chart, int version)
+  public Place prepare(String workspace, String group, String chart, int version)
       throws InterruptedException {
     if (shards.shards().size() == 1) {
       return new Place(shards.catalogue(), version);

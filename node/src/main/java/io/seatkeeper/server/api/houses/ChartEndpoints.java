@@ -9,6 +9,7 @@ import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.core.outcome.Outcome.ChartStored;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ChartView;
+import io.seatkeeper.core.state.PaperView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.VenueFacts;
 import io.seatkeeper.replication.Reply;
@@ -21,6 +22,7 @@ import io.seatkeeper.server.api.ask.SetupListener;
 import io.seatkeeper.server.api.houses.ChartAnswers.Chart;
 import io.seatkeeper.server.api.houses.ChartAnswers.Charts;
 import io.seatkeeper.server.api.table.ListQuery;
+import io.seatkeeper.server.charts.DraftReader;
 import io.seatkeeper.server.charts.DrawingImporter;
 import io.seatkeeper.server.charts.Fault;
 import io.seatkeeper.server.charts.ImportResult;
@@ -38,11 +40,13 @@ import io.seatkeeper.server.problem.Problem.DrawingFault;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
+import java.io.ByteArrayInputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.regex.Pattern;
+import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
 /** Charts: drawings imported and listed, and a venue's drawing for the map. */
@@ -98,6 +102,36 @@ public final class ChartEndpoints {
       int version = ((ChartStored) reply.outcome()).version();
       Chart stored = describe(chart, version, ready.facts, ready.notes);
       return Sender.stamped(Answer.json(201, Json.type(Chart.class), stored), reply);
+    } finally {
+      imports.end();
+    }
+  }
+
+  /**
+   * Makes the drawing that was saved on the drawing table the next version of its chart.
+   *
+   * @return whether one was saved
+   */
+  public boolean publish(Exchange exchange, String chart, DrawingBook drawings)
+      throws InterruptedException, ExecutionException {
+    PaperView saved = drawings.paper(exchange.credential().workspace(), chart);
+    if (saved == null) {
+      return false;
+    }
+    imports.begin(Imports.patienceMillis(0), Imports.needed(DraftReader.MOST_BYTES, false));
+    try {
+      List<Bytes> pieces =
+          Imports.compute(
+              () -> {
+                ImportResult read =
+                    DrawingImporter.read(
+                        () ->
+                            new GZIPInputStream(new ByteArrayInputStream(saved.bytes().toArray())),
+                        behaviour());
+                return pieces(VenueCodec.encode(imported(read).venue()));
+              });
+      send(exchange, chart, pieces);
+      return true;
     } finally {
       imports.end();
     }
@@ -164,15 +198,20 @@ public final class ChartEndpoints {
 
   private Imported imported(Exchange exchange, boolean asks) {
     exchange.body().requireAtMost(DrawingImporter.MOST_BYTES);
-    int behaviour =
-        shards.shards().stream()
-            .mapToInt(shard -> shard.read(ShardView::behaviourVersion))
-            .min()
-            .orElse(SeatEngine.OLDEST_BEHAVIOUR);
-    ImportResult result =
+    return imported(
         exchange.hasTable()
             ? SeatListImporter.read(exchange.body()::open, ListQuery.read(exchange, asks))
-            : DrawingImporter.read(exchange.body()::open, behaviour);
+            : DrawingImporter.read(exchange.body()::open, behaviour()));
+  }
+
+  private int behaviour() {
+    return shards.shards().stream()
+        .mapToInt(shard -> shard.read(ShardView::behaviourVersion))
+        .min()
+        .orElse(SeatEngine.OLDEST_BEHAVIOUR);
+  }
+
+  private static Imported imported(ImportResult result) {
     return switch (result) {
       case Imported imported -> imported;
       case ImportResult.Refused refused -> throw faulty(refused.faults(), refused.question());

@@ -8,6 +8,7 @@ import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.ChangeChart;
 import io.seatkeeper.core.command.Command.StoreChartChunk;
 import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.engine.PlacesInUse;
 import io.seatkeeper.core.outcome.Outcome.ChartStored;
 import io.seatkeeper.core.outcome.Rejection;
@@ -20,7 +21,6 @@ import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.ask.Sender;
 import io.seatkeeper.server.api.ask.SetupListener;
-import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.moves.ShardCopies;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemException;
@@ -58,8 +58,7 @@ public final class EventCharts {
    * @param version 0 for the newest
    * @throws ProblemException when the chart has no room for what is taken; it names those places
    */
-  public Reply change(Exchange exchange, KnownEvent event, int version)
-      throws InterruptedException {
+  public Reply change(RequestKey key, KnownEvent event, int version) throws InterruptedException {
     for (Shard shard : List.of(shards.catalogue(), event.shard())) {
       if (!Behaviour.RECHARTING.isIn(shard.read(ShardView::behaviourVersion))) {
         String needed = Integer.toString(Behaviour.RECHARTING.since());
@@ -75,8 +74,7 @@ public final class EventCharts {
     copies.chart(event.shard(), next);
     ChangeChart command = new ChangeChart(event.number(), next.version());
     try {
-      return sender.sendAndWait(
-          event.shard(), event, new Request(command, exchange.requestKey(event.group(), null)));
+      return sender.sendAndWait(event.shard(), event, new Request(command, key));
     } catch (ProblemException refused) {
       throw naming(refused, event, next.venue());
     }

@@ -5,13 +5,16 @@ import io.seatkeeper.server.api.ask.Ground;
 
 /** Charts and their drawings. */
 public final class HousesPart extends ApiPart {
+  public final ChartEndpoints charts;
+  public final DrawingBook drawings;
+
   public HousesPart(Ground ground) {
     Imports imports = new Imports();
-    answers(
+    charts =
         new ChartEndpoints(
-                ground.shards(), ground.events(), ground.sender(), ground.setups(), imports)
-            .routes());
-    DrawingBook drawings = new DrawingBook(ground.shards(), ground.sender());
+            ground.shards(), ground.events(), ground.sender(), ground.setups(), imports);
+    answers(charts.routes());
+    drawings = new DrawingBook(ground.shards(), ground.sender());
     answers(new DrawingEndpoints(ground.shards(), drawings, imports).routes());
   }
 }

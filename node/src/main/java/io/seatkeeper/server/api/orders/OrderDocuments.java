@@ -1,6 +1,7 @@
 package io.seatkeeper.server.api.orders;
 
 import io.avaje.jsonb.Json;
+import io.seatkeeper.core.engine.Limits;
 import io.seatkeeper.server.api.ask.Requests;
 import io.seatkeeper.server.api.orders.CorrectionDocuments.Corrected;
 import io.seatkeeper.server.api.terms.SaleRequests;
@@ -8,12 +9,23 @@ import io.seatkeeper.server.json.Answered;
 import io.seatkeeper.server.json.Bounds;
 import io.seatkeeper.server.json.Says;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Orders as the API takes and shows them. */
 public final class OrderDocuments {
   static final int KEY = 64;
   static final int PAYMENT = 128;
+  static final String REFERENCE =
+      "Your own name for it, such as the number of your cart. No personal data: the log keeps it"
+          + " for ever. With a secret key only.";
+  static final String METADATA =
+      "Texts of your own under names of 1 to 40 ASCII letters, digits, dots, _ and -: 2,048"
+          + " characters in all, written as JSON. No personal data: the log keeps it for ever. With"
+          + " a secret key only.";
+  static final String PAY_MILLIS =
+      "How long it may be paid, at most the event's maxHoldMillis; ten minutes when left out. With"
+          + " a secret key only.";
 
   private OrderDocuments() {}
 
@@ -87,6 +99,10 @@ public final class OrderDocuments {
       @Says("The code that it was opened with; absent for none, and for the role reader.")
           @Nullable String code,
       @Says("How much less it cost by the code, in minor units.") @Nullable Long saved,
+      @Says("The shop's own name for it; with the secret key only.") @Nullable String reference,
+      @Says("What else the shop said of it; with the secret key only.")
+          @Nullable Map<String, String> metadata,
+      @Says("The basket that it was opened in; with the secret key only.") @Nullable String basket,
       @Nullable PaymentLine paymentLine) {
     /** The same for who pays it now and has to approve that. */
     public Order toApprove(@Nullable String secret) {
@@ -129,6 +145,9 @@ public final class OrderDocuments {
           failedRefunds,
           code,
           saved,
+          reference,
+          metadata,
+          basket,
           line);
     }
   }
@@ -196,8 +215,8 @@ public final class OrderDocuments {
   @Answered
   public record OrderPage(
       @Says(
-              "Orders by reference, or the newest first; refunds that are due by placement group"
-                  + " and reference.")
+              "An event's orders by reference, or the newest first; a workspace's by the time of"
+                  + " their last change; refunds that are due by placement group and reference.")
           List<Order> items,
       @Says("Send it as after for the next page; absent at the end.") @Nullable String next,
       @Says("Who bought them, where a name is kept; absent for the role reader, and when none is.")
@@ -228,7 +247,12 @@ public final class OrderDocuments {
           @Bounds(least = 1, most = SaleRequests.CODE)
           @Nullable String code,
       @Says("Whether it has no booking fees, as at a counter; with a secret key only.")
-          @Nullable Boolean withoutFees) {}
+          @Nullable Boolean withoutFees,
+      @Says(PAY_MILLIS) @Bounds(least = 1000, most = Limits.LONGEST_HOLD_MILLIS)
+          @Nullable Long payMillis,
+      @Says(REFERENCE) @Bounds(least = 1, most = Limits.SHOP_REFERENCE_CHARACTERS)
+          @Nullable String reference,
+      @Says(METADATA) @Bounds(most = 20, each = 500) @Nullable Map<String, String> metadata) {}
 
   /** Tickets of one type for one object. */
   @Json

@@ -189,11 +189,11 @@ public final class OrderLists {
     return order.group() + "/" + order.reference();
   }
 
-  private static int limit(Exchange exchange) {
+  static int limit(Exchange exchange) {
     return (int) exchange.query("limit", 1, LARGEST_PAGE, PAGE);
   }
 
-  private static @Nullable OrderState state(@Nullable String word) {
+  static @Nullable OrderState state(@Nullable String word) {
     if (word == null) {
       return null;
     }

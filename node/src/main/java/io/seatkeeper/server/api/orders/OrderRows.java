@@ -74,7 +74,9 @@ final class OrderRows implements TableRows {
             "code",
             "saved",
             "name",
-            "paid by");
+            "paid by",
+            "reference",
+            "metadata");
   }
 
   @Override
@@ -142,7 +144,8 @@ final class OrderRows implements TableRows {
       } else {
         table.cell("").cell("").cell("").cell("").cell("").cell("").cell("").cell("").cell("");
       }
-      table.cell(name).cell(order.payment().isEmpty() ? "" : PaidBy.of(order)).end();
+      table.cell(name).cell(order.payment().isEmpty() ? "" : PaidBy.of(order));
+      table.cell(order.marks().note().reference()).cell(order.marks().note().metadata()).end();
       first = false;
     }
   }

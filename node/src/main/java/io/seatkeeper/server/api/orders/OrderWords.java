@@ -4,6 +4,7 @@ import io.seatkeeper.core.chart.Category;
 import io.seatkeeper.core.chart.Section;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.VenueObject;
+import io.seatkeeper.core.command.OrderCommand.ShopNote;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.Prices.TicketType;
 import io.seatkeeper.core.outcome.OrderState;
@@ -79,7 +80,7 @@ public final class OrderWords {
   }
 
   /** A state as the API words it. */
-  static String state(OrderState state) {
+  public static String state(OrderState state) {
     return state.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
@@ -102,6 +103,7 @@ public final class OrderWords {
     String key = Secret.ORDER_KEY.shown(keys.key(order.group(), order.reference()));
     boolean open = order.state() == OrderState.OPEN;
     String link = link(event, order.reference(), key);
+    ShopNote note = secret ? order.marks().note() : ShopNote.NONE;
     return new Order(
         order.reference(),
         event,
@@ -140,6 +142,9 @@ public final class OrderWords {
         secret && !order.marks().failedRefunds().isEmpty() ? order.marks().failedRefunds() : null,
         order.code().isEmpty() || !Secret.PRICE_CODE.isShown() ? null : order.code(),
         order.code().isEmpty() ? null : Long.valueOf(order.saved()),
+        note.reference().isEmpty() ? null : note.reference(),
+        note.metadata().isEmpty() ? null : ShopNotes.metadata(note),
+        note.basket().isEmpty() ? null : note.basket(),
         null);
   }
 

@@ -26,7 +26,10 @@ public final class OrdersPart extends ApiPart {
     times = new BuyerTimes(ground.people(), shows.book);
     asked = ground.papers("asked/", AskedOfBuyers.class, AskedOfBuyers.USUAL);
     keeps(asked);
-    answers(new OrderEndpoints(orders, terms.codeDesk, new PaymentLines(payments)).routes());
+    OrderOpener opener = new OrderOpener(orders, terms.codeDesk);
+    answers(new OrderEndpoints(orders, opener, new PaymentLines(payments)).routes());
+    answers(new BasketEndpoints(ground, new BasketBook(ground.shards(), orders), opener).routes());
+    answers(new OrderSearch(ground, orders).route());
     answers(new OrderLists(orders, ground, shows.book).routes());
     answers(new CorrectionEndpoints(orders, times).route());
     answers(new OrderStepEndpoints(orders, payments).routes());

@@ -1,6 +1,7 @@
 package io.seatkeeper.server.api.seats;
 
 import io.avaje.jsonb.Json;
+import io.seatkeeper.core.engine.Limits;
 import io.seatkeeper.server.api.ask.Requests;
 import io.seatkeeper.server.api.ask.Requests.EventObjects;
 import io.seatkeeper.server.api.ask.Requests.ObjectRef;
@@ -25,7 +26,8 @@ public final class SeatRequests {
   public record Hold(
       @Says("A hold token from POST /v1/hold-tokens.") @Bounds(least = 1, most = Requests.TOKEN)
           String holdToken,
-      @Says(Requests.OBJECTS) @Nullable List<ObjectRef> objects,
+      @Says(Requests.OBJECTS) @Bounds(most = Limits.OBJECTS_PER_COMMAND, later = true)
+          @Nullable List<ObjectRef> objects,
       @Nullable BestAvailable bestAvailable,
       @Says(value = CHANNELS, each = "A channel's key.") @Bounds(most = 32, each = Requests.CHANNEL)
           @Nullable List<String> channels,
@@ -89,7 +91,8 @@ public final class SeatRequests {
   @Json
   @Says
   public record Book(
-      @Says(Requests.OBJECTS) List<ObjectRef> objects,
+      @Says(Requests.OBJECTS) @Bounds(most = Limits.OBJECTS_PER_COMMAND, later = true)
+          List<ObjectRef> objects,
       @Says("Book what this token holds; without it, free objects are booked.")
           @Bounds(least = 1, most = Requests.TOKEN)
           @Nullable String holdToken,
@@ -137,7 +140,8 @@ public final class SeatRequests {
       "With neither token nor order, whoever has the object loses it (secret key); areas need one"
           + " of the two.")
   public record Release(
-      @Says(Requests.OBJECTS) List<ObjectRef> objects,
+      @Says(Requests.OBJECTS) @Bounds(most = Limits.OBJECTS_PER_COMMAND, later = true)
+          List<ObjectRef> objects,
       @Says("Release only what this token holds.") @Bounds(least = 1, most = Requests.TOKEN)
           @Nullable String holdToken,
       @Says("Release only what this order booked.") @Bounds(least = 1, most = Requests.ORDER)
@@ -157,7 +161,8 @@ public final class SeatRequests {
   @Json
   @Says
   public record ChangeStatus(
-      @Says(Requests.OBJECTS) List<ObjectRef> objects,
+      @Says(Requests.OBJECTS) @Bounds(most = Limits.OBJECTS_PER_COMMAND, later = true)
+          List<ObjectRef> objects,
       @Says("free or a custom status, [A-Za-z0-9_-]{1,32}; not held or booked.")
           @Bounds(least = 1, most = Requests.STATUS)
           String status,
@@ -213,7 +218,10 @@ public final class SeatRequests {
   /** Properties of objects to change. */
   @Json
   @Says
-  public record ObjectsPatch(@Says("At most 100.") @Bounds(least = 1) List<ObjectPatch> updates) {}
+  public record ObjectsPatch(
+      @Says("One for each object.")
+          @Bounds(least = 1, most = Limits.OBJECTS_PER_COMMAND, later = true)
+          List<ObjectPatch> updates) {}
 
   /** Properties of one object; what is left out stays as it is. */
   @Json

@@ -1,14 +1,17 @@
 package io.seatkeeper.server.api.setup;
 
 import io.seatkeeper.server.certificate.AcmeSettings;
+import io.seatkeeper.server.webhook.Destinations;
 
 /**
  * What the configuration says of the services that the owner connects in the box office.
  *
  * @param stripeStandIn who answers in Stripe's place; empty for Stripe itself
  * @param acme how the nodes get a certificate
+ * @param webhooks where they may lead
  */
-public record OutsideSettings(String stripeStandIn, AcmeSettings acme) {
+public record OutsideSettings(String stripeStandIn, AcmeSettings acme, Destinations webhooks) {
   /** Stripe and Let's Encrypt, once the owner asks for them. */
-  public static final OutsideSettings DEFAULT = new OutsideSettings("", AcmeSettings.DEFAULT);
+  public static final OutsideSettings DEFAULT =
+      new OutsideSettings("", AcmeSettings.DEFAULT, Destinations.PUBLIC);
 }

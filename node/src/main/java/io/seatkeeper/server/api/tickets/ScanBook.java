@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.tickets;
 
+import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.core.command.Command.RemovePaper;
@@ -7,6 +8,7 @@ import io.seatkeeper.core.command.Command.StorePaper;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.PaperView;
+import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.ask.DeletedPapers;
@@ -59,10 +61,7 @@ public final class ScanBook implements EventPapers {
     while (true) {
       List<PaperView> papers = catalogue.read(view -> view.papers(workspace, folder));
       PaperView last = papers.isEmpty() ? null : papers.getLast();
-      ScanSheet sheet =
-          last == null
-              ? new ScanSheet(entrance, List.of())
-              : ScanSheet.read(last.bytes().toArray());
+      ScanSheet sheet = last == null ? new ScanSheet(entrance, List.of()) : toGoOn(last);
       int kept = Math.max(0, papers.size() - 1) * ScanSheet.MOST + sheet.scans().size();
       int known = kept - from;
       if (known < 0 || known >= scans.size()) {
@@ -78,6 +77,61 @@ public final class ScanBook implements EventPapers {
       String name = folder + "%04d".formatted(kept / ScanSheet.MOST);
       store(workspace, name, full || last == null ? 0 : last.revision(), next);
     }
+  }
+
+  /** Older builds cannot read a sheet that says when its scans came. */
+  private ScanSheet toGoOn(PaperView paper) {
+    ScanSheet sheet = ScanSheet.read(paper.bytes().toArray());
+    return Behaviour.DATING_SCANS.isIn(catalogue.read(ShardView::behaviourVersion))
+        ? sheet.dated(paper.revision())
+        : sheet;
+  }
+
+  /**
+   * A scan as it was stored.
+   *
+   * @param number counts the phone's scans from 0
+   * @param revision of the paper that first had it
+   */
+  public record Stored(
+      String event,
+      String phone,
+      String entrance,
+      int number,
+      long revision,
+      long wallMillis,
+      Scan scan) {}
+
+  /** The scans of a workspace that were stored under a revision, or later. */
+  public List<Stored> since(String workspace, long revision) {
+    List<Stored> found = new ArrayList<>();
+    for (PaperView paper : catalogue.read(view -> view.papers(workspace, SCANS))) {
+      if (paper.revision() < revision) {
+        continue;
+      }
+      String name = paper.name();
+      int mark = name.indexOf(PHONE);
+      int dot = name.lastIndexOf('.');
+      String event = name.substring(SCANS.length(), mark);
+      String phone = name.substring(mark + PHONE.length(), dot);
+      int first = Integer.parseInt(name.substring(dot + 1)) * ScanSheet.MOST;
+      ScanSheet sheet = ScanSheet.read(paper.bytes().toArray());
+      for (int at = 0; at < sheet.scans().size(); at++) {
+        long its = sheet.revisionOf(at, paper.revision());
+        if (its >= revision) {
+          found.add(
+              new Stored(
+                  event,
+                  phone,
+                  sheet.entrance(),
+                  first + at,
+                  its,
+                  paper.storedWallMillis(),
+                  sheet.scans().get(at)));
+        }
+      }
+    }
+    return found;
   }
 
   /** Whoever has a pass could else fill what all papers may have. */

@@ -1,0 +1,228 @@
+package io.seatkeeper.server.api.changes;
+
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardException;
+import io.seatkeeper.server.api.ask.EventDirectory;
+import io.seatkeeper.server.api.changes.ChangeDocuments.ChangePage;
+import io.seatkeeper.server.api.changes.ChangeDocuments.WorkspaceChange;
+import io.seatkeeper.server.auth.Credential;
+import io.seatkeeper.server.exchange.Access;
+import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.problem.Problems;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Changes for who asks: page by page, with a wait for the next ones, or as a stream. */
+final class ChangeEndpoints implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(ChangeEndpoints.class);
+  private static final String EVENT_STREAM = "text/event-stream";
+  private static final int PAGE = 100;
+  private static final int LARGEST_PAGE = 1000;
+
+  /** Less than a gateway waits for an answer. */
+  private static final int LONGEST_WAIT_SECONDS = 15;
+
+  private static final int MOST_WAITING = 64;
+  private static final Duration LOOK_EVERY = Duration.ofMillis(200);
+  private static final Duration SIGN_OF_LIFE = Duration.ofSeconds(10);
+  private static final long SLOWEST_READER_SECONDS = 30;
+
+  private final ChangeFeed feed;
+  private final EventDirectory events;
+  private final Shard catalogue;
+  private final Semaphore waiting = new Semaphore(MOST_WAITING);
+  private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+
+  ChangeEndpoints(ChangeFeed feed, EventDirectory events, Shard catalogue) {
+    this.feed = feed;
+    this.events = events;
+    this.catalogue = catalogue;
+  }
+
+  private record Asked(Interest interest, Cursor after, int limit) {}
+
+  private record Begun(Asked asked, ChangePage page) {}
+
+  /** What is written to a caller who waits. */
+  @FunctionalInterface
+  private interface Telling {
+    void to(HttpServerResponse response)
+        throws InterruptedException, ExecutionException, TimeoutException;
+  }
+
+  List<Route> routes() {
+    return List.of(
+        Route.read("/v1/changes", Access.SECRET, this::list)
+            .taking("after", "event", "types", "limit", "wait"),
+        Route.read("/v1/changes/stream", Access.SECRET, this::stream)
+            .taking("after", "event", "types"));
+  }
+
+  private Asked asked(Exchange exchange, @Nullable String after) {
+    String types = exchange.query("types");
+    ChangeTypes wanted =
+        ChangeTypes.of(
+            types == null ? List.of() : List.of(types.split(",", -1)),
+            sentence -> Problem.of(ProblemCode.QUERY_INVALID, sentence).about("types"));
+    String event = exchange.query("event");
+    if (event != null) {
+      events.findKept(event).permit(exchange.credential());
+    }
+    Cursor cursor =
+        after == null ? feed.start() : after.equals("now") ? feed.now() : Cursor.of(after);
+    if (!feed.knows(cursor)) {
+      throw Problem.of(
+              ProblemCode.CURSOR_FOREIGN,
+              "The cursor is of another cluster, or from before a restore from a backup. Read from"
+                  + " the start, without a cursor.")
+          .about("after")
+          .thrown();
+    }
+    Set<String> keys = event == null ? Set.of() : Set.of(EventDirectory.keyOf(event));
+    return new Asked(
+        new Interest(exchange.credential().workspace(), keys, wanted),
+        cursor,
+        (int) exchange.query("limit", 1, LARGEST_PAGE, PAGE));
+  }
+
+  private void list(Exchange exchange) {
+    Duration wait = Duration.ofSeconds(exchange.query("wait", 0, LONGEST_WAIT_SECONDS, 0));
+    exchange.offload(
+        () -> {
+          Asked asked = asked(exchange, exchange.query(Route.AFTER));
+          return new Begun(asked, feed.read(asked.interest, asked.after, asked.limit));
+        },
+        begun -> {
+          if (wait.isZero() || isNews(begun.page)) {
+            exchange.answer(Answer.json(200, Json.type(ChangePage.class), begun.page));
+          } else {
+            aside(
+                exchange,
+                Answer.JSON,
+                response -> {
+                  ChangePage page = await(begun.asked, begun.page, wait, response);
+                  sent(response.end(Buffer.buffer(Json.type(ChangePage.class).toJsonBytes(page))));
+                });
+          }
+        });
+  }
+
+  private static boolean isNews(ChangePage page) {
+    return page.more() || !page.items().isEmpty();
+  }
+
+  /**
+   * What follows a page, as soon as there is something; an empty page when nothing comes in time.
+   */
+  private ChangePage await(Asked asked, ChangePage last, Duration wait, HttpServerResponse response)
+      throws InterruptedException {
+    long endNanos = System.nanoTime() + wait.toNanos();
+    ChangePage page = new ChangePage(List.of(), last.cursor(), false);
+    boolean atOnce = last.more();
+    while (!isNews(page) && System.nanoTime() - endNanos < 0 && !response.closed()) {
+      Thread.sleep(atOnce ? Duration.ZERO : LOOK_EVERY);
+      atOnce = false;
+      try {
+        page = feed.read(asked.interest, Cursor.of(page.cursor()), asked.limit);
+      } catch (ShardException | ProblemException e) {
+        LOG.debug("Changes are read again in a moment: {}", e.getMessage());
+      }
+    }
+    return page;
+  }
+
+  private void stream(Exchange exchange) {
+    if (exchange.request().method().equals(HttpMethod.HEAD)) {
+      exchange.answer(Answer.of(200, EVENT_STREAM, new byte[0]));
+      return;
+    }
+    String resumed = exchange.header("last-event-id");
+    Credential key = exchange.credential();
+    exchange.offload(
+        () -> asked(exchange, resumed == null ? exchange.query(Route.AFTER) : resumed),
+        asked ->
+            aside(
+                exchange,
+                EVENT_STREAM,
+                response -> {
+                  sent(response.setChunked(true).write("retry: 1000\n\n"));
+                  ChangePage page = new ChangePage(List.of(), asked.after.text(), true);
+                  page = await(asked, page, SIGN_OF_LIFE, response);
+                  while (!response.closed() && isStillKey(key)) {
+                    sent(response.write(messages(page)));
+                    page = await(asked, page, SIGN_OF_LIFE, response);
+                  }
+                  sent(response.end());
+                }));
+  }
+
+  /** The last message has the cursor: who is cut off before it gets the page again. */
+  private static String messages(ChangePage page) {
+    List<String> data =
+        page.items().stream()
+            .map(change -> "data: " + Json.type(WorkspaceChange.class).toJson(change) + "\n")
+            .toList();
+    return String.join("\n", data) + "id: " + page.cursor() + "\n\n";
+  }
+
+  private boolean isStillKey(Credential key) {
+    return key.name().isEmpty()
+        || catalogue.read(ShardView::workspaces).stream()
+            .flatMap(workspace -> workspace.keys().stream())
+            .anyMatch(each -> each.hash().equals(key.keyHash()));
+  }
+
+  /** Lets a caller wait where it takes no place from those who buy. */
+  private void aside(Exchange exchange, String contentType, Telling telling) {
+    if (!waiting.tryAcquire()) {
+      throw Problems.overloaded(2).thrown();
+    }
+    HttpServerResponse response = exchange.stream();
+    response.putHeader("content-type", contentType).putHeader("x-accel-buffering", "no");
+    threads.execute(
+        () -> {
+          try {
+            telling.to(response);
+          } catch (InterruptedException
+              | ExecutionException
+              | TimeoutException
+              | RuntimeException e) {
+            LOG.debug("A reader of changes is cut off", e);
+            var _ = response.reset();
+          } finally {
+            waiting.release();
+          }
+        });
+  }
+
+  private static void sent(Future<Void> writing)
+      throws InterruptedException, ExecutionException, TimeoutException {
+    writing.toCompletionStage().toCompletableFuture().get(SLOWEST_READER_SECONDS, TimeUnit.SECONDS);
+  }
+
+  @Override
+  public void close() {
+    threads.shutdownNow();
+  }
+}

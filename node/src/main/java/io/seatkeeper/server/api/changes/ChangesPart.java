@@ -1,0 +1,31 @@
+package io.seatkeeper.server.api.changes;
+
+import io.seatkeeper.server.api.ask.ApiPart;
+import io.seatkeeper.server.api.ask.Ground;
+import io.seatkeeper.server.api.shows.ShowsPart;
+import io.seatkeeper.server.api.tickets.TicketsPart;
+import io.seatkeeper.server.webhook.Courier;
+import io.seatkeeper.server.webhook.Destinations;
+
+/** Changes that shops follow, and their webhooks. */
+public final class ChangesPart extends ApiPart {
+  public ChangesPart(
+      Ground ground, ShowsPart shows, TicketsPart tickets, Destinations destinations) {
+    ChangeFeed feed =
+        new ChangeFeed(
+            ground.shards(),
+            new PaperStrand.Books(
+                ground.catalogue(), ground.events(), shows.book, shows.calledOff, tickets.scans),
+            new TrailWords(ground.past(), ground.trail()));
+    ChangeEndpoints changes = new ChangeEndpoints(feed, ground.events(), ground.catalogue());
+    ends(changes::close);
+    answers(changes.routes());
+    Courier courier = new Courier(destinations);
+    ends(courier::close);
+    WebhookBook book = new WebhookBook(ground, courier);
+    answers(new WebhookEndpoints(book, feed, destinations).routes());
+    WebhookSender sender = new WebhookSender(book, feed, ground.catalogue(), ground.meters());
+    ends(sender::close);
+    repeats(sender::start);
+  }
+}

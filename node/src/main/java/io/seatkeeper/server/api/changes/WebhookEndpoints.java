@@ -1,0 +1,192 @@
+package io.seatkeeper.server.api.changes;
+
+import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.server.api.ask.PaperFolder.Kept;
+import io.seatkeeper.server.api.ask.Sender;
+import io.seatkeeper.server.api.changes.ChangeDocuments.ChangeData;
+import io.seatkeeper.server.api.changes.ChangeDocuments.WorkspaceChange;
+import io.seatkeeper.server.api.changes.Progress.Parcel;
+import io.seatkeeper.server.api.changes.WebhookBook.Hook;
+import io.seatkeeper.server.api.changes.WebhookDocuments.Delivery;
+import io.seatkeeper.server.api.changes.WebhookDocuments.NewWebhook;
+import io.seatkeeper.server.api.changes.WebhookDocuments.Redelivery;
+import io.seatkeeper.server.api.changes.WebhookDocuments.Webhook;
+import io.seatkeeper.server.api.changes.WebhookDocuments.WebhookList;
+import io.seatkeeper.server.exchange.Access;
+import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.exchange.Endpoint;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.json.JsonBody;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.webhook.Destinations;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.Pattern;
+
+/** Webhooks as their owner meets them: set, looked at, tried, removed. */
+final class WebhookEndpoints {
+  private static final JsonBody<NewWebhook> NEW = JsonBody.of(NewWebhook.class);
+  private static final JsonBody<Redelivery> AGAIN = JsonBody.of(Redelivery.class);
+  private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9-]{0,31}");
+  private static final int MOST = 20;
+  private static final String ONE = "/v1/webhooks/{webhook}";
+
+  /** Clocks of nodes may differ by that much. */
+  private static final long EARLIER_MILLIS = Duration.ofHours(1).toMillis();
+
+  private final WebhookBook book;
+  private final ChangeFeed feed;
+  private final Destinations destinations;
+
+  WebhookEndpoints(WebhookBook book, ChangeFeed feed, Destinations destinations) {
+    this.book = book;
+    this.feed = feed;
+    this.destinations = destinations;
+  }
+
+  List<Route> routes() {
+    return List.of(
+        Route.read("/v1/webhooks", Access.SECRET, Endpoint.blocking(this::list)),
+        Route.put(ONE, Access.SECRET, Endpoint.blocking(this::set)),
+        Route.delete(ONE, Access.SECRET, Endpoint.blocking(this::remove)),
+        Route.ask(ONE + "/deliveries", Access.SECRET, Endpoint.blocking(this::deliver)));
+  }
+
+  private Answer list(Exchange exchange) {
+    List<Webhook> all =
+        book.hooks.all(exchange.credential().workspace()).values().stream()
+            .map(this::shown)
+            .toList();
+    return Answer.json(200, Json.type(WebhookList.class), new WebhookList(all));
+  }
+
+  private Answer set(Exchange exchange) throws InterruptedException {
+    NewWebhook body = exchange.body(NEW);
+    String workspace = exchange.credential().workspace();
+    String name = name(exchange);
+    List<String> types = Objects.requireNonNullElse(body.types(), List.of());
+    ChangeTypes.of(types, sentence -> Problem.of(ProblemCode.VALUE_INVALID, sentence).at("/types"));
+    String url = checked(body.url());
+    Map<String, Kept<Hook>> all = book.hooks.all(workspace);
+    Kept<Hook> before = all.get(name);
+    if (before == null) {
+      if (all.size() >= MOST) {
+        throw Problem.of(
+                ProblemCode.VALUE_INVALID,
+                "A workspace has " + MOST + " webhooks at most. Remove one.")
+            .thrown();
+      }
+      Progress fresh = Progress.from(feed.now(), System.currentTimeMillis() - EARLIER_MILLIS);
+      book.progress.store(workspace, name, PaperCommand.ANY_REVISION, fresh);
+    }
+    Hook hook =
+        new Hook(
+            url,
+            types,
+            Objects.requireNonNullElse(body.events(), List.of()),
+            Boolean.TRUE.equals(body.paused()),
+            before == null ? UUID.randomUUID().toString() : before.record().salt());
+    Reply reply = book.hooks.store(workspace, name, before == null ? 0 : before.revision(), hook);
+    return Sender.stamped(
+        Answer.json(200, Json.type(Webhook.class), shown(book.hooks.of(workspace, name))), reply);
+  }
+
+  private String checked(String url) {
+    try {
+      URI uri = Destinations.parsed(url);
+      destinations.resolve(uri);
+      return uri.toString();
+    } catch (Destinations.Closed e) {
+      throw Problem.of(ProblemCode.VALUE_INVALID, String.valueOf(e.getMessage()))
+          .at("/url")
+          .thrown();
+    }
+  }
+
+  private static String name(Exchange exchange) {
+    String name = exchange.param("webhook");
+    if (!NAME.matcher(name).matches()) {
+      throw Problem.of(
+              ProblemCode.VALUE_INVALID,
+              "A webhook's name has 1 to 32 small letters, digits and dashes, such as shop.")
+          .about("webhook")
+          .thrown();
+    }
+    return name;
+  }
+
+  private Answer remove(Exchange exchange) throws InterruptedException {
+    String workspace = exchange.credential().workspace();
+    book.hooks.forget(workspace, name(exchange));
+    book.progress.forget(workspace, name(exchange));
+    return Answer.empty(204);
+  }
+
+  private Answer deliver(Exchange exchange) throws InterruptedException {
+    String id = exchange.body(AGAIN).change();
+    Kept<Hook> hook = book.hooks.of(exchange.credential().workspace(), name(exchange));
+    Optional<Parcel> parcel =
+        id == null
+            ? Optional.of(Parcel.of(test()))
+            : parcels(hook).stream().filter(each -> each.change().id().equals(id)).findFirst();
+    if (hook.revision() == 0 || parcel.isEmpty()) {
+      throw Problem.of(
+              ProblemCode.WEBHOOK_UNKNOWN,
+              "Name a webhook and one of its deliveries as GET /v1/webhooks lists them. Older"
+                  + " changes are in GET /v1/changes.")
+          .thrown();
+    }
+    Parcel tried = book.send(hook.record(), book.secret(hook), parcel.get());
+    if (id != null) {
+      book.note(hook, now -> now.after(List.of(tried), now.cursor()));
+    }
+    return Answer.json(200, Json.type(Delivery.class), shown(tried, id != null && tried.waits()));
+  }
+
+  private static WorkspaceChange test() {
+    return new WorkspaceChange(
+        "chg_t" + UUID.randomUUID(),
+        "test",
+        Instant.now().toString(),
+        new ChangeData("", null, null, null, null, null, null, null, null));
+  }
+
+  private List<Parcel> parcels(Kept<Hook> hook) {
+    return book.progress.of(hook.workspace(), hook.name()).record().parcels();
+  }
+
+  private Webhook shown(Kept<Hook> kept) {
+    Hook hook = kept.record();
+    List<Delivery> deliveries =
+        parcels(kept).reversed().stream().map(each -> shown(each, each.waits())).toList();
+    return new Webhook(
+        kept.name(),
+        hook.url(),
+        hook.types(),
+        hook.events(),
+        hook.paused(),
+        book.secret(kept).text(),
+        deliveries);
+  }
+
+  private static Delivery shown(Parcel parcel, boolean waits) {
+    return new Delivery(
+        parcel.change(),
+        parcel.isDelivered() ? "delivered" : waits ? "waiting" : "given-up",
+        parcel.attempts(),
+        parcel.status(),
+        parcel.fault(),
+        Instant.ofEpochMilli(parcel.triedMillis()).toString(),
+        waits ? Instant.ofEpochMilli(parcel.nextMillis()).toString() : null);
+  }
+}

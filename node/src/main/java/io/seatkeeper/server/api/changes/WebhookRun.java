@@ -1,0 +1,129 @@
+package io.seatkeeper.server.api.changes;
+
+import io.seatkeeper.server.api.ask.PaperFolder.Kept;
+import io.seatkeeper.server.api.changes.ChangeDocuments.ChangeData;
+import io.seatkeeper.server.api.changes.ChangeDocuments.ChangePage;
+import io.seatkeeper.server.api.changes.ChangeDocuments.WorkspaceChange;
+import io.seatkeeper.server.api.changes.Progress.Parcel;
+import io.seatkeeper.server.api.changes.WebhookBook.Hook;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.webhook.Courier;
+import io.seatkeeper.server.webhook.WebhookSecret;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Sends one webhook's changes, round after round, while this node leads the catalogue. */
+final class WebhookRun {
+  /** A cursor that only passed what nobody wants is worth an entry in the log that seldom. */
+  private static final long STORE_EVERY_MILLIS = Duration.ofMinutes(10).toMillis();
+
+  /** After a restore, logs may stand at moments that are some time apart. */
+  private static final long OVERLAP_MILLIS = Duration.ofHours(1).toMillis();
+
+  private final WebhookBook book;
+  private final ChangeFeed feed;
+  private final ExecutorService threads;
+  private final LongAdder failed;
+
+  /** The stored cursor, and where this node has come to from it without finding anything. */
+  private String stored = "";
+
+  private String passed = "";
+
+  WebhookRun(WebhookBook book, ChangeFeed feed, ExecutorService threads, LongAdder failed) {
+    this.book = book;
+    this.feed = feed;
+    this.threads = threads;
+    this.failed = failed;
+  }
+
+  /** Sends what is due and what is new; says whether there may be more at once. */
+  boolean goRound(Kept<Hook> hook) throws InterruptedException {
+    Kept<Progress> kept = book.progress.of(hook.workspace(), hook.name());
+    Progress before = kept.record();
+    if (before.cursor().isEmpty() || hook.record().paused()) {
+      return false;
+    }
+    if (!feed.knows(Cursor.of(before.cursor()))) {
+      long since = before.reachedMillis() - OVERLAP_MILLIS;
+      book.note(
+          hook, now -> new Progress(feed.start().text(), since, now.failures(), now.parcels()));
+      return true;
+    }
+    if (!stored.equals(before.cursor())) {
+      stored = before.cursor();
+      passed = stored;
+    }
+    long nowMillis = System.currentTimeMillis();
+    List<Parcel> parcels = new ArrayList<>(before.due(nowMillis));
+    int room = before.room(parcels.size());
+    ChangePage page =
+        room > 0
+            ? feed.read(interest(hook), Cursor.of(passed), room)
+            : new ChangePage(List.of(), passed, false);
+    page.items().stream().filter(before::isFor).map(Parcel::of).forEach(parcels::add);
+    if (parcels.isEmpty() && nowMillis - kept.storedWallMillis() < STORE_EVERY_MILLIS) {
+      passed = page.cursor();
+      return page.more();
+    }
+    List<Parcel> tried = send(hook, parcels);
+    // Where another node has gone on meanwhile, its word stands.
+    book.note(
+        hook, now -> now.cursor().equals(before.cursor()) ? now.after(tried, page.cursor()) : now);
+    return tried.stream().anyMatch(Parcel::isDelivered);
+  }
+
+  private static Interest interest(Kept<Hook> hook) {
+    return new Interest(
+        hook.workspace(),
+        Set.copyOf(hook.record().events()),
+        ChangeTypes.of(
+            hook.record().types(), sentence -> Problem.of(ProblemCode.VALUE_INVALID, sentence)));
+  }
+
+  /** Sends several at once, but those of one order or place one after the other. */
+  private List<Parcel> send(Kept<Hook> hook, List<Parcel> parcels) throws InterruptedException {
+    WebhookSecret secret = book.secret(hook);
+    Parcel[] tried = new Parcel[parcels.size()];
+    Map<Integer, List<Integer>> lanes =
+        IntStream.range(0, tried.length)
+            .boxed()
+            .collect(Collectors.groupingBy(at -> lane(parcels.get(at).change())));
+    List<Callable<Boolean>> work = new ArrayList<>();
+    for (List<Integer> lane : lanes.values()) {
+      work.add(
+          () -> {
+            for (int at : lane) {
+              tried[at] = book.send(hook.record(), secret, parcels.get(at));
+              failed.add(tried[at].isDelivered() ? 0 : 1);
+            }
+            return true;
+          });
+    }
+    for (Future<Boolean> lane : threads.invokeAll(work)) {
+      if (lane.state() != Future.State.SUCCESS) {
+        throw new IllegalStateException("a webhook was not sent", lane.exceptionNow());
+      }
+    }
+    return List.of(tried);
+  }
+
+  private static int lane(WorkspaceChange change) {
+    ChangeData data = change.data();
+    String subject =
+        data.place() != null
+            ? data.place().label()
+            : data.order() != null ? data.order() : data.event();
+    return Math.floorMod(subject.hashCode(), Courier.AT_ONCE);
+  }
+}

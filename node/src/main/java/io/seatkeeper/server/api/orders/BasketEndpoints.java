@@ -1,0 +1,240 @@
+package io.seatkeeper.server.api.orders;
+
+import io.seatkeeper.core.command.OrderCommand.CancelOrder;
+import io.seatkeeper.core.command.OrderCommand.RecordPayment;
+import io.seatkeeper.core.command.OrderCommand.RecordRefund;
+import io.seatkeeper.core.command.OrderCommand.ShopNote;
+import io.seatkeeper.core.command.OrderItem;
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.api.ask.EventDirectory;
+import io.seatkeeper.server.api.ask.Ground;
+import io.seatkeeper.server.api.ask.KnownEvent;
+import io.seatkeeper.server.api.ask.TokenLife;
+import io.seatkeeper.server.api.orders.BasketDocuments.Basket;
+import io.seatkeeper.server.api.orders.BasketDocuments.BasketPayment;
+import io.seatkeeper.server.api.orders.BasketDocuments.BasketRefund;
+import io.seatkeeper.server.api.orders.BasketDocuments.BasketStep;
+import io.seatkeeper.server.api.orders.BasketDocuments.BasketTicket;
+import io.seatkeeper.server.api.orders.BasketDocuments.NewBasket;
+import io.seatkeeper.server.api.orders.OrderBook.Found;
+import io.seatkeeper.server.api.orders.OrderDocuments.Order;
+import io.seatkeeper.server.api.orders.OrderDocuments.Ticket;
+import io.seatkeeper.server.api.terms.Sale;
+import io.seatkeeper.server.auth.HoldToken;
+import io.seatkeeper.server.exchange.Access;
+import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.exchange.Endpoint;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.json.JsonBody;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.ProblemException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** One basket over several shows, for shops that take the money themselves. */
+final class BasketEndpoints {
+  private static final JsonBody<NewBasket> NEW = JsonBody.of(NewBasket.class);
+  private static final String ONE = "/v1/baskets/{basket}";
+
+  private final ShardRouter shards;
+  private final EventDirectory events;
+  private final BasketBook baskets;
+  private final OrderOpener opener;
+
+  BasketEndpoints(Ground ground, BasketBook baskets, OrderOpener opener) {
+    this.shards = ground.shards();
+    this.events = ground.events();
+    this.baskets = baskets;
+    this.opener = opener;
+  }
+
+  @FunctionalInterface
+  private interface Step<T> {
+    void take(List<Found> orders, T body) throws InterruptedException;
+  }
+
+  /** What is ordered in one placement group. */
+  private record Part(KnownEvent event, List<OrderItem> items) {}
+
+  List<Route> routes() {
+    return List.of(
+        Sale.route("/v1/baskets", Access.SECRET, Endpoint.blocking(this::open)),
+        Route.get(
+            ONE,
+            Access.SECRET,
+            Endpoint.blocking(
+                exchange -> shown(exchange, 200, exchange.param("basket"), find(exchange)))),
+        step("confirmation", BasketPayment.class, this::confirm),
+        step("payments", BasketPayment.class, this::pay),
+        step("failure", BasketStep.class, (orders, _) -> baskets.undo(orders)),
+        step("cancellation", BasketStep.class, (orders, _) -> cancel(orders)),
+        step("refunds", BasketRefund.class, this::refund));
+  }
+
+  private <T extends Record> Route step(String name, Class<T> type, Step<T> step) {
+    JsonBody<T> body = JsonBody.of(type);
+    return Sale.route(
+        ONE + "/" + name,
+        Access.SECRET,
+        Endpoint.blocking(
+            exchange -> {
+              T asked = exchange.body(body);
+              step.take(find(exchange), asked);
+              String basket = exchange.param("basket");
+              return shown(
+                  exchange, 200, basket, baskets.orders(exchange.credential().workspace(), basket));
+            }));
+  }
+
+  private List<Found> find(Exchange exchange) {
+    baskets.catchUp();
+    List<Found> orders =
+        baskets.orders(exchange.credential().workspace(), exchange.param("basket"));
+    if (orders.isEmpty()) {
+      throw Problem.of(
+              ProblemCode.BASKET_UNKNOWN,
+              "There is no such basket. Take its name from the answer that opened it.")
+          .thrown();
+    }
+    return orders;
+  }
+
+  private Answer open(Exchange exchange) throws InterruptedException {
+    NewBasket body = exchange.body(NEW);
+    HoldToken token = exchange.holdToken(body.holdToken());
+    String workspace = exchange.credential().workspace();
+    String basket = BasketBook.name(exchange.requestKey("", token));
+    ShopNote note = ShopNotes.of(body.reference(), body.metadata(), basket);
+    baskets.catchUp();
+    Collection<Part> parts = parts(exchange, body.items(), token);
+    boolean fresh = baskets.orders(workspace, basket).isEmpty();
+    try {
+      for (Part part : parts) {
+        OrderOpener.Wish wish =
+            new OrderOpener.Wish(token, part.items, null, null, false, body.payMillis(), note);
+        opener.open(exchange, part.event, wish, BasketBook.naming(basket));
+      }
+      return shown(exchange, 201, basket, whole(baskets.orders(workspace, basket)));
+    } catch (ProblemException refused) {
+      // Who is told to ask again finishes the basket by that; a key that was used for another
+      // basket must not end it.
+      if (refused.problem().status() < 500
+          && (fresh || !refused.problem().is(Rejection.REQUEST_KEY_REUSED))) {
+        baskets.undo(
+            baskets.orders(workspace, basket).stream()
+                .filter(each -> each.order().state() == OrderState.OPEN)
+                .toList());
+      }
+      throw refused;
+    }
+  }
+
+  private Collection<Part> parts(
+      Exchange exchange, @Nullable List<BasketTicket> tickets, HoldToken token) {
+    Map<String, Part> byGroup = new TreeMap<>();
+    if (tickets == null) {
+      TokenLife.of(shards, token.lease().token(), null).stream()
+          .flatMap(life -> life.held().stream())
+          .map(held -> events.find(held.event()))
+          .forEach(event -> byGroup.putIfAbsent(event.group(), new Part(event, List.of())));
+      return byGroup.values();
+    }
+    for (BasketTicket ticket : tickets) {
+      KnownEvent event = events.find(ticket.event());
+      event.permit(exchange.credential());
+      byGroup
+          .computeIfAbsent(event.group(), _ -> new Part(event, new ArrayList<>()))
+          .items
+          .addAll(
+              OrderOpener.items(
+                  event,
+                  List.of(new Ticket(ticket.label(), ticket.quantity(), ticket.ticketType()))));
+    }
+    return byGroup.values();
+  }
+
+  /** One payment can pay them. */
+  private static List<Found> whole(List<Found> orders) {
+    if (orders.isEmpty()) {
+      throw Problem.of(Rejection.NOTHING_SELECTED, "").thrown();
+    }
+    for (Found each : orders) {
+      if (!each.order().isFree()
+          && !each.order().currency().equals(orders.getFirst().order().currency())) {
+        throw Problem.of(Rejection.CURRENCIES_DIFFER, each.event().key()).thrown();
+      }
+    }
+    return orders;
+  }
+
+  private void confirm(List<Found> orders, BasketPayment body) throws InterruptedException {
+    Refused refused = baskets.book(orders, body.payment());
+    if (refused != null) {
+      throw Problem.of(refused).thrown();
+    }
+  }
+
+  /** Money for a basket that could not be booked is due again, all of it. */
+  private void pay(List<Found> orders, BasketPayment body) throws InterruptedException {
+    baskets.book(orders, body.payment());
+    for (Found each : orders) {
+      if (!each.order().isFree()) {
+        baskets.take(each, (event, order) -> new RecordPayment(event, order, body.payment(), true));
+      }
+    }
+  }
+
+  private void cancel(List<Found> orders) throws InterruptedException {
+    for (Found each : orders) {
+      if (each.order().state() == OrderState.OPEN || each.order().state().isBooked()) {
+        baskets.take(each, CancelOrder::new);
+      }
+    }
+  }
+
+  private void refund(List<Found> orders, BasketRefund body) throws InterruptedException {
+    boolean known =
+        orders.stream()
+            .flatMap(each -> each.order().refunds().stream())
+            .anyMatch(each -> each.refund().equals(body.refund()));
+    List<Found> due = orders.stream().filter(each -> each.order().refundDue() > 0).toList();
+    if (due.isEmpty() && !known) {
+      throw Problem.of(Rejection.REFUND_NOT_DUE, orders.getFirst().order().reference()).thrown();
+    }
+    for (Found each : due) {
+      baskets.take(each, (event, order) -> new RecordRefund(event, order, body.refund()));
+    }
+  }
+
+  private static Answer shown(Exchange exchange, int status, String name, List<Found> found) {
+    List<Order> orders = found.stream().map(each -> each.document(exchange, true)).toList();
+    Order first = orders.getFirst();
+    boolean alike =
+        orders.stream()
+            .allMatch(
+                each ->
+                    each.state().equals(first.state()) || (each.total() == 0 && first.total() > 0));
+    return Answer.json(
+        status,
+        Json.type(Basket.class),
+        new Basket(
+            name,
+            alike ? first.state() : "mixed",
+            orders.stream().mapToLong(Order::total).sum(),
+            first.currency(),
+            first.currencyDigits(),
+            orders.stream().mapToLong(Order::remainingMillis).min().orElse(0),
+            orders.stream().mapToLong(Order::refundDue).sum(),
+            orders));
+  }
+}

@@ -1,0 +1,109 @@
+package io.seatkeeper.server.seatsio;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.server.problem.Problem;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.Base64;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How the clients of Seats.io speak, where that differs from this API: they show their key by HTTP
+ * Basic, name any content type, may send no idempotency key, and read errors of another form.
+ */
+public final class SeatsioWire {
+  /** What their paths begin with here. */
+  public static final String PREFIX = "/seatsio/";
+
+  private static final String BASIC = "basic ";
+
+  private static final Map<String, String> CODES =
+      Map.of(
+          "EVENT_UNKNOWN", "EVENT_NOT_FOUND",
+          "CHART_UNKNOWN", "CHART_NOT_FOUND",
+          "NO_BEST_AVAILABLE", "BEST_AVAILABLE_OBJECTS_NOT_FOUND",
+          "REQUEST_KEY_REUSED", "IDEMPOTENCY_KEY_REUSED",
+          "CHART_FAULTY", "DRAWING_VALIDATION_FAILED");
+
+  private static final Set<Rejection> ILLEGAL_CHANGES =
+      Set.of(
+          Rejection.OBJECT_NOT_FREE,
+          Rejection.STATUS_NOT_ALLOWED,
+          Rejection.NOT_HELD_BY_TOKEN,
+          Rejection.AREA_FULL,
+          Rejection.NOT_BOOKED_BY_ORDER,
+          Rejection.OBJECT_IN_ORDER);
+
+  private SeatsioWire() {}
+
+  /** Whether a path or a route's template is theirs. */
+  public static boolean has(@Nullable String path) {
+    return path != null && path.startsWith(PREFIX);
+  }
+
+  /** The key in a header Authorization, as this API has it; any other header as it is. */
+  public static String asBearer(String header) {
+    if (!header.regionMatches(true, 0, BASIC, 0, BASIC.length())) {
+      return header;
+    }
+    try {
+      // Ruby's client breaks long headers into lines, and sends no colon.
+      String login =
+          new String(Base64.getMimeDecoder().decode(header.substring(BASIC.length())), UTF_8);
+      return "Bearer " + login.split(":", 2)[0];
+    } catch (IllegalArgumentException _) {
+      return header;
+    }
+  }
+
+  /** The caller's idempotency key, whose case does not matter; without one, each request is new. */
+  public static String idempotencyKey(@Nullable String header) {
+    return "seatsio "
+        + (header == null ? UUID.randomUUID().toString() : header.toLowerCase(Locale.ROOT));
+  }
+
+  /** Their clients ask again after 429 only, and take each other refusal of a sale for 400. */
+  public static int status(Problem problem) {
+    if (problem.is(Rejection.REQUEST_KEY_REUSED)) {
+      return 422;
+    }
+    return switch (problem.status()) {
+      case 503 -> 429;
+      case 409, 410, 422 -> 400;
+      case 403 -> problem.number() == null ? 403 : 400;
+      default -> problem.status();
+    };
+  }
+
+  /** A refusal in their form. */
+  public static byte[] body(Problem problem) {
+    String code =
+        ILLEGAL_CHANGES.stream().anyMatch(problem::is)
+            ? "ILLEGAL_STATUS_CHANGE"
+            : CODES.getOrDefault(problem.code(), "GENERAL_ERROR");
+    String about = problem.objects() == null ? "" : problem.objects().getFirst();
+    // Shops compare these three.
+    String message =
+        switch (code) {
+          case "EVENT_NOT_FOUND" -> "Event not found: " + about + " was not found in workspace";
+          case "CHART_NOT_FOUND" -> "Chart not found: " + about + " was not found in workspace";
+          case "BEST_AVAILABLE_OBJECTS_NOT_FOUND" -> "Best available objects not found";
+          default -> problem.detail();
+        };
+    return new JsonObject()
+        .put("status", status(problem))
+        .put("messages", JsonArray.of(message))
+        .put("errors", JsonArray.of(JsonObject.of("code", code, "message", message)))
+        .put("warnings", JsonArray.of())
+        .put("requestId", Objects.requireNonNullElse(problem.requestId(), ""))
+        .toBuffer()
+        .getBytes();
+  }
+}

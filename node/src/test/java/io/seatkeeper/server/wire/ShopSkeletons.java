@@ -1,0 +1,59 @@
+package io.seatkeeper.server.wire;
+
+import io.seatkeeper.server.api.changes.WebhookDocuments;
+import io.seatkeeper.server.api.orders.BasketDocuments;
+import io.seatkeeper.server.http.TestServer;
+import java.util.Map;
+
+/** What shops build on: changes, webhooks, and baskets in every state that a step goes from. */
+final class ShopSkeletons {
+  private final TestServer server;
+  private int seats;
+
+  ShopSkeletons(TestServer server) {
+    this.server = server;
+    server.createEvent("basket");
+    server.send(
+        "PUT", "/v1/events/basket/prices", server.secretKey(), OrderSkeletons.PRICES, Map.of());
+  }
+
+  void each(RoomSkeletons.Change change) {
+    change.add("GET", "/v1/changes?after=now&event=show&types=order&limit=5&wait=0", null, null);
+    change.add("GET", "/v1/changes/stream?after=now", null, null);
+    String hook =
+        "{\"url\":\"http://127.0.0.1:9/\",\"types\":[\"order\"],\"events\":[\"show\"],\"paused\":true}";
+    server.send("PUT", "/v1/webhooks/kept", server.secretKey(), hook, Map.of());
+    change.add("PUT", "/v1/webhooks/shop", hook, WebhookDocuments.NewWebhook.class);
+    change.add("GET", "/v1/webhooks", null, null);
+    change.add("POST", "/v1/webhooks/kept/deliveries", "{}", WebhookDocuments.Redelivery.class);
+    change.add("DELETE", "/v1/webhooks/shop", null, null);
+    change.add("GET", "/v1/orders?state=open&reference=a&metadata=a:b&limit=5", null, null);
+    change.add("POST", "/v1/baskets", held(), BasketDocuments.NewBasket.class);
+    String paid = open();
+    String payment = "{\"payment\":\"own-1\"}";
+    change.add("GET", paid, null, null);
+    change.add("POST", paid + "/confirmation", payment, BasketDocuments.BasketPayment.class);
+    change.add("POST", paid + "/payments", payment, BasketDocuments.BasketPayment.class);
+    change.add("POST", paid + "/cancellation", "{}", BasketDocuments.BasketStep.class);
+    change.add(
+        "POST", paid + "/refunds", "{\"refund\":\"back-1\"}", BasketDocuments.BasketRefund.class);
+    change.add("POST", open() + "/failure", "{}", BasketDocuments.BasketStep.class);
+  }
+
+  private String held() {
+    String token = server.token();
+    String seat = "Stalls-A-" + ++seats;
+    server.post(
+        "/v1/events/basket/holds",
+        "{\"holdToken\":\"%s\",\"objects\":[\"%s\"]}".formatted(token, seat));
+    return """
+    {"holdToken":"%s","items":[{"event":"basket","label":"%s","ticketType":"child"}],
+     "payMillis":900000,"reference":"cart","metadata":{"customer":"4711"}}
+    """
+        .formatted(token, seat);
+  }
+
+  private String open() {
+    return "/v1/baskets/" + server.post("/v1/baskets", held()).json("basket");
+  }
+}
