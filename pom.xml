@@ -28,6 +28,7 @@
     <module>testbed</module>
     <module>server</module>
     <module>distribution</module>
+    <module>clients</module>
     <module>system-tests</module>
     <module>benchmarks</module>
     <module>deployment-tests</module>

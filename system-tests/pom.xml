@@ -24,6 +24,19 @@
     </dependency>
     <dependency>
       <groupId>io.seatkeeper</groupId>
+      <artifactId>seatkeeper-clients</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.seatkeeper</groupId>
       <artifactId>seatkeeper-simulation</artifactId>
     </dependency>
     <dependency>

@@ -91,9 +91,11 @@ class ModuleArrowsTest {
           "money",
           "books",
           "tickets",
+          "changes",
           "mails",
           "buyers",
           "events",
+          "seatsio",
           "setup");
 
   static List<Arrow> partsOfTheApi() {

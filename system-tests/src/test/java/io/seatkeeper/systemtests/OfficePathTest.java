@@ -134,6 +134,7 @@ class OfficePathTest {
             "connections=Outgoing server",
             "keys=Add a key",
             "texts=Search in texts",
+            "webhooks=A new address",
             "real=End the trial",
             "event/tempest/live=Sold twice",
             "event/tempest/orders=Eva Müller",

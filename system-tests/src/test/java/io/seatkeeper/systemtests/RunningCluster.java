@@ -184,6 +184,10 @@ final class RunningCluster implements AutoCloseable {
     return nodes.values().iterator().next().secretKey();
   }
 
+  String publicKey() throws IOException {
+    return nodes.values().iterator().next().publicKey();
+  }
+
   /** Where gateways reach the nodes. */
   List<String> gatewayAddresses() {
     return gatewayAddresses;

@@ -1,18 +1,27 @@
 package io.seatkeeper.systemtests;
 
 import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.server.api.setup.OutsideSettings;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.exchange.AllowedOrigins;
 import io.seatkeeper.server.http.ApiClient;
 import io.seatkeeper.server.http.SeatkeeperServer;
 import io.seatkeeper.server.http.ServerConfig;
 import io.seatkeeper.server.payment.PaymentSettings;
+import io.seatkeeper.server.webhook.Destinations;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.List;
 
 /** A real node on a free port, with one workspace, for tests that talk HTTP to it. */
 final class RunningHouse implements AutoCloseable {
+  private static final OutsideSettings OUTSIDE =
+      new OutsideSettings(
+          OutsideSettings.DEFAULT.stripeStandIn(),
+          OutsideSettings.DEFAULT.acme(),
+          Destinations.and(List.of("127.0.0.1")));
+
   private final Path dataDirectory;
   private final Mode mode;
   private final ApiClient client;
@@ -62,7 +71,8 @@ final class RunningHouse implements AutoCloseable {
             .onPort(onPort)
             .withOrigins(origins)
             .withWorkspace("house", mode),
-        payments);
+        payments,
+        OUTSIDE);
   }
 
   /** The key for everything. */

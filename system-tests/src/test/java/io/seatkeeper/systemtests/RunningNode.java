@@ -63,9 +63,17 @@ final class RunningNode implements AutoCloseable {
 
   /** The secret key that the first start wrote down. */
   String secretKey() throws IOException {
+    return key("secret: ");
+  }
+
+  String publicKey() throws IOException {
+    return key("public: ");
+  }
+
+  private String key(String name) throws IOException {
     return Files.readAllLines(folder.resolve("keys")).stream()
-        .filter(line -> line.startsWith("secret: "))
-        .map(line -> line.substring("secret: ".length()))
+        .filter(line -> line.startsWith(name))
+        .map(line -> line.substring(name.length()))
         .findFirst()
         .orElseThrow();
   }

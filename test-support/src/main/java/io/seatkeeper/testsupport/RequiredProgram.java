@@ -124,6 +124,11 @@ public final class RequiredProgram {
     return new RequiredProgram("nodejs", List.of("node"), System.getenv());
   }
 
+  /** Installs and packs what shops use. */
+  public static RequiredProgram npm() {
+    return new RequiredProgram("npm", List.of("npm"), System.getenv());
+  }
+
   /** What the manual's commands ask a node with. */
   public static RequiredProgram curl() {
     return new RequiredProgram("curl", List.of("curl"), System.getenv());

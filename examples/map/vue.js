@@ -1,0 +1,4 @@
+import { createApp } from 'vue';
+import Seats from './SeatChoice.vue';
+
+createApp(Seats).mount('main');

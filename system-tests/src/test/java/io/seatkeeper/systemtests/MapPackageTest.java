@@ -1,0 +1,203 @@
+package io.seatkeeper.systemtests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Locator;
+import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.server.cli.FreePort;
+import io.seatkeeper.systemtests.PageVisitor.Look;
+import io.seatkeeper.testsupport.Accessibility;
+import io.seatkeeper.testsupport.Chromium;
+import io.seatkeeper.testsupport.Until;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The packed npm package in the examples' Vite project: with React, with Vue and with neither. */
+@Tag("slow")
+class MapPackageTest {
+  private static final String MAP = "document.getElementById('map')";
+  private static final int PORT = FreePort.any();
+
+  @TempDir private static Path folder;
+  private static Chromium chromium;
+  private static Browser browser;
+  private static RunningHouse house;
+  private static Program vite;
+  private static int shows;
+
+  private SmallShow show;
+  private PageVisitor visitor;
+
+  @BeforeAll
+  static void start() throws Exception {
+    NpmProject.bring(folder, "seatkeeper-map.tgz");
+    NpmProject project = NpmProject.install(folder, "examples/map");
+    // Checks the types, too.
+    project.run("npm run build");
+    // Only while it is developed does React mount everything twice, and warn.
+    vite = project.start("npm run dev -- --host 127.0.0.1 --port " + PORT, "NO_COLOR=1");
+    chromium = new Chromium();
+    browser = chromium.launch();
+    house = new RunningHouse(folder.resolve("house"), Mode.TEST);
+    vite.awaitOutput("Vite is ready", said -> said.contains(":" + PORT));
+  }
+
+  @AfterAll
+  static void stop() {
+    if (vite != null) {
+      vite.close();
+    }
+    if (chromium != null) {
+      chromium.close();
+    }
+    if (house != null) {
+      house.close();
+    }
+  }
+
+  @BeforeEach
+  void come() {
+    show = new SmallShow(house, "show" + ++shows);
+    show.putOnSale();
+    show.setPrices(4500);
+    visitor = new PageVisitor(browser, shows % 2 == 0 ? Look.PHONE : Look.LIGHT);
+  }
+
+  @AfterEach
+  void leave() {
+    visitor.close();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"react", "vue", "index"})
+  void shouldHoldSeatsWithTheTicketTypesThatAreLeft(String page) {
+    open(page);
+    pick("S-B-4");
+    visitor.click("dialog button[value=child]");
+    visitor.awaitText("Chosen: 1.");
+    pick("S-B-5");
+    assertThat(visitor.find("dialog button[value=child]").isDisabled()).isTrue();
+    Accessibility.assertWell(visitor.page(), "the question for a ticket type");
+    visitor.picture("map-package-" + page);
+    visitor.click("dialog button[value=adult]");
+    visitor.awaitText("Chosen: 2.");
+    visitor.click("#hold");
+    visitor.awaitText("Held: 2.");
+
+    assertThat(ask("map.held.items.map(({ ticketType }) => ticketType)"))
+        .isEqualTo(List.of("child", "adult"));
+    assertThat(show.status("S-B-5")).isEqualTo("held");
+    Accessibility.assertWell(visitor.page(), "the map with " + page);
+    visitor.assertContent();
+  }
+
+  @Test
+  void shouldBeLiveAgainWhenReactMountsItAgain() {
+    open("react");
+    visitor.click("#show");
+    visitor.awaitGone("seatkeeper-map");
+    Until.holds(
+        "the worker ends", Duration.ofSeconds(20), () -> visitor.page().workers().isEmpty());
+    house.post(show.path("/bookings"), "{'objects':['S-A-1']}");
+    visitor.click("#show");
+    await("map?.ready");
+    house.post(show.path("/bookings"), "{'objects':['S-A-2']}");
+
+    await("['S-A-1', 'S-A-2'].every((label) => map.locate(label).status === 'booked')");
+    await("document.querySelector('seatkeeper-list').map === map");
+    visitor.assertContent();
+  }
+
+  @Test
+  void shouldBeginWithTheSeatsAndTheTokenOfThePage() {
+    String token = new JsonObject(house.post("/v1/hold-tokens", "{}")).getString("holdToken");
+    open("index");
+    ask(
+        "{ const next = Object.assign(document.createElement('seatkeeper-map'), { id: 'map', node:"
+            + " map.node, event: map.event, publicKey: map.publicKey, selectable: true, holdToken:"
+            + " '%s', startSelection: ['S-A-3', 'S-A-4'] }); map.replaceWith(next); }"
+                .formatted(token));
+    await("map.selection?.length === 2");
+    ask("map.hold()");
+
+    house.post(show.path("/bookings"), "{'holdToken':'" + token + "','objects':['S-A-3','S-A-4']}");
+    assertThat(show.status("S-A-4")).isEqualTo("booked");
+  }
+
+  @Test
+  void shouldSayWhenTheHoldHasEnded() {
+    String token =
+        new JsonObject(house.post("/v1/hold-tokens", "{'holdMillis':5000}")).getString("holdToken");
+    open("index");
+    ask("map.addEventListener('expired', ({ detail }) => (window.ended = detail.objects))");
+    ask("map.holdToken = '" + token + "'");
+    await("map.ready");
+    ask("{ map.select('S-A-3'); return map.hold(); }");
+
+    await("window.ended?.[0].label === 'S-A-3' && !map.held");
+  }
+
+  @Test
+  void shouldLetThePagePreventAChoiceInTheList() {
+    open("index");
+    ask(
+        "{ map.askTicketType = false; map.addEventListener('pick', (event) => event.detail.label"
+            + " === 'S-A-1' && event.preventDefault()); }");
+    Locator items = visitor.find("seatkeeper-list [role=treeitem]");
+    items.filter(new Locator.FilterOptions().setHasText("Section S")).first().click();
+    items.filter(new Locator.FilterOptions().setHasText("Row A")).first().click();
+    items.filter(new Locator.FilterOptions().setHasText("Seat 1")).first().click();
+    items.filter(new Locator.FilterOptions().setHasText("Seat 2")).first().click();
+
+    visitor.awaitText("Chosen: 1.");
+    assertThat(ask("map.selection.map(({ label }) => label)")).isEqualTo(List.of("S-A-2"));
+  }
+
+  @Test
+  void shouldSayThatItFailedWhereThePageForbidsItsWorker() {
+    visitor
+        .page()
+        .addInitScript(
+            "addEventListener('failed', () => (window.failed = true), true);"
+                + "addEventListener('DOMContentLoaded', () => document.head.append(Object.assign("
+                + "document.createElement('meta'), { httpEquiv: 'Content-Security-Policy', content:"
+                + " \"worker-src 'none'\" })))");
+    visitor.page().navigate(url("index"));
+
+    await("window.failed && document.querySelector('#said').textContent");
+  }
+
+  private String url(String page) {
+    return "http://127.0.0.1:%d/%s.html?node=%s&event=%s&key=%s"
+        .formatted(PORT, page, house.url(""), show.key(), house.publicKey());
+  }
+
+  private void open(String page) {
+    visitor.page().navigate(url(page));
+    await("map?.ready && map.shop.prices");
+  }
+
+  private void pick(String label) {
+    ask("map.pick(map.chart.indexOf('" + label + "'))");
+  }
+
+  private Object ask(String function) {
+    return visitor.page().evaluate("() => ((map) => " + function + ")(" + MAP + ")");
+  }
+
+  private void await(String condition) {
+    visitor.page().waitForFunction("() => ((map) => " + condition + ")(" + MAP + ")");
+  }
+}

@@ -1,0 +1,27 @@
+package io.seatkeeper.systemtests;
+
+import io.seatkeeper.core.command.Command.Mode;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Seats.io's own client for JavaScript, with a node's address in place of theirs. */
+@Tag("slow")
+class SeatsioClientTest {
+  @TempDir private Path folder;
+
+  @Test
+  void shouldAnswerAsTheirClientExpects() throws Exception {
+    NpmProject shop = NpmProject.install(folder, "system-tests/src/test/resources/seatsio");
+    try (RunningHouse house = new RunningHouse(folder.resolve("house"), Mode.LIVE)) {
+      house.importDrawing("hall", SmallHall.drawing());
+      house.importDrawing("growing", SmallHall.drawing());
+
+      shop.run(
+          "node --test --test-reporter=dot shop.test.js",
+          "NODE=" + house.url(""),
+          "SECRET=" + house.secretKey());
+    }
+  }
+}
