@@ -69,7 +69,9 @@ export class OrderSearch extends OfficePart {
     this.more = buyers.length > MOST_SHOWN;
     const wanted = buyers.length > 0 ? buyers.slice(0, MOST_SHOWN) : this.byReference(typed);
     const orders = await Promise.all(wanted.map(({ event, order }) => this.desk.get(eventPath(event, 'orders', order)).catch(() => null)));
-    return [...new Map(orders.filter(Boolean).map((order) => [order.order, order])).values()];
+    const found = [...new Map(orders.filter(Boolean).map((order) => [order.order, order])).values()];
+    // Who has bought in a shop of the house's own knows only that shop's name for the order.
+    return found.length > 0 ? found : (await this.desk.get(`/v1/orders?${new URLSearchParams({ reference: typed, limit: String(MOST_SHOWN) })}`)).items;
   }
 
   /**
@@ -96,7 +98,7 @@ export class OrderSearch extends OfficePart {
     const { orders } = this;
     return html`<div class="stack tight ${this.bare ? '' : 'card'}"><form class="line" role="search" @submit=${this.find}>
         <label class="grow"><span class=${this.bare ? 'unseen' : ''}>${text('findHint')}</span>
-          <input id="reference" type="search" required maxlength="64" autocomplete="off" spellcheck="false" placeholder=${this.bare ? text('findShort') : ''}></label>
+          <input id="reference" type="search" required maxlength="128" autocomplete="off" spellcheck="false" placeholder=${this.bare ? text('findShort') : ''}></label>
         <button class="${this.bare ? 'plain' : 'go'} low" id="find" ?disabled=${this.busy}>${text('find')}</button></form>
       ${orders?.length === 0 ? html`<p class="notice warn" role="status" id="nobody">${text('nobody')}</p>` : nothing}
       ${orders?.length ? html`<div class="scroll" id="buyers" tabindex="0" role="region" aria-label=${text('title')}>

@@ -113,6 +113,21 @@ class BoxOfficeOrdersTest {
   }
 
   @Test
+  void shouldFindAnOrderByTheReferenceOfItsShop() {
+    show.putOnSale();
+    String token = new JsonObject(house.post("/v1/hold-tokens", "{}")).getString("holdToken");
+    house.post(show.path("/holds"), "{'holdToken':'" + token + "','objects':['S-A-1']}");
+    house.post(show.path("/orders"), "{'holdToken':'" + token + "','reference':'cart #17 & <b>'}");
+    clerk.logIn().go("find");
+
+    clerk.fill("#reference", "cart #17 & <b>");
+    clerk.click("#find");
+
+    assertThat(clerk.find("#shop-reference").textContent()).isEqualTo("cart #17 & <b>");
+    clerk.assertContent();
+  }
+
+  @Test
   void shouldPrintTheTicketsOfAnOrder() throws IOException {
     show.putOnSale();
     show.setPrices(6500);

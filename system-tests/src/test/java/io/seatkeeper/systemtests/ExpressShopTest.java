@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -46,8 +47,8 @@ class ExpressShopTest {
   private NpmProject project;
   private RunningCluster cluster;
 
-  @Test
-  void shouldHaveEveryOrderOnceWhileNodesDieAndTheShopIsDown() throws Exception {
+  @BeforeEach
+  void start() throws Exception {
     NpmProject.bring(folder, "openapi.json");
     NpmProject.install(folder, "clients/typescript").run("npm pack");
     project = NpmProject.install(folder, "examples/express-shop");
@@ -57,6 +58,10 @@ class ExpressShopTest {
             .map(name -> new Place(name, "127.0.0.1", Surroundings.NONE))
             .toList();
     cluster = RunningCluster.start(folder, "webhooks:\n  own-network: [127.0.0.1]\n", places);
+  }
+
+  @Test
+  void shouldHaveEveryOrderOnceWhileNodesDieAndTheShopIsDown() throws Exception {
     try (RunningCluster _ = cluster;
         Chromium chromium = new Chromium();
         Program provider = project.start("node pretended-provider.js", "PORT=" + providerPort);

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * Where webhooks may lead: to the internet by HTTPS, and to what the configuration names. Whoever
  * sets an address could else make the node ask its neighbours, or the cloud's metadata service.
  */
-public final class Destinations {
+public record Destinations(List<String> names, List<Network> networks) {
   /** The internet only. */
   public static final Destinations PUBLIC = new Destinations(List.of(), List.of());
 
@@ -41,14 +41,6 @@ public final class Destinations {
 
   private static final List<Network> GLOBAL = networks("0.0.0.0/0", "2000::/3");
   private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9.-]*");
-
-  private final List<String> names;
-  private final List<Network> networks;
-
-  private Destinations(List<String> names, List<Network> networks) {
-    this.names = names;
-    this.networks = networks;
-  }
 
   /** An address to which nothing is sent; the message says why. */
   public static final class Closed extends Exception {
