@@ -70,18 +70,25 @@ export class Link {
   async follow(chart) {
     const { signal } = this.ended;
     let address = new URL('./map-worker.js', import.meta.url);
-    let isThere = false;
+    /** @type {Blob | null} */
+    let file = null;
     for (let attempt = 0; !signal.aborted; attempt++) {
       const started = await this.runUntilFailure(address, chart);
-      if (started || isThere) {
+      if (!started && file && address.origin !== location.origin) {
+        // A page whose policy has only blob: for workers lets none import. The bundled file needs no import.
+        const copy = URL.createObjectURL(file);
+        await this.runUntilFailure(new URL(copy), chart);
+        URL.revokeObjectURL(copy);
+      }
+      if (started || file) {
         this.listener.broken(text('cannotRun'));
         return;
       }
       // Nodes of every release answer here.
       address = new URL('/page/map-worker.js', import.meta.url);
       const response = await fetch(address, { signal }).catch(() => null);
-      isThere = response?.ok === true;
-      if (!isThere && !signal.aborted) {
+      file = response?.ok ? await response.blob().catch(() => null) : null;
+      if (!file && !signal.aborted) {
         await this.wait(attempt, response);
         this.listener.waiting(null);
       }

@@ -166,17 +166,36 @@ class MapPackageTest {
   }
 
   @Test
+  void shouldRunWhereThePageAllowsOnlyBlobsAsWorkers() {
+    if (house.get("/page/map-worker.js").contains("from './")) {
+      throw RequiredProgram.npm().missing("the pages are not bundled: run mvn verify");
+    }
+    allowWorkers("blob:");
+    open("index");
+    house.post(show.path("/bookings"), "{'objects':['S-A-2']}");
+
+    await("map.locate('S-A-2').status === 'booked'");
+  }
+
+  @Test
   void shouldSayThatItFailedWhereThePageForbidsItsWorker() {
-    visitor
-        .page()
-        .addInitScript(
-            "addEventListener('failed', () => (window.failed = true), true);"
-                + "addEventListener('DOMContentLoaded', () => document.head.append(Object.assign("
-                + "document.createElement('meta'), { httpEquiv: 'Content-Security-Policy', content:"
-                + " \"worker-src 'none'\" })))");
+    allowWorkers("'none'");
     visitor.page().navigate(url("index"));
 
     await("window.failed && document.querySelector('#said').textContent");
+  }
+
+  private void allowWorkers(String sources) {
+    visitor
+        .page()
+        .addInitScript(
+            """
+            addEventListener('failed', () => (window.failed = true), true);
+            addEventListener('DOMContentLoaded', () => document.head.append(Object.assign(
+              document.createElement('meta'),
+              { httpEquiv: 'Content-Security-Policy', content: "worker-src %s" })));
+            """
+                .formatted(sources));
   }
 
   private String url(String page) {
