@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.server.ticket.DoorCount.Entrance;
 import io.seatkeeper.server.ticket.Scan.Step;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DoorCountTest {
   private static final long ORDER = 645_416_595_842L;
@@ -99,6 +102,20 @@ class DoorCountTest {
     assertThat(stored).hasSize(2 + 4 + 15 * ScanSheet.MOST);
     assertThat(ScanSheet.read(stored)).isEqualTo(sheet);
     assertThat(Scan.of(scans.getFirst().text())).isEqualTo(scans.getFirst());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"01, '', 9", "02, 010000000000000007, 7"})
+  void shouldReadSheetsOfEachVersion(String version, String revisions, long revision) {
+    byte[] stored =
+        HexFormat.of().parseHex(version + "0141" + revisions + "000005000100000000020000000a01");
+
+    ScanSheet sheet = ScanSheet.read(stored);
+
+    assertThat(sheet.entrance()).isEqualTo("A");
+    assertThat(sheet.scans()).containsExactly(new Scan(5, 1, 2, 10, Step.OUT, false, false));
+    assertThat(sheet.revisionOf(0, 9)).isEqualTo(revision);
+    assertThat(sheet.write()).isEqualTo(stored);
   }
 
   @Test

@@ -1,5 +1,7 @@
 package io.seatkeeper.server.api.seatsio;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.seatkeeper.server.exchange.Access;
 import io.seatkeeper.server.exchange.Answer;
@@ -37,7 +39,11 @@ record OuterCall(JsonObject json) {
     try (InputStream body = exchange.body().open()) {
       Object value =
           exchange.body().isEmpty() ? null : Buffer.buffer(body.readAllBytes()).toJsonValue();
-      return value == null ? new OuterCall(new JsonObject()) : of("The body", value);
+      OuterCall call = value == null ? new OuterCall(new JsonObject()) : of("The body", value);
+      if (!UTF_8.newEncoder().canEncode(call.json.encode())) {
+        throw refusal("A text in the body has half a surrogate pair. Send whole characters.");
+      }
+      return call;
     } catch (DecodeException _) {
       throw refusal("The body is no JSON. Correct it.");
     }
