@@ -12,7 +12,9 @@ import io.seatkeeper.core.command.Command.ChangePlaces;
 import io.seatkeeper.core.command.Command.SwitchBehaviour;
 import io.seatkeeper.core.command.PlaceStep;
 import io.seatkeeper.core.command.Selection;
+import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Rejection;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -83,6 +85,91 @@ final class PlaceStepsTest {
     house.done(house.hold(1, event, 0));
 
     house.refused(steps(step(0, 1, "free", 2, "")), Rejection.NOT_HELD_BY_TOKEN);
+  }
+
+  private PlaceStep freeing(List<String> allowed, List<String> rejected, String extraData) {
+    return new PlaceStep(
+        event, 0, 1, "free", 0, "", ChannelAccess.GENERAL, allowed, rejected, extraData);
+  }
+
+  @Test
+  void shouldRefuseNoStepsAndTooMany() {
+    PlaceStep[] many = new PlaceStep[Limits.STEPS_PER_COMMAND + 1];
+    Arrays.fill(many, step(0, 1, "free", 0, ""));
+
+    house.refused(steps(), Rejection.NOTHING_SELECTED);
+    house.refused(steps(many), Rejection.TOO_MANY_OBJECTS);
+  }
+
+  @Test
+  void shouldRefuseAStepThatCanNeverBeTaken() {
+    String tooLong = "x".repeat(Limits.EXTRA_DATA_BYTES + 1);
+
+    house.refused(steps(step(AREA, 0, "booked", 0, "a")), Rejection.QUANTITY_INVALID);
+    house.refused(steps(step(0, 1, "held", 0, "")), Rejection.STATUS_NOT_SETTABLE);
+    house.refused(steps(step(0, 1, "booked", 0, "")), Rejection.MALFORMED_COMMAND);
+    house.refused(steps(step(0, 1, "booked", 0, tooLong)), Rejection.MALFORMED_COMMAND);
+    house.refused(steps(step(AREA, 1, "press", 0, "")), Rejection.AREA_HAS_NO_STATUS);
+    house.refused(steps(step(AREA, 1, "free", 0, "")), Rejection.AREA_OWNER_NEEDED);
+    house.refused(steps(freeing(List.of(), List.of(), tooLong)), Rejection.EXTRA_DATA_TOO_LONG);
+  }
+
+  @Test
+  void shouldChangeASeatOnlyFromAStatusThatIsAllowed() {
+    house.done(steps(step(0, 1, "press", 0, "")));
+
+    house.refused(steps(freeing(List.of("booked"), List.of(), "")), Rejection.STATUS_NOT_ALLOWED);
+    house.refused(steps(freeing(List.of(), List.of("press"), "")), Rejection.STATUS_NOT_ALLOWED);
+    house.done(steps(freeing(List.of("press"), List.of("booked"), "")));
+
+    assertThat(house.statusOf(event, 0)).isEqualTo("free");
+  }
+
+  @Test
+  void shouldCountNewExtraDataAsAChangeOnce() {
+    Command noting = steps(freeing(List.of(), List.of(), "aisle"));
+
+    assertThat(house.done(noting)).isEqualTo(new Outcome.StatusChanged(1));
+    assertThat(house.done(noting)).isEqualTo(new Outcome.StatusChanged(0));
+    assertThat(house.restored().view(event).extraData(0)).isEqualTo("aisle");
+  }
+
+  @Test
+  void shouldCountTheNewStatusesOfAllSteps() {
+    PlaceStep[] many = new PlaceStep[61];
+    Arrays.setAll(many, at -> step(0, 1, "status-" + at, 0, ""));
+
+    house.refused(steps(many), Rejection.EVENT_NAMES_USED_UP);
+    house.done(steps(Arrays.copyOf(many, 60)));
+
+    assertThat(house.statusOf(event, 0)).isEqualTo("status-59");
+  }
+
+  @Test
+  void shouldReleaseNoMoreOfAnAreaThanAnOrderHas() {
+    house.done(steps(step(AREA, 2, "booked", 0, "a"), step(AREA, 1, "booked", 0, "b")));
+
+    house.refused(
+        steps(step(AREA, 2, "free", 0, "a"), step(AREA, 1, "free", 0, "a")),
+        Rejection.NOT_BOOKED_BY_ORDER);
+    house.done(steps(step(AREA, 2, "free", 0, "a"), step(AREA, 1, "free", 0, "b")));
+
+    assertThat(house.view(event).areaShares(AREA)).isEmpty();
+  }
+
+  @Test
+  void shouldTakeNoMoreOfAnAreaThanATokenHolds() {
+    house.done(house.hold(1, event, AREA));
+    house.done(house.hold(2, event, AREA));
+
+    house.refused(
+        steps(step(AREA, 1, "booked", 1, "a"), step(AREA, 1, "free", 1, "")),
+        Rejection.NOT_HELD_BY_TOKEN);
+    house.done(steps(step(AREA, 1, "booked", 1, "a"), step(AREA, 1, "free", 2, "")));
+
+    assertThat(house.view(event).areaShares(AREA))
+        .extracting(share -> share.order())
+        .containsExactly("a");
   }
 
   @Test

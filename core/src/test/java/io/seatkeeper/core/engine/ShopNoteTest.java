@@ -1,0 +1,68 @@
+package io.seatkeeper.core.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.core.command.Behaviour;
+import io.seatkeeper.core.command.Caller;
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.OrderCode;
+import io.seatkeeper.core.command.OrderCommand.OpenOrder;
+import io.seatkeeper.core.command.OrderCommand.ShopNote;
+import io.seatkeeper.core.outcome.Rejection;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What a shop says of its order, and the orders of one basket. */
+final class ShopNoteTest {
+  private static final ShopNote BASKET = new ShopNote("cart-17", "customer=4711", "b1");
+
+  private final OrderFixture orders = new OrderFixture();
+  private final EngineFixture house = orders.house;
+  private final int first = orders.priced("first");
+  private final int second = orders.priced("second");
+
+  @BeforeEach
+  void hold() {
+    house.done(new SwitchBehaviour(Behaviour.NOTING.since()));
+    house.done(house.hold(1, first, 0));
+    house.done(house.hold(1, second, 0));
+  }
+
+  private Command open(int event, String order, ShopNote note) {
+    long payBy = house.now + OrderFixture.PAY_MILLIS;
+    return new OpenOrder(
+        event, order, 1, List.of(), payBy, order, Caller.ORGANISER, OrderCode.NONE, false, note);
+  }
+
+  @Test
+  void shouldOpenAnOrderOfABasketInEachGroup() {
+    house.done(open(first, "o1", BASKET));
+    house.done(open(second, "o2", BASKET));
+
+    assertThat(orders.order(first, "o1").marks().note()).isEqualTo(BASKET);
+    assertThat(orders.order(second, "o2").marks().note()).isEqualTo(BASKET);
+    assertThat(house.restored().view(second).token(0)).isEqualTo(1);
+  }
+
+  @Test
+  void shouldOpenNoOtherOrderBesideABasket() {
+    house.done(open(first, "o1", BASKET));
+
+    house.refused(open(first, "o2", BASKET), Rejection.ORDER_STILL_OPEN);
+    house.refused(open(second, "o2", new ShopNote("", "", "b2")), Rejection.ORDER_STILL_OPEN);
+    house.refused(open(second, "o2", ShopNote.NONE), Rejection.ORDER_STILL_OPEN);
+  }
+
+  @Test
+  void shouldRefuseANoteThatIsTooLong() {
+    String text = "x".repeat(Limits.METADATA_CHARACTERS + 1);
+
+    for (ShopNote note :
+        List.of(
+            new ShopNote(text, "", ""), new ShopNote("", text, ""), new ShopNote("", "", text))) {
+      house.refused(open(first, "o1", note), Rejection.MALFORMED_COMMAND);
+    }
+  }
+}
