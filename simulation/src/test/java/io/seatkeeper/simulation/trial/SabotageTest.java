@@ -236,7 +236,7 @@ class SabotageTest {
   @Test
   void shouldExplainAFailureSoThatItCanBeSeenAgain() throws InterruptedException {
     Campaign campaign = new Campaign(COMMANDS, IgnoringChannels::new);
-    FailedSeed failed = requireNonNull(campaign.run(23, 1));
+    FailedSeed failed = requireNonNull(campaign.run(27, 1));
 
     String text = campaign.explain(failed, "the command that replays it");
 
