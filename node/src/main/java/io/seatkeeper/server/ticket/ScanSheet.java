@@ -2,16 +2,19 @@ package io.seatkeeper.server.ticket;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.ByteArrayOutputStream;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 
 /**
  * Some of a phone's scans as they are stored: version 1, the entrance's name with its length in one
- * byte before it, then {@value Scan#BYTES} bytes a scan. Version 2 has the revisions between them:
- * their number in one byte, then 8 bytes each.
+ * byte before it, then {@value Scan#BYTES} bytes a scan. Version 2 has the revisions between them,
+ * in runs of equal ones: a byte for the length of a run, then its step from the revision before in
+ * groups of 7 bits, the lowest first. A length of 0 ends them.
  *
  * <p>A sheet is written again for each scan that is added, so that a small one keeps the log short.
  *
@@ -61,10 +64,7 @@ public record ScanSheet(String entrance, List<Scan> scans, List<Long> revisions)
       }
       byte[] entrance = new byte[bytes.get() & 0xFF];
       bytes.get(entrance);
-      List<Long> revisions = new ArrayList<>();
-      for (int left = version == DATED ? bytes.get() : 0; left > 0; left--) {
-        revisions.add(bytes.getLong());
-      }
+      List<Long> revisions = version == DATED ? readRevisions(bytes) : List.of();
       List<Scan> scans = new ArrayList<>(bytes.remaining() / Scan.BYTES);
       while (bytes.hasRemaining()) {
         Scan scan = Scan.read(bytes);
@@ -82,13 +82,10 @@ public record ScanSheet(String entrance, List<Scan> scans, List<Long> revisions)
   /** The bytes to be stored. */
   public byte[] write() {
     byte[] name = entrance.getBytes(UTF_8);
-    int dates = revisions.isEmpty() ? 0 : 1 + Long.BYTES * revisions.size();
-    ByteBuffer bytes = ByteBuffer.allocate(2 + name.length + dates + Scan.BYTES * scans.size());
-    bytes.put(dates == 0 ? PLAIN : DATED).put((byte) name.length).put(name);
-    if (dates > 0) {
-      bytes.put((byte) revisions.size());
-      revisions.forEach(bytes::putLong);
-    }
+    byte[] runs = revisions.isEmpty() ? new byte[0] : writeRevisions();
+    ByteBuffer bytes =
+        ByteBuffer.allocate(2 + name.length + runs.length + Scan.BYTES * scans.size());
+    bytes.put(revisions.isEmpty() ? PLAIN : DATED).put((byte) name.length).put(name).put(runs);
     scans.forEach(scan -> scan.write(bytes));
     return bytes.array();
   }
@@ -98,5 +95,39 @@ public record ScanSheet(String entrance, List<Scan> scans, List<Long> revisions)
     List<Scan> all = new ArrayList<>(scans);
     all.addAll(more.subList(0, Math.min(more.size(), MOST - scans.size())));
     return new ScanSheet(entrance, all, revisions);
+  }
+
+  private byte[] writeRevisions() {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    long before = 0;
+    int at = 0;
+    while (at < revisions.size()) {
+      long revision = revisions.get(at);
+      int length = (int) revisions.stream().skip(at).takeWhile(each -> each == revision).count();
+      bytes.write(length);
+      long step = revision - before;
+      for (; step >>> 7 != 0; step >>>= 7) {
+        bytes.write((int) (step & 0x7F) | 0x80);
+      }
+      bytes.write((int) step);
+      before = revision;
+      at += length;
+    }
+    bytes.write(0);
+    return bytes.toByteArray();
+  }
+
+  private static List<Long> readRevisions(ByteBuffer bytes) {
+    List<Long> revisions = new ArrayList<>();
+    long revision = 0;
+    for (int length = bytes.get(); length > 0; length = bytes.get()) {
+      int group = -1;
+      for (int shift = 0; group < 0; shift += 7) {
+        group = bytes.get();
+        revision += (group & 0x7FL) << shift;
+      }
+      revisions.addAll(Collections.nCopies(length, revision));
+    }
+    return revisions;
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.server.ticket.DoorCount.Entrance;
 import io.seatkeeper.server.ticket.Scan.Step;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -105,7 +106,7 @@ class DoorCountTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"01, '', 9", "02, 010000000000000007, 7"})
+  @CsvSource({"01, '', 9", "02, 010700, 7", "02, 01ac0200, 300"})
   void shouldReadSheetsOfEachVersion(String version, String revisions, long revision) {
     byte[] stored =
         HexFormat.of().parseHex(version + "0141" + revisions + "000005000100000000020000000a01");
@@ -116,6 +117,14 @@ class DoorCountTest {
     assertThat(sheet.scans()).containsExactly(new Scan(5, 1, 2, 10, Step.OUT, false, false));
     assertThat(sheet.revisionOf(0, 9)).isEqualTo(revision);
     assertThat(sheet.write()).isEqualTo(stored);
+  }
+
+  @Test
+  void shouldKeepWhichPaperFirstHadEachScan() {
+    List<Long> revisions = List.of(128L, 128L, 129L, 1L << 40, 1L << 40);
+    ScanSheet sheet = new ScanSheet("A", Collections.nCopies(6, scan(1, 10, Step.IN)), revisions);
+
+    assertThat(ScanSheet.read(sheet.write())).isEqualTo(sheet);
   }
 
   @Test

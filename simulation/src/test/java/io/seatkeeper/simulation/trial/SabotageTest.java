@@ -236,7 +236,11 @@ class SabotageTest {
   @Test
   void shouldExplainAFailureSoThatItCanBeSeenAgain() throws InterruptedException {
     Campaign campaign = new Campaign(COMMANDS, IgnoringChannels::new);
-    FailedSeed failed = requireNonNull(campaign.run(27, 1));
+    // With many seeds the first difference is in a change instead of an answer.
+    FailedSeed failed = requireNonNull(campaign.run(0, SEEDS));
+    while (!failed.failure().toString().contains("the model says Refused")) {
+      failed = requireNonNull(campaign.run(failed.seed() + 1, SEEDS));
+    }
 
     String text = campaign.explain(failed, "the command that replays it");
 
