@@ -111,6 +111,8 @@ class AnsweredSecretsTest {
         .filter(route -> route.method().name().equals("GET") && route.access() != Access.OPEN)
         // Workbooks have the same rows as the tables beside them.
         .filter(route -> !route.template().endsWith(".xlsx"))
+        // The stream has no end, and the same changes as the list beside it.
+        .filter(route -> !route.template().equals("/v1/changes/stream"))
         .forEach(
             route -> {
               String path = route.template();
