@@ -19,7 +19,7 @@ export interface MapObject {
 /** An object of the visitor's. */
 export interface ChosenObject extends MapObject {
   /** The key of each ticket's type; none where all is free. */
-  ticketTypes: string[];
+  ticketTypes?: string[];
 }
 
 export interface Held {

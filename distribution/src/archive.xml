@@ -44,6 +44,9 @@
         <include>deploy/haproxy/**</include>
         <include>deploy/monitoring/**</include>
       </includes>
+      <excludes>
+        <exclude>**/node_modules/**</exclude>
+      </excludes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>

@@ -96,7 +96,8 @@ export class SeatkeeperMap extends MapView {
 
   /** An object with the types of its tickets, from one of them on. */
   ticketsOf(object, count, from) {
-    return { ...detailOf(this.chart, object, count), ticketTypes: typesOf(this.shop, object).slice(from, from + count).filter(Boolean) };
+    const ticketTypes = typesOf(this.shop, object).slice(from, from + count).filter(Boolean);
+    return { ...detailOf(this.chart, object, count), ...(ticketTypes.length > 0 && { ticketTypes }) };
   }
 
   /** What is held for the visitor: `{holdToken, remainingMillis, objects, items}`; null for nothing. */
