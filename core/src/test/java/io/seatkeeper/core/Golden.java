@@ -100,7 +100,7 @@ public final class Golden {
     for (String unset : UNSET) {
       all = all.replace(unset, "");
     }
-    all = all.replace(", by=]", "]");
+    all = all.replaceAll(", (by|beacon|beaconValue)=]", "]");
     StringBuilder text = new StringBuilder();
     for (int at = 0; at < all.length(); at++) {
       char character = all.charAt(at);

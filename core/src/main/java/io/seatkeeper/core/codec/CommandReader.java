@@ -115,6 +115,8 @@ final class CommandReader {
       case MOVE_DOOR -> RoomWire.move(known(request.getMoveDoor()));
       case ENTER -> RoomWire.enter(known(request.getEnter()));
       case LET_IN -> RoomWire.letIn(known(request.getLetIn()));
+      case ADD_TIME -> RoomWire.read(known(request.getAddTime()));
+      case CALL_MORE -> RoomWire.read(known(request.getCallMore()));
       case COMMAND_NOT_SET -> throw new UnreadableException("a request without a command");
       default -> OrderWire.read(request);
     };

@@ -58,6 +58,8 @@ import io.seatkeeper.core.command.OrderCommand.RecordRefundFailure;
 import io.seatkeeper.core.command.OrderCommand.ShopNote;
 import io.seatkeeper.core.command.OrderCommand.VoidOrder;
 import io.seatkeeper.core.command.RoomCommand;
+import io.seatkeeper.core.command.RoomCommand.AddTime;
+import io.seatkeeper.core.command.RoomCommand.CallMore;
 import io.seatkeeper.core.command.RoomCommand.Enter;
 import io.seatkeeper.core.command.RoomCommand.LetIn;
 import io.seatkeeper.core.command.RoomCommand.LogSlips;
@@ -65,6 +67,7 @@ import io.seatkeeper.core.command.RoomCommand.MoveDoor;
 import io.seatkeeper.core.command.RoomCommand.RecordSeed;
 import io.seatkeeper.core.command.RoomCommand.SetDoor;
 import io.seatkeeper.core.command.RoomCommand.SetRoom;
+import io.seatkeeper.core.command.RoomPlan;
 import io.seatkeeper.core.command.SettingsChange;
 
 /**
@@ -84,6 +87,7 @@ public final class NeededBehaviour {
   private static final int TENTH = 10;
   private static final int ELEVENTH = 11;
   private static final int THIRTEENTH = 13;
+  private static final int FOURTEENTH = 14;
 
   private NeededBehaviour() {}
 
@@ -186,13 +190,16 @@ public final class NeededBehaviour {
 
   private static int ofRoom(RoomCommand command) {
     return switch (command) {
-      case SetRoom(_, _) -> SEVENTH;
+      case SetRoom(_, RoomPlan(_, _, _, _, _, _, _, String beacon)) ->
+          beacon.isEmpty() ? SEVENTH : FOURTEENTH;
       case SetDoor(_, _) -> SEVENTH;
       case LogSlips(_, _, _) -> SEVENTH;
-      case RecordSeed(_, _, _) -> SEVENTH;
+      case RecordSeed(_, _, _, var beaconValue) -> beaconValue.length() == 0 ? SEVENTH : FOURTEENTH;
       case MoveDoor(_, _, _) -> SEVENTH;
       case Enter(_, _, _, _) -> SEVENTH;
       case LetIn(_, _) -> SEVENTH;
+      case AddTime(_, _) -> FOURTEENTH;
+      case CallMore(_, _) -> FOURTEENTH;
     };
   }
 

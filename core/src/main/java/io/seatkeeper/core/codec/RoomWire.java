@@ -3,6 +3,8 @@ package io.seatkeeper.core.codec;
 import static io.seatkeeper.core.codec.Wire.known;
 import static io.seatkeeper.core.codec.Wire.required;
 
+import io.seatkeeper.core.codec.wire.AddTimeMessage;
+import io.seatkeeper.core.codec.wire.CallMoreMessage;
 import io.seatkeeper.core.codec.wire.DoorMessage;
 import io.seatkeeper.core.codec.wire.EnterMessage;
 import io.seatkeeper.core.codec.wire.EnteredMessage;
@@ -48,7 +50,8 @@ final class RoomWire {
               RecordSeedMessage.newBuilder()
                   .setEvent(seed.event())
                   .setLine(CommandWriter.bytes(seed.line()))
-                  .setMilestones(CommandWriter.bytes(seed.milestones())));
+                  .setMilestones(CommandWriter.bytes(seed.milestones()))
+                  .setBeaconValue(CommandWriter.bytes(seed.beaconValue())));
       case RoomCommand.MoveDoor(int event, long called, long admitted) ->
           request.setMoveDoor(door(event, called, admitted));
       case RoomCommand.Enter enter ->
@@ -57,6 +60,10 @@ final class RoomWire {
                   .setSlip(CommandWriter.bytes(enter.slip()))
                   .setProof(write(enter.proof())));
       case RoomCommand.LetIn(int event, TokenLease lease) -> request.setLetIn(enter(event, lease));
+      case RoomCommand.AddTime(int event, long millis) ->
+          request.setAddTime(AddTimeMessage.newBuilder().setEvent(event).setMillis(millis));
+      case RoomCommand.CallMore(int event, int people) ->
+          request.setCallMore(CallMoreMessage.newBuilder().setEvent(event).setPeople(people));
     }
   }
 
@@ -83,7 +90,16 @@ final class RoomWire {
     return new RoomCommand.RecordSeed(
         message.getEvent(),
         CommandReader.bytes(message.getLine()),
-        CommandReader.bytes(message.getMilestones()));
+        CommandReader.bytes(message.getMilestones()),
+        CommandReader.bytes(message.getBeaconValue()));
+  }
+
+  static Command read(AddTimeMessage message) {
+    return new RoomCommand.AddTime(message.getEvent(), message.getMillis());
+  }
+
+  static Command read(CallMoreMessage message) {
+    return new RoomCommand.CallMore(message.getEvent(), message.getPeople());
   }
 
   static Command move(DoorMessage message) {
@@ -112,6 +128,7 @@ final class RoomWire {
         .setPuzzle(CommandWriter.bytes(plan.puzzle()))
         .setPuzzleBits(plan.puzzleBits())
         .setChainSteps(plan.chainSteps())
+        .setBeacon(plan.beacon())
         .build();
   }
 
@@ -124,7 +141,8 @@ final class RoomWire {
         message.getInsideMillis(),
         CommandReader.bytes(message.getPuzzle()),
         message.getPuzzleBits(),
-        message.getChainSteps());
+        message.getChainSteps(),
+        message.getBeacon());
   }
 
   static SlipProofMessage write(SlipProof proof) {

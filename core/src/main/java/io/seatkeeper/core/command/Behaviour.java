@@ -85,7 +85,13 @@ public enum Behaviour {
   STEPPING(13),
 
   /** A phone's scans say when each of them was stored. */
-  DATING_SCANS(13);
+  DATING_SCANS(13),
+
+  /**
+   * People inside get more time, a postponed sale has a further draw, a beacon is mixed into seeds,
+   * and a named buyer has one turn.
+   */
+  FAIR_WAITING(14);
 
   private final int since;
 

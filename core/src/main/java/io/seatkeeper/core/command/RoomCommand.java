@@ -1,7 +1,8 @@
 package io.seatkeeper.core.command;
 
 /**
- * Commands about an event's waiting room. All of them repeat harmlessly by nature.
+ * Commands about an event's waiting room. Those that add time or people need a request key; the
+ * others repeat harmlessly by nature.
  *
  * <p>Whoever joins is known by a slip, the hash of a secret; see {@code core.room}.
  */
@@ -28,8 +29,16 @@ public sealed interface RoomCommand extends Command {
    *
    * @param line the hash of the line that was drawn from
    * @param milestones from that hash to the seed, which is the last
+   * @param beaconValue what the draw's beacon has said; empty where none is mixed in
    */
-  record RecordSeed(int event, Bytes line, Bytes milestones) implements RoomCommand {}
+  record RecordSeed(int event, Bytes line, Bytes milestones, Bytes beaconValue)
+      implements RoomCommand {
+
+    /** The seed of a draw without a beacon. */
+    public RecordSeed(int event, Bytes line, Bytes milestones) {
+      this(event, line, milestones, Bytes.EMPTY);
+    }
+  }
 
   /**
    * Calls people, and lets them in; neither number ever falls.
@@ -47,4 +56,10 @@ public sealed interface RoomCommand extends Command {
 
   /** Lets a guest of the organiser's in, past the line. */
   record LetIn(int event, TokenLease lease) implements RoomCommand {}
+
+  /** Gives everybody who is inside more time, with the places that they hold. */
+  record AddTime(int event, long millis) implements RoomCommand {}
+
+  /** Calls so many more people and has room for them, also while the door is paused. */
+  record CallMore(int event, int people) implements RoomCommand {}
 }

@@ -12,6 +12,7 @@ package io.seatkeeper.core.command;
  * @param puzzle 16 random bytes that every proof of work and the draw's hash begin with
  * @param puzzleBits how many bits each answer to the puzzle must find
  * @param chainSteps how often the line's hash is hashed to make the draw's seed
+ * @param beacon names the public source of chance that is mixed into the seed; empty for none
  */
 public record RoomPlan(
     boolean on,
@@ -20,7 +21,20 @@ public record RoomPlan(
     long insideMillis,
     Bytes puzzle,
     int puzzleBits,
-    long chainSteps) {
+    long chainSteps,
+    String beacon) {
   /** No waiting room. */
   public static final RoomPlan NONE = new RoomPlan(false, 0, 0, 0, Bytes.EMPTY, 0, 0);
+
+  /** A room without a beacon. */
+  public RoomPlan(
+      boolean on,
+      long opensBeforeMillis,
+      long drawBeforeMillis,
+      long insideMillis,
+      Bytes puzzle,
+      int puzzleBits,
+      long chainSteps) {
+    this(on, opensBeforeMillis, drawBeforeMillis, insideMillis, puzzle, puzzleBits, chainSteps, "");
+  }
 }

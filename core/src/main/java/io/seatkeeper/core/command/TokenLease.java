@@ -1,7 +1,8 @@
 package io.seatkeeper.core.command;
 
 /**
- * A hold token as its signature vouches for it; a shard learns the token with its first hold.
+ * A hold token as its signature vouches for it; a shard learns the token with its first hold, or
+ * when it is let in from a waiting room.
  *
  * @param token its random number, never 0
  * @param workspace the workspace it was made for
@@ -10,4 +11,13 @@ package io.seatkeeper.core.command;
  * @param buyer the buyer's pseudonym, or the token's own text when the shop names none; counted
  *     against purchase limits
  */
-public record TokenLease(long token, String workspace, long deadlineLogMillis, String buyer) {}
+public record TokenLease(long token, String workspace, long deadlineLogMillis, String buyer) {
+
+  /** With this the buyer's name begins where the token stands in for a buyer. */
+  public static final String UNNAMED = "token:";
+
+  /** Whether somebody vouches for who the buyer is. */
+  public boolean namesBuyer() {
+    return !buyer.isEmpty() && !buyer.startsWith(UNNAMED);
+  }
+}

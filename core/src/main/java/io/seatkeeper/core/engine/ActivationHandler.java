@@ -156,6 +156,9 @@ final class ActivationHandler {
       if (refused == null && read.hasRooms()) {
         refused = SelectionCheck.behaviour(state, Behaviour.WAITING);
       }
+      if (refused == null && read.hasDatedDraws()) {
+        refused = SelectionCheck.behaviour(state, Behaviour.FAIR_WAITING);
+      }
       if (refused == null && read.hasDeletedEvents()) {
         refused = SelectionCheck.behaviour(state, Behaviour.KEEPING);
       }

@@ -1,15 +1,25 @@
 package io.seatkeeper.core.engine;
 
+import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.RoomCommand.RecordSeed;
+import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.outcome.Change.EventFact;
+import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.SeedRecorded;
+import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.room.DrawHashes;
+import io.seatkeeper.core.room.SeedChain;
 import io.seatkeeper.core.state.EventState;
 import io.seatkeeper.core.state.RoomDraw;
 import io.seatkeeper.core.state.RoomState;
 import io.seatkeeper.core.state.ShardState;
 import io.seatkeeper.core.state.SlipBatch;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
-/** Closes the draws of waiting rooms. */
+/** Closes the draws of waiting rooms, and opens further ones. */
 final class Draws {
   private final ShardState state;
   private final ChangeLog changes;
@@ -20,12 +30,76 @@ final class Draws {
     this.changes = changes;
   }
 
-  /** Nobody gets into a draw once the sale has opened, however that came. */
-  void closeWhereOpened(EventState event) {
+  /**
+   * Nobody gets into a draw once the sale has opened, however that came. Where it is postponed
+   * after a draw, those who join from now on get one of their own.
+   */
+  void followSale(EventState event) {
     RoomState room = event.room();
-    if (room != null && room.plan().on() && !room.draw().closed() && event.sale().opened()) {
-      close(event, room);
+    if (room == null || !room.plan().on()) {
+      return;
     }
+    if (!room.draw().closed() && event.sale().opened()) {
+      close(event, room);
+    } else if (room.draw().closed() && isPostponed(event, room)) {
+      // A draw of nobody has decided nothing.
+      int number = room.draws().size() - (room.draw().people() == 0 ? 1 : 0);
+      if (number < Limits.ROOM_DRAWS) {
+        state.setDraw(event, number, RoomDraw.openFrom(room.batches().size()));
+      }
+    }
+  }
+
+  private boolean isPostponed(EventState event, RoomState room) {
+    return Behaviour.FAIR_WAITING.isIn(state.behaviourVersion())
+        && event.sale().state() == SaleState.SCHEDULED
+        && event.sale().opensAtWallMillis() - room.plan().drawBeforeMillis() > state.wallMillis();
+  }
+
+  /** Why a seed is not taken, or the answer where it is known already; null when it is news. */
+  @Nullable Outcome check(RecordSeed command, EventState event) {
+    if (command.milestones().length() != SeedChain.MILESTONES * DrawHashes.BYTES) {
+      return new Refused(Rejection.MALFORMED_COMMAND, "milestones");
+    }
+    if (command.beaconValue().length() > Limits.BEACON_BYTES) {
+      return new Refused(Rejection.MALFORMED_COMMAND, "beaconValue");
+    }
+    RoomState room = event.room();
+    int number = room == null ? -1 : numberOf(command.line(), room);
+    Refused differs = new Refused(Rejection.SEED_DIFFERS, event.key());
+    if (room == null || number < 0) {
+      return differs;
+    }
+    RoomDraw draw = room.draws().get(number);
+    if (draw.milestones().length() > 0) {
+      return draw.equals(draw.seeded(command.beaconValue(), command.milestones()))
+          ? new SeedRecorded(event.number())
+          : differs;
+    }
+    // An organiser may give up a beacon that is silent: the draw then says so for good.
+    boolean named = !draw.beacon().isEmpty();
+    boolean fits =
+        command.beaconValue().length() > 0 ? named : !named || room.plan().beacon().isEmpty();
+    return fits ? null : differs;
+  }
+
+  Outcome carryOut(RecordSeed command, EventState event) {
+    RoomState room = Objects.requireNonNull(event.room());
+    int number = numberOf(command.line(), room);
+    RoomDraw draw = room.draws().get(number);
+    state.setDraw(event, number, draw.seeded(command.beaconValue(), command.milestones()));
+    return new SeedRecorded(event.number());
+  }
+
+  /** The first draw that closed with a hash; -1 for none. */
+  private static int numberOf(Bytes line, RoomState room) {
+    for (int number = 0; number < room.draws().size(); number++) {
+      RoomDraw draw = room.draws().get(number);
+      if (draw.closed() && draw.line().equals(line)) {
+        return number;
+      }
+    }
+    return -1;
   }
 
   /** Closes the draw of an event that has one. */
@@ -34,9 +108,14 @@ final class Draws {
     for (SlipBatch batch : room.batches()) {
       line = hashes.line(line, batch.root().toArray(), batch.people());
     }
+    int first = room.draw().firstBatch();
+    int batches = room.batches().size();
+    long people = first == batches ? 0 : room.people() - room.peopleBefore(first);
+    long now = Behaviour.FAIR_WAITING.isIn(state.behaviourVersion()) ? state.wallMillis() : 0;
     state.setDraw(
         event,
-        new RoomDraw(true, room.batches().size(), room.people(), Bytes.copyOf(line), Bytes.EMPTY));
+        room.draws().size() - 1,
+        room.draw().closedWith(batches, people, Bytes.copyOf(line), now, room.plan().beacon()));
     changes.event(event, EventFact.DRAW_CLOSED, event.key());
   }
 }

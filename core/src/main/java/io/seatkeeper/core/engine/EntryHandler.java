@@ -1,7 +1,9 @@
 package io.seatkeeper.core.engine;
 
+import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Caller;
 import io.seatkeeper.core.command.RoomCommand;
+import io.seatkeeper.core.command.RoomCommand.AddTime;
 import io.seatkeeper.core.command.RoomCommand.Enter;
 import io.seatkeeper.core.command.RoomCommand.LetIn;
 import io.seatkeeper.core.command.SlipProof;
@@ -13,14 +15,16 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.room.DrawHashes;
 import io.seatkeeper.core.room.SeedChain;
 import io.seatkeeper.core.state.EventState;
+import io.seatkeeper.core.state.RoomDraw;
 import io.seatkeeper.core.state.RoomEntry;
 import io.seatkeeper.core.state.RoomState;
 import io.seatkeeper.core.state.ShardState;
+import io.seatkeeper.core.state.TokenTable;
 import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Lets people in from waiting rooms. */
+/** Lets people in from waiting rooms, and gives them more time. */
 final class EntryHandler {
   /** The position of a slip that is not in line. */
   private static final long NOWHERE = -1;
@@ -59,7 +63,8 @@ final class EntryHandler {
     if (known != null && known.deadlineLogMillis() > state.logMillis()) {
       return entered(event, known);
     }
-    if (known != null && !hasJoinedAgain(command.proof(), known, room)) {
+    if (known != null
+        && (hasOneTurn(command.lease()) || !hasJoinedAgain(command.proof(), known, room))) {
       return new Refused(Rejection.SLIP_USED, event.key());
     }
     Refused refused = saleGate.open(event, EVERYBODY);
@@ -81,7 +86,15 @@ final class EntryHandler {
     RoomEntry entry =
         new RoomEntry(
             command.slip(), command.proof(), position, lease.token(), deadline(lease, room));
+    return add(entry, lease, event, room);
+  }
+
+  /** The shard learns the token at once, so that more time reaches those who hold nothing yet. */
+  private Outcome add(RoomEntry entry, TokenLease lease, EventState event, RoomState room) {
     room.add(entry);
+    if (isFair()) {
+      leaseCheck.learn(lease);
+    }
     return entered(event, entry);
   }
 
@@ -97,9 +110,45 @@ final class EntryHandler {
   Outcome carryOut(LetIn command, EventState event) {
     RoomState room = Objects.requireNonNull(event.room());
     TokenLease lease = command.lease();
-    RoomEntry entry = RoomEntry.guest(lease.token(), deadline(lease, room));
-    room.add(entry);
-    return entered(event, entry);
+    return add(RoomEntry.guest(lease.token(), deadline(lease, room)), lease, event, room);
+  }
+
+  @Nullable Outcome check(AddTime command, EventState event) {
+    if (command.millis() < 1 || command.millis() > Limits.LONGEST_HOLD_MILLIS) {
+      return new Refused(Rejection.MALFORMED_COMMAND, "millis");
+    }
+    RoomState room = event.room();
+    return room == null || !room.plan().on() ? RoomHandler.notOpen(event) : null;
+  }
+
+  Outcome carryOut(AddTime command, EventState event) {
+    RoomState room = Objects.requireNonNull(event.room());
+    TokenTable tokens = state.tokens();
+    for (int number = 0; number < room.entries().size(); number++) {
+      RoomEntry entry = room.entries().get(number);
+      if (entry.deadlineLogMillis() > state.logMillis()) {
+        room.setDeadline(number, later(entry.deadlineLogMillis(), command, event));
+      }
+      int slot = tokens.slotOf(entry.token());
+      if (slot != TokenTable.UNKNOWN && !tokens.isEnded(slot)) {
+        tokens.prolong(slot, later(tokens.deadline(slot), command, event), tokens.use(slot));
+      }
+    }
+    return new Outcome.RoomSet(event.number());
+  }
+
+  /** No later than the event takes a token, and never earlier. */
+  private long later(long deadline, AddTime command, EventState event) {
+    long latest = state.logMillis() + event.settings().maxHoldMillis();
+    return deadline >= latest ? deadline : Math.min(deadline + command.millis(), latest);
+  }
+
+  private boolean isFair() {
+    return Behaviour.FAIR_WAITING.isIn(state.behaviourVersion());
+  }
+
+  private boolean hasOneTurn(TokenLease lease) {
+    return isFair() && lease.namesBuyer();
   }
 
   /** Whoever was in before, and has joined again since, stands behind as everybody who is late. */
@@ -110,7 +159,7 @@ final class EntryHandler {
   /** The slip is in line, and its place is called. */
   private @Nullable Refused called(Enter command, EventState event, RoomState room) {
     Refused notYet = new Refused(Rejection.NOT_YOUR_TURN, Long.toString(room.called()));
-    if (!room.draw().isDrawn()) {
+    if (!room.view().isDrawn()) {
       return notYet;
     }
     long position = position(command, room);
@@ -128,6 +177,9 @@ final class EntryHandler {
     if (refused == null) {
       refused = leaseCheck.alive(lease);
     }
+    if (refused == null && isFair()) {
+      refused = leaseCheck.room(lease);
+    }
     return refused == null && room.entries().size() >= Limits.ROOM_ENTRIES
         ? new Refused(Rejection.TOO_MUCH_STATE, "people from the waiting room of " + event.key())
         : refused;
@@ -144,11 +196,12 @@ final class EntryHandler {
     if (root == null || !Arrays.equals(root, batch.root().toArray())) {
       return NOWHERE;
     }
-    if (proof.batch() >= room.draw().batches()) {
+    RoomDraw draw = room.view().drawOf(proof.batch());
+    if (draw == null) {
       return room.peopleBefore(proof.batch()) + proof.leaf();
     }
-    byte[] seed = SeedChain.seed(room.draw().milestones().toArray());
-    return hashes.position(seed, slip, room.draw().people());
+    byte[] seed = SeedChain.seed(draw.milestones().toArray());
+    return room.peopleBefore(draw.firstBatch()) + hashes.position(seed, slip, draw.people());
   }
 
   private long deadline(TokenLease lease, RoomState room) {

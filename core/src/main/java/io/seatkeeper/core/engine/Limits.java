@@ -136,6 +136,12 @@ public final class Limits {
   /** People who may be let in from one waiting room. */
   public static final int ROOM_ENTRIES = 1_000_000;
 
+  /** Draws of one waiting room; after the last, people stand in order of coming. */
+  public static final int ROOM_DRAWS = 16;
+
+  /** Characters that name a beacon, and bytes of what it says. */
+  public static final int BEACON_BYTES = 1000;
+
   /** How long before its sale a waiting room may open: 30 days. */
   public static final long ROOM_OPEN_MILLIS = 30L * 24 * 60 * 60 * 1000;
 

@@ -2,6 +2,8 @@ package io.seatkeeper.core.engine;
 
 import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.RoomCommand;
+import io.seatkeeper.core.command.RoomCommand.AddTime;
+import io.seatkeeper.core.command.RoomCommand.CallMore;
 import io.seatkeeper.core.command.RoomCommand.Enter;
 import io.seatkeeper.core.command.RoomCommand.LetIn;
 import io.seatkeeper.core.command.RoomCommand.LogSlips;
@@ -16,11 +18,9 @@ import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.DoorMoved;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Outcome.RoomSet;
-import io.seatkeeper.core.outcome.Outcome.SeedRecorded;
 import io.seatkeeper.core.outcome.Outcome.SlipsLogged;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.room.DrawHashes;
-import io.seatkeeper.core.room.SeedChain;
 import io.seatkeeper.core.state.EventState;
 import io.seatkeeper.core.state.RoomState;
 import io.seatkeeper.core.state.ShardState;
@@ -52,6 +52,9 @@ final class RoomHandler implements Handler<RoomCommand> {
   @Override
   public @Nullable Outcome check(RoomCommand command) {
     Refused refused = selectionCheck.behaviour(Behaviour.WAITING);
+    if (refused == null && isFair(command)) {
+      refused = selectionCheck.behaviour(Behaviour.FAIR_WAITING);
+    }
     if (refused == null) {
       refused = selectionCheck.event(command.event(), entries.workspaceOf(command));
     }
@@ -63,10 +66,21 @@ final class RoomHandler implements Handler<RoomCommand> {
       case SetRoom set -> check(set, event);
       case SetDoor set -> check(set, event);
       case LogSlips log -> check(log, event);
-      case RecordSeed seed -> check(seed, event);
+      case RecordSeed seed -> draws.check(seed, event);
       case MoveDoor move -> check(move, event);
       case Enter enter -> entries.check(enter, event);
       case LetIn guest -> entries.check(guest, event);
+      case AddTime more -> entries.check(more, event);
+      case CallMore more -> check(more, event);
+    };
+  }
+
+  private static boolean isFair(RoomCommand command) {
+    return switch (command) {
+      case SetRoom set -> !set.plan().beacon().isEmpty();
+      case RecordSeed seed -> seed.beaconValue().length() > 0;
+      case AddTime _, CallMore _ -> true;
+      default -> false;
     };
   }
 
@@ -87,10 +101,7 @@ final class RoomHandler implements Handler<RoomCommand> {
         yield new SlipsLogged(
             event.number(), room.batches().size() - 1, before, room.draw().closed());
       }
-      case RecordSeed seed -> {
-        roomOf(event).setMilestones(seed.milestones());
-        yield new SeedRecorded(event.number());
-      }
+      case RecordSeed seed -> draws.carryOut(seed, event);
       case MoveDoor move -> {
         RoomState room = roomOf(event);
         room.moveDoor(
@@ -99,6 +110,13 @@ final class RoomHandler implements Handler<RoomCommand> {
       }
       case Enter enter -> entries.carryOut(enter, event);
       case LetIn guest -> entries.carryOut(guest, event);
+      case AddTime more -> entries.carryOut(more, event);
+      case CallMore more -> {
+        RoomState room = roomOf(event);
+        long added = Math.min(more.people(), room.people() - room.called());
+        room.moveDoor(room.called() + added, Math.max(room.admitted(), room.admitted() + added));
+        yield moved(event, room);
+      }
     };
   }
 
@@ -138,6 +156,9 @@ final class RoomHandler implements Handler<RoomCommand> {
         || plan.puzzleBits() > Limits.PUZZLE_BITS) {
       return "a puzzle of another length";
     }
+    if (plan.beacon().length() > Limits.BEACON_BYTES) {
+      return "a beacon with too long a name";
+    }
     return plan.chainSteps() < 0 || plan.chainSteps() > Limits.CHAIN_STEPS
         ? "a seed that takes too long"
         : null;
@@ -146,7 +167,7 @@ final class RoomHandler implements Handler<RoomCommand> {
   private Outcome carryOut(SetRoom command, EventState event) {
     state.setRoom(event, command.plan());
     changes.event(event, EventFact.ROOM_CHANGED, command.plan().on() ? "ON" : "OFF");
-    draws.closeWhereOpened(event);
+    draws.followSale(event);
     return new RoomSet(event.number());
   }
 
@@ -188,22 +209,6 @@ final class RoomHandler implements Handler<RoomCommand> {
             || state.wallMillis() >= opensAt - room.plan().opensBeforeMillis());
   }
 
-  private static @Nullable Outcome check(RecordSeed command, EventState event) {
-    if (command.milestones().length() != SeedChain.MILESTONES * DrawHashes.BYTES) {
-      return new Refused(Rejection.MALFORMED_COMMAND, "milestones");
-    }
-    RoomState room = event.room();
-    if (room == null || !room.draw().closed() || !room.draw().line().equals(command.line())) {
-      return new Refused(Rejection.SEED_DIFFERS, event.key());
-    }
-    if (room.draw().milestones().length() == 0) {
-      return null;
-    }
-    return room.draw().milestones().equals(command.milestones())
-        ? new SeedRecorded(event.number())
-        : new Refused(Rejection.SEED_DIFFERS, event.key());
-  }
-
   /** The door stands still where it is paused, or nothing is on sale behind it. */
   private static @Nullable Outcome check(MoveDoor command, EventState event) {
     RoomState room = event.room();
@@ -211,11 +216,27 @@ final class RoomHandler implements Handler<RoomCommand> {
       return notOpen(event);
     }
     boolean opens =
-        room.draw().isDrawn()
+        room.view().isDrawn()
             && !room.rule().paused()
             && event.sale().state() == SaleState.ON_SALE
             && (command.called() > room.called() || command.admitted() > room.admitted());
     return opens ? null : moved(event, room);
+  }
+
+  private static @Nullable Outcome check(CallMore command, EventState event) {
+    if (command.people() < 1) {
+      return new Refused(Rejection.MALFORMED_COMMAND, "people");
+    }
+    RoomState room = event.room();
+    if (room == null || !room.plan().on()) {
+      return notOpen(event);
+    }
+    if (!room.view().isDrawn() || event.sale().state() != SaleState.ON_SALE) {
+      return new Refused(
+          Rejection.ROOM_NOT_POSSIBLE,
+          "people who are called before the draw, or while nothing is on sale");
+    }
+    return room.called() < room.people() ? null : moved(event, room);
   }
 
   private static Outcome moved(EventState event, RoomState room) {

@@ -165,7 +165,7 @@ final class SaleHandler {
     state.setSale(event, sale);
     String detail = sale.stopped() ? "STOPPED" : sale.state().name();
     changes.event(event, EventFact.SALE_CHANGED, detail);
-    draws.closeWhereOpened(event);
+    draws.followSale(event);
   }
 
   private @Nullable Refused event(int number) {

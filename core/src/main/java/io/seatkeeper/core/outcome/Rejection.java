@@ -291,7 +291,7 @@ public enum Rejection {
       98,
       Kind.GONE,
       "This place has let somebody in to event %s already, and the time inside is over. Join the"
-          + " line again."),
+          + " line again, unless you are a signed or registered buyer: those have one turn."),
   SEED_DIFFERS(
       99, Kind.CONFLICT, "The draw of event %s has another seed already. Compare the nodes."),
   PAPER_CHANGED(110, Kind.CONFLICT, "Somebody else has saved %s since you read it. Read it again."),

@@ -87,6 +87,11 @@ public final class DrawHashes {
     return used == path.length ? hash : null;
   }
 
+  byte[] both(byte[] first, byte[] second) {
+    sha.update(first);
+    return sha.digest(second);
+  }
+
   byte[] leaf(byte[] slip) {
     sha.update(LEAF);
     return sha.digest(slip);

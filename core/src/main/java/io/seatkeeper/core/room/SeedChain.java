@@ -17,9 +17,16 @@ public final class SeedChain {
   private SeedChain() {}
 
   /**
+   * Where the way to the seed begins: at the line's hash, with a beacon's value if there is one.
+   */
+  public static byte[] start(byte[] line, byte[] beaconValue) {
+    return beaconValue.length == 0 ? line.clone() : new DrawHashes().both(line, beaconValue);
+  }
+
+  /**
    * All milestones, one after the other.
    *
-   * @param line the line's hash when the draw closed
+   * @param line the {@link #start}
    * @param steps how often it is hashed in all
    * @param wanted asked at each milestone whether to go on
    * @return null when it was not wanted any more

@@ -58,6 +58,11 @@ public record GroupContent(
     return events.stream().anyMatch(event -> !event.room().equals(RoomImage.NONE));
   }
 
+  /** Whether a waiting room has a beacon, several draws, or knows when one closed. */
+  public boolean hasDatedDraws() {
+    return events.stream().anyMatch(event -> !event.room().isPlain());
+  }
+
   /** Whether there are deleted events among them. */
   public boolean hasDeletedEvents() {
     return events.stream().anyMatch(event -> !event.deletion().equals(Deletion.NONE));

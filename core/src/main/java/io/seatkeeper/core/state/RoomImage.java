@@ -8,18 +8,25 @@ import java.util.List;
 public record RoomImage(
     RoomPlan plan,
     DoorRule rule,
-    RoomDraw draw,
+    List<RoomDraw> draws,
     long called,
     long admitted,
     List<SlipBatch> batches,
     List<RoomEntry> entries) {
   /** An event that never had one. */
   public static final RoomImage NONE =
-      new RoomImage(RoomPlan.NONE, DoorRule.MEASURED, RoomDraw.OPEN, 0, 0, List.of(), List.of());
+      new RoomImage(
+          RoomPlan.NONE, DoorRule.MEASURED, List.of(RoomDraw.OPEN), 0, 0, List.of(), List.of());
 
   public RoomImage {
+    draws = List.copyOf(draws);
     batches = List.copyOf(batches);
     entries = List.copyOf(entries);
+  }
+
+  /** Whether it has no more than a room had before behaviour version 14. */
+  boolean isPlain() {
+    return plan.beacon().isEmpty() && draws.stream().allMatch(RoomDraw::isPlain);
   }
 
   /** The same with every deadline so much later. */
@@ -27,7 +34,7 @@ public record RoomImage(
     return new RoomImage(
         plan,
         rule,
-        draw,
+        draws,
         called,
         admitted,
         batches,

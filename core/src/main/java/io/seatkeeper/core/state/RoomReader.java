@@ -2,6 +2,7 @@ package io.seatkeeper.core.state;
 
 import io.seatkeeper.core.command.DoorRule;
 import io.seatkeeper.core.command.RoomPlan;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Shows a waiting room to readers, who get no hold of its mutators. */
@@ -23,8 +24,8 @@ final class RoomReader implements RoomView {
   }
 
   @Override
-  public RoomDraw draw() {
-    return room.draw();
+  public List<RoomDraw> draws() {
+    return room.draws();
   }
 
   @Override

@@ -25,7 +25,7 @@ public final class RoomState {
   private final Long2ObjectHashMap<RoomEntry> entryOfToken = new Long2ObjectHashMap<>();
   private RoomPlan plan = RoomPlan.NONE;
   private DoorRule rule = DoorRule.MEASURED;
-  private RoomDraw draw = RoomDraw.OPEN;
+  private List<RoomDraw> draws = RoomImage.NONE.draws();
   private long called;
   private long admitted;
   private long people;
@@ -56,8 +56,13 @@ public final class RoomState {
     return rule;
   }
 
+  public List<RoomDraw> draws() {
+    return draws;
+  }
+
+  /** The latest draw. */
   public RoomDraw draw() {
-    return draw;
+    return draws.getLast();
   }
 
   public long called() {
@@ -106,13 +111,15 @@ public final class RoomState {
     change(() -> rule = newRule);
   }
 
-  void setDraw(RoomDraw newDraw) {
-    change(() -> draw = newDraw);
-  }
-
-  /** Tells how the closed draw came to its seed. */
-  public void setMilestones(Bytes milestones) {
-    setDraw(new RoomDraw(true, draw.batches(), draw.people(), draw.line(), milestones));
+  /** Replaces a draw, or adds one after the last. */
+  void setDraw(int number, RoomDraw draw) {
+    List<RoomDraw> changed = new ArrayList<>(draws);
+    if (number == changed.size()) {
+      changed.add(draw);
+    } else {
+      changed.set(number, draw);
+    }
+    change(() -> draws = List.copyOf(changed));
   }
 
   public void moveDoor(long newCalled, long newAdmitted) {
@@ -142,22 +149,27 @@ public final class RoomState {
   /** Gives everybody who was let in so much more time. */
   void delay(long millis) {
     for (int at = 0; at < entries.size(); at++) {
-      RoomEntry before = entries.get(at);
-      RoomEntry after = before.until(before.deadlineLogMillis() + millis);
-      hash.replace(RoomTerms.entry(salt, at, before), RoomTerms.entry(salt, at, after));
-      entries.set(at, after);
-      index(after);
+      setDeadline(at, entries.get(at).deadlineLogMillis() + millis);
     }
   }
 
+  /** Changes until when somebody is inside. */
+  public void setDeadline(int entry, long deadlineLogMillis) {
+    RoomEntry before = entries.get(entry);
+    RoomEntry after = before.until(deadlineLogMillis);
+    hash.replace(RoomTerms.entry(salt, entry, before), RoomTerms.entry(salt, entry, after));
+    entries.set(entry, after);
+    index(after);
+  }
+
   RoomImage image() {
-    return new RoomImage(plan, rule, draw, called, admitted, batches, entries);
+    return new RoomImage(plan, rule, draws, called, admitted, batches, entries);
   }
 
   void restore(RoomImage image) {
     setPlan(image.plan());
     setRule(image.rule());
-    setDraw(image.draw());
+    change(() -> draws = image.draws());
     moveDoor(image.called(), image.admitted());
     image.batches().forEach(this::add);
     image.entries().forEach(this::add);
@@ -197,7 +209,7 @@ public final class RoomState {
     unused =
         plan.equals(RoomPlan.NONE)
             && rule.equals(DoorRule.MEASURED)
-            && draw.equals(RoomDraw.OPEN)
+            && draws.equals(RoomImage.NONE.draws())
             && called == 0
             && admitted == 0
             && batches.isEmpty()

@@ -25,13 +25,34 @@ final class RoomTerms {
     term = StateHash.fold(term, plan.chainSteps());
     term = StateHash.fold(term, room.rule().paused() ? 1 : 0);
     term = StateHash.fold(term, room.rule().perMinute());
-    term = StateHash.fold(term, draw.closed() ? 1 : 0);
+    term = early(term, draw);
+    term = StateHash.fold(term, room.called());
+    term = StateHash.fold(term, room.admitted());
+    if (!plan.beacon().isEmpty()) {
+      term = StateHash.fold(term, StateHash.of(plan.beacon()));
+    }
+    if (room.draws().size() > 1 || !draw.isPlain()) {
+      for (RoomDraw each : room.draws()) {
+        term = later(early(term, each), each);
+      }
+    }
+    return StateHash.mix(term);
+  }
+
+  private static long early(long before, RoomDraw draw) {
+    long term = StateHash.fold(before, draw.closed() ? 1 : 0);
     term = StateHash.fold(term, draw.batches());
     term = StateHash.fold(term, draw.people());
     term = StateHash.fold(term, of(draw.line()));
-    term = StateHash.fold(term, of(draw.milestones()));
-    term = StateHash.fold(term, room.called());
-    return StateHash.mix(StateHash.fold(term, room.admitted()));
+    return StateHash.fold(term, of(draw.milestones()));
+  }
+
+  /** What draws have since behaviour version 14. */
+  private static long later(long before, RoomDraw draw) {
+    long term = StateHash.fold(before, draw.firstBatch());
+    term = StateHash.fold(term, draw.closedWallMillis());
+    term = StateHash.fold(term, StateHash.of(draw.beacon()));
+    return StateHash.fold(term, of(draw.beaconValue()));
   }
 
   static long batch(long salt, int number, SlipBatch batch) {

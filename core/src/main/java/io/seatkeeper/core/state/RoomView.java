@@ -2,6 +2,7 @@ package io.seatkeeper.core.state;
 
 import io.seatkeeper.core.command.DoorRule;
 import io.seatkeeper.core.command.RoomPlan;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** An event's waiting room, for reading, under the same rule as {@link ShardView}. */
@@ -10,7 +11,26 @@ public interface RoomView {
 
   DoorRule rule();
 
-  RoomDraw draw();
+  /** Its draws in their order, at least one; a sale that was postponed after a draw has another. */
+  List<RoomDraw> draws();
+
+  /** The latest draw. */
+  default RoomDraw draw() {
+    return draws().getLast();
+  }
+
+  /** The closed draw that a batch is in; null where its people stand in order of coming. */
+  default @Nullable RoomDraw drawOf(int batch) {
+    return draws().stream()
+        .filter(draw -> draw.firstBatch() <= batch && batch < draw.batches())
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Whether everybody in line has a place. */
+  default boolean isDrawn() {
+    return draws().stream().allMatch(RoomDraw::isDrawn);
+  }
 
   /**
    * When the draw closes; {@link Long#MAX_VALUE} when it is closed, or no time closes it.

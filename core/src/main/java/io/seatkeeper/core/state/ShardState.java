@@ -218,9 +218,9 @@ public final class ShardState {
     saleTimes.change(event, () -> event.openRoom().setPlan(plan));
   }
 
-  /** Changes what is known of the draw of an event's waiting room, which must be there. */
-  public void setDraw(EventState event, RoomDraw draw) {
-    saleTimes.change(event, () -> event.openRoom().setDraw(draw));
+  /** Replaces a draw of an event's waiting room, or adds one after the last. */
+  public void setDraw(EventState event, int number, RoomDraw draw) {
+    saleTimes.change(event, () -> event.openRoom().setDraw(number, draw));
   }
 
   /** Lets time do nothing to an event that stands still, until it goes on. */

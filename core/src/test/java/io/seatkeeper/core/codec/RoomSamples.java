@@ -5,6 +5,7 @@ import static io.seatkeeper.core.codec.Samples.lease;
 import static io.seatkeeper.core.codec.Samples.number;
 import static io.seatkeeper.core.codec.Samples.token;
 
+import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.DoorRule;
 import io.seatkeeper.core.command.RoomCommand;
@@ -34,7 +35,12 @@ final class RoomSamples {
         random -> new RoomCommand.LogSlips(number(random), bytes(random), number(random)));
     kinds.put(
         RoomCommand.RecordSeed.class,
-        random -> new RoomCommand.RecordSeed(number(random), bytes(random), bytes(random)));
+        random ->
+            new RoomCommand.RecordSeed(
+                number(random),
+                bytes(random),
+                bytes(random),
+                random.nextBoolean() ? Bytes.EMPTY : bytes(random)));
     kinds.put(
         RoomCommand.MoveDoor.class,
         random -> new RoomCommand.MoveDoor(number(random), random.nextLong(), random.nextLong()));
@@ -48,6 +54,12 @@ final class RoomSamples {
                 new SlipProof(number(random), number(random), bytes(random))));
     kinds.put(
         RoomCommand.LetIn.class, random -> new RoomCommand.LetIn(number(random), lease(random)));
+    kinds.put(
+        RoomCommand.AddTime.class,
+        random -> new RoomCommand.AddTime(number(random), random.nextLong()));
+    kinds.put(
+        RoomCommand.CallMore.class,
+        random -> new RoomCommand.CallMore(number(random), number(random)));
     return kinds;
   }
 
@@ -59,7 +71,8 @@ final class RoomSamples {
         random.nextLong(),
         bytes(random),
         number(random),
-        random.nextLong());
+        random.nextLong(),
+        random.nextBoolean() ? "" : "beacon " + random.nextInt());
   }
 
   static Map<Class<?>, Function<Random, Outcome>> outcomes() {

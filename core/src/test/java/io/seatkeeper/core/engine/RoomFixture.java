@@ -36,8 +36,12 @@ final class RoomFixture {
   private final DrawHashes hashes = new DrawHashes();
 
   RoomFixture(EngineFixture house) {
+    this(house, Behaviour.WAITING);
+  }
+
+  RoomFixture(EngineFixture house, Behaviour behaviour) {
     this.house = house;
-    house.done(new SwitchBehaviour(Behaviour.WAITING.since()));
+    house.done(new SwitchBehaviour(behaviour.since()));
   }
 
   /** People who joined together, with what they were answered. */

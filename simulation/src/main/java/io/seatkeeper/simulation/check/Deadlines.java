@@ -15,6 +15,7 @@ import io.seatkeeper.core.outcome.Outcome.ObjectsBooked;
 import io.seatkeeper.core.outcome.Outcome.ObjectsHeld;
 import io.seatkeeper.core.outcome.Outcome.OrderOpened;
 import io.seatkeeper.core.outcome.Outcome.TokenExtended;
+import io.seatkeeper.core.state.TokenView;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,8 +24,8 @@ import java.util.Set;
 
 /**
  * When tokens and open orders end, as it was answered: I4. A token's deadline only moves when it is
- * extended, an order is opened on it, or something it holds was stopped for a while; after it
- * nothing of the token's is booked.
+ * extended, an order is opened on it, a waiting room gives more time, or something it holds was
+ * stopped for a while; after it nothing of the token's is booked.
  */
 final class Deadlines {
   private static final long AFTER_ORDER_MILLIS = 60_000;
@@ -117,6 +118,22 @@ final class Deadlines {
         && !tokens.containsKey(book.token())) {
       faults.add("I4: booked after the hold's deadline: " + book);
     }
+  }
+
+  /** A shard knows who was let in from a waiting room. */
+  void learn(TokenView token) {
+    tokens.putIfAbsent(token.token(), token.deadlineLogMillis());
+    first = Math.min(first, token.deadlineLogMillis());
+  }
+
+  /** A waiting room has given a token more time: no more than it was asked for. */
+  void addTime(TokenView token, long millis, List<String> faults) {
+    Long known = tokens.get(token.token());
+    long deadline = token.deadlineLogMillis();
+    if (known != null && (deadline < known || deadline - known > millis)) {
+      faults.add("I4: " + millis + " more moved a deadline from " + known + " to " + deadline);
+    }
+    postpone(token.token(), deadline);
   }
 
   private void noteHold(Request request, ObjectsHeld held, long logMillis, List<String> faults) {

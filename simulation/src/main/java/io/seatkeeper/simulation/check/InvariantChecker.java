@@ -25,7 +25,9 @@ import io.seatkeeper.core.state.EventOrigin;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.EventView.AllotmentView;
 import io.seatkeeper.core.state.EventView.AreaShareView;
+import io.seatkeeper.core.state.RoomView;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.TokenView;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -91,6 +93,7 @@ public final class InvariantChecker {
     }
     if (!applied.repeated()) {
       deadlines.note(request, applied, group == null ? "" : group, logMillis, faults);
+      followRoom(request, applied, view);
       String stopped = Stops.groupOf(request);
       stops.after(request, applied, stopped == null ? Set.of() : eventsOf(stopped), logMillis);
       promises.note(request, applied, view, faults);
@@ -178,6 +181,25 @@ public final class InvariantChecker {
     answers.give(departure.answers, logMillis);
     purchases.give(departure.purchases);
     money.give(departure.money);
+  }
+
+  private void followRoom(Request request, Applied applied, ShardView view) {
+    if (applied.outcome() instanceof Outcome.Entered entered
+        && view.token(entered.token()) instanceof TokenView token
+        && !token.ended()) {
+      deadlines.learn(token);
+      purchases.learn(token.token(), token.buyer());
+    }
+    if (request.command() instanceof RoomCommand.AddTime(int number, long millis)
+        && applied.outcome() instanceof Outcome.Done
+        && view.event(number) instanceof EventView event
+        && event.room() instanceof RoomView room) {
+      for (int entry = 0; entry < room.entries(); entry++) {
+        if (view.token(room.entry(entry).token()) instanceof TokenView token) {
+          deadlines.addTime(token, millis, faults);
+        }
+      }
+    }
   }
 
   private void expect(boolean holds, String fault, Object about) {

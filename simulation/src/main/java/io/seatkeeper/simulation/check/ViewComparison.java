@@ -258,7 +258,7 @@ public final class ViewComparison {
       return List.of();
     }
     List<Object> all = new ArrayList<>();
-    all.addAll(List.of(room.plan(), room.rule(), room.draw(), room.called(), room.admitted()));
+    all.addAll(List.of(room.plan(), room.rule(), room.draws(), room.called(), room.admitted()));
     all.addAll(List.of(room.people(), room.guests()));
     for (int batch = 0; batch < room.batches(); batch++) {
       all.add(room.batch(batch));

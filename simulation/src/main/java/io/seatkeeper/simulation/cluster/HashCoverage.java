@@ -169,7 +169,7 @@ final class HashCoverage {
     return new RoomImage(
         room.plan(),
         room.rule(),
-        room.draw(),
+        room.draws(),
         room.called() + 1,
         room.admitted(),
         room.batches(),

@@ -1,12 +1,16 @@
 package io.seatkeeper.simulation.model;
 
 import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.RoomCommand.RecordSeed;
+import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.outcome.Change.EventFact;
+import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.room.DrawHashes;
 import io.seatkeeper.core.state.RoomDraw;
 import io.seatkeeper.core.state.SlipBatch;
 
-/** When nobody gets into a waiting room's draw any more. */
+/** When the draws of a waiting room open and close, and which seeds they take. */
 final class DrawRules {
   private final NaiveShard shard;
 
@@ -19,7 +23,7 @@ final class DrawRules {
     long opening = SaleRules.opening(event);
     return event.room == null
             || !event.room.plan.on()
-            || event.room.draw.closed()
+            || event.room.draw().closed()
             || opening == Long.MAX_VALUE
         ? Long.MAX_VALUE
         : opening - event.room.plan.drawBeforeMillis();
@@ -30,11 +34,53 @@ final class DrawRules {
     return Math.min(SaleRules.opening(event), closing(event));
   }
 
-  void closeOnceOpened(NaiveEvent event) {
+  void followSale(NaiveEvent event) {
     NaiveRoom room = event.room;
-    if (room != null && room.plan.on() && !room.draw.closed() && event.sale.opened()) {
+    if (room == null || !room.plan.on()) {
+      return;
+    }
+    if (!room.draw().closed() && event.sale.opened()) {
       close(event, room);
     }
+    boolean postponed =
+        shard.behaviourVersion >= 14
+            && event.sale.state() == SaleState.SCHEDULED
+            && shard.wallMillis < SaleRules.opening(event) - room.plan.drawBeforeMillis();
+    if (postponed && room.draw().closed()) {
+      room.draws.removeIf(draw -> draw.people() == 0);
+      if (room.draws.size() < 16) {
+        room.draws.add(RoomDraw.openFrom(room.batches()));
+      }
+    }
+  }
+
+  Outcome seed(NaiveEvent event, RecordSeed command) {
+    Refusal.when(
+        command.milestones().length() != 64 * 32, Rejection.MALFORMED_COMMAND, "milestones");
+    Refusal.when(command.beaconValue().length() > 1000, Rejection.MALFORMED_COMMAND, "beaconValue");
+    NaiveRoom room = event.room;
+    if (room == null) {
+      throw Refusal.of(Rejection.SEED_DIFFERS, event.key);
+    }
+    RoomDraw draw =
+        room.draws.stream()
+            .filter(each -> each.closed() && each.line().equals(command.line()))
+            .findFirst()
+            .orElseThrow(() -> Refusal.of(Rejection.SEED_DIFFERS, event.key));
+    RoomDraw seeded = draw.seeded(command.beaconValue(), command.milestones());
+    if (draw.milestones().length() > 0) {
+      Refusal.when(!seeded.equals(draw), Rejection.SEED_DIFFERS, event.key);
+    } else {
+      boolean mixed = command.beaconValue().length() > 0;
+      boolean wanted = !draw.beacon().isEmpty() && !room.plan.beacon().isEmpty();
+      Refusal.when(
+          (mixed && draw.beacon().isEmpty()) || (wanted && !mixed),
+          Rejection.SEED_DIFFERS,
+          event.key);
+      shard.aboutToChange();
+      room.draws.set(room.draws.indexOf(draw), seeded);
+    }
+    return new Outcome.SeedRecorded(event.number);
   }
 
   void close(NaiveEvent event, NaiveRoom room) {
@@ -43,7 +89,14 @@ final class DrawRules {
     for (SlipBatch batch : room.batches) {
       line = hashes.line(line, batch.root().toArray(), batch.people());
     }
-    room.draw = new RoomDraw(true, room.batches(), room.people(), Bytes.copyOf(line), Bytes.EMPTY);
+    RoomDraw open = room.draws.removeLast();
+    room.draws.add(
+        open.closedWith(
+            room.batches(),
+            room.people() - room.peopleBefore(open.firstBatch()),
+            Bytes.copyOf(line),
+            shard.behaviourVersion < 14 ? 0 : shard.wallMillis,
+            room.plan.beacon()));
     shard.changed(event.eventChanged(EventFact.DRAW_CLOSED));
   }
 }

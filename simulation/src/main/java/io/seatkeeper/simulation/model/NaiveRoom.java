@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class NaiveRoom implements RoomView {
   RoomPlan plan = RoomPlan.NONE;
   DoorRule rule = DoorRule.MEASURED;
-  RoomDraw draw = RoomDraw.OPEN;
+  final List<RoomDraw> draws = new ArrayList<>(List.of(RoomDraw.OPEN));
   long called;
   long admitted;
   final List<SlipBatch> batches = new ArrayList<>();
@@ -24,7 +24,7 @@ final class NaiveRoom implements RoomView {
   boolean isUnused() {
     return plan.equals(RoomPlan.NONE)
         && rule.equals(DoorRule.MEASURED)
-        && draw.equals(RoomDraw.OPEN)
+        && draws.equals(List.of(RoomDraw.OPEN))
         && called == 0
         && admitted == 0
         && batches.isEmpty()
@@ -42,8 +42,8 @@ final class NaiveRoom implements RoomView {
   }
 
   @Override
-  public RoomDraw draw() {
-    return draw;
+  public List<RoomDraw> draws() {
+    return List.copyOf(draws);
   }
 
   @Override

@@ -3,6 +3,8 @@ package io.seatkeeper.simulation.model;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Caller;
 import io.seatkeeper.core.command.RoomCommand;
+import io.seatkeeper.core.command.RoomCommand.AddTime;
+import io.seatkeeper.core.command.RoomCommand.CallMore;
 import io.seatkeeper.core.command.RoomCommand.Enter;
 import io.seatkeeper.core.command.RoomCommand.LetIn;
 import io.seatkeeper.core.command.RoomCommand.LogSlips;
@@ -24,11 +26,13 @@ import java.math.BigInteger;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Who waits for an event, and who is let in. */
 final class RoomRules {
   private static final long MONTH_MILLIS = 30L * 24 * 60 * 60 * 1000;
+  private static final int FAIR = 14;
   private static final int HASH = 32;
   private static final int MILESTONES = 64 * HASH;
 
@@ -46,6 +50,12 @@ final class RoomRules {
 
   Outcome apply(RoomCommand command) {
     shard.checkBehaviour(7);
+    if (command instanceof AddTime
+        || command instanceof CallMore
+        || (command instanceof SetRoom set && !set.plan().beacon().isEmpty())
+        || (command instanceof RecordSeed seed && seed.beaconValue().length() > 0)) {
+      shard.checkBehaviour(FAIR);
+    }
     NaiveEvent event = selectionRules.event(command.event());
     Outcome outcome = apply(command, event);
     if (event.room != null && event.room.isUnused()) {
@@ -59,10 +69,12 @@ final class RoomRules {
       case SetRoom set -> set(event, set.plan());
       case SetDoor set -> set(event, set);
       case LogSlips log -> join(event, log);
-      case RecordSeed seed -> seed(event, seed);
+      case RecordSeed seed -> drawRules.seed(event, seed);
       case MoveDoor move -> move(event, move);
       case Enter enter -> enter(event, enter);
       case LetIn guest -> letIn(event, guest);
+      case AddTime more -> addTime(event, more);
+      case CallMore more -> call(event, more);
     };
   }
 
@@ -81,6 +93,7 @@ final class RoomRules {
       possible(
           plan.puzzle().length() == 16 && plan.puzzleBits() >= 0 && plan.puzzleBits() <= 40,
           "a puzzle of another length");
+      possible(plan.beacon().length() <= 1000, "a beacon with too long a name");
       possible(
           plan.chainSteps() >= 0 && plan.chainSteps() <= 2_000_000_000_000L,
           "a seed that takes too long");
@@ -103,7 +116,7 @@ final class RoomRules {
     }
     room.plan = plan;
     shard.changed(event.eventChanged(EventFact.ROOM_CHANGED, plan.on() ? "ON" : "OFF"));
-    drawRules.closeOnceOpened(event);
+    drawRules.followSale(event);
     return new Outcome.RoomSet(event.number);
   }
 
@@ -150,29 +163,7 @@ final class RoomRules {
     long before = room.people();
     room.batches.add(new SlipBatch(command.root(), command.people()));
     return new Outcome.SlipsLogged(
-        event.number, room.batches.size() - 1, before, room.draw.closed());
-  }
-
-  private Outcome seed(NaiveEvent event, RecordSeed command) {
-    Refusal.when(
-        command.milestones().length() != MILESTONES, Rejection.MALFORMED_COMMAND, "milestones");
-    NaiveRoom room = event.room;
-    if (room == null) {
-      throw Refusal.of(Rejection.SEED_DIFFERS, event.key);
-    }
-    boolean other =
-        !room.draw.closed()
-            || !room.draw.line().equals(command.line())
-            || (room.draw.milestones().length() > 0
-                && !room.draw.milestones().equals(command.milestones()));
-    Refusal.when(other, Rejection.SEED_DIFFERS, event.key);
-    RoomDraw drawn = room.draw;
-    if (drawn.milestones().length() == 0) {
-      shard.aboutToChange();
-      room.draw =
-          new RoomDraw(true, drawn.batches(), drawn.people(), drawn.line(), command.milestones());
-    }
-    return new Outcome.SeedRecorded(event.number);
+        event.number, room.batches.size() - 1, before, room.draw().closed());
   }
 
   private Outcome move(NaiveEvent event, MoveDoor command) {
@@ -188,8 +179,51 @@ final class RoomRules {
     return new Outcome.DoorMoved(event.number, room.called, room.admitted);
   }
 
+  private Outcome call(NaiveEvent event, CallMore command) {
+    Refusal.when(command.people() < 1, Rejection.MALFORMED_COMMAND, "people");
+    NaiveRoom room = openRoom(event);
+    possible(
+        isDrawn(room) && event.sale.state() == SaleState.ON_SALE,
+        "people who are called before the draw, or while nothing is on sale");
+    if (room.called < room.people()) {
+      shard.aboutToChange();
+      long called = Math.min(room.people(), room.called + command.people());
+      room.admitted += called - room.called;
+      room.called = called;
+    }
+    return new Outcome.DoorMoved(event.number, room.called, room.admitted);
+  }
+
+  private Outcome addTime(NaiveEvent event, AddTime command) {
+    Refusal.when(
+        command.millis() < 1 || command.millis() > MONTH_MILLIS,
+        Rejection.MALFORMED_COMMAND,
+        "millis");
+    NaiveRoom room = openRoom(event);
+    shard.aboutToChange();
+    long latest = shard.now + event.settings.maxHoldMillis();
+    LongUnaryOperator later =
+        end -> end <= shard.now ? end : Math.max(end, Math.min(latest, end + command.millis()));
+    room.entries.replaceAll(entry -> entry.until(later.applyAsLong(entry.deadlineLogMillis())));
+    for (NaiveToken token : shard.tokens) {
+      if (!token.ended && room.entryOf(token.token) != null) {
+        token.deadlineLogMillis = later.applyAsLong(token.deadlineLogMillis);
+      }
+    }
+    return new Outcome.RoomSet(event.number);
+  }
+
   private static boolean isDrawn(NaiveRoom room) {
-    return room.draw.closed() && (room.draw.people() == 0 || room.draw.milestones().length() > 0);
+    return room.draws.stream()
+        .allMatch(draw -> draw.closed() && (draw.people() == 0 || draw.milestones().length() > 0));
+  }
+
+  private void learn(TokenLease lease) {
+    if (shard.behaviourVersion >= FAIR && shard.knownToken(lease.token()) == null) {
+      shard.tokens.add(
+          new NaiveToken(
+              lease.token(), lease.workspace(), lease.buyer(), lease.deadlineLogMillis()));
+    }
   }
 
   private Outcome enter(NaiveEvent event, Enter command) {
@@ -204,8 +238,11 @@ final class RoomRules {
       return new Outcome.Entered(event.number, last.token(), last.deadlineLogMillis());
     }
     int again = command.proof().batch();
+    String buyer = command.lease().buyer();
+    boolean once =
+        shard.behaviourVersion >= FAIR && !buyer.isEmpty() && !buyer.startsWith("token:");
     Refusal.when(
-        last != null && (again <= last.proof().batch() || again < room.draw.batches()),
+        last != null && (once || again <= last.proof().batch() || again < room.draw().batches()),
         Rejection.SLIP_USED,
         event.key);
     saleRules.checkOpen(event, new Caller.Buyer(""));
@@ -227,6 +264,7 @@ final class RoomRules {
             command.lease().token(),
             deadline(room, command.lease()));
     room.entries.add(entry);
+    learn(command.lease());
     return new Outcome.Entered(event.number, entry.token(), entry.deadlineLogMillis());
   }
 
@@ -240,6 +278,7 @@ final class RoomRules {
       shard.aboutToChange();
       known = RoomEntry.guest(command.lease().token(), deadline(room, command.lease()));
       room.entries.add(known);
+      learn(command.lease());
     }
     return new Outcome.Entered(event.number, known.token(), known.deadlineLogMillis());
   }
@@ -279,12 +318,14 @@ final class RoomRules {
     if (root == null || !Bytes.copyOf(root).equals(batch.root())) {
       return null;
     }
-    if (number >= room.draw.batches()) {
-      return room.peopleBefore(number) + command.proof().leaf();
+    for (RoomDraw draw : room.draws) {
+      if (number >= draw.firstBatch() && number < draw.batches()) {
+        byte[] seed =
+            Arrays.copyOfRange(draw.milestones().toArray(), MILESTONES - HASH, MILESTONES);
+        return room.peopleBefore(draw.firstBatch()) + position(seed, slip, draw.people());
+      }
     }
-    byte[] milestones = room.draw.milestones().toArray();
-    byte[] seed = Arrays.copyOfRange(milestones, MILESTONES - HASH, MILESTONES);
-    return position(seed, slip, room.draw.people());
+    return room.peopleBefore(number) + command.proof().leaf();
   }
 
   private static byte[] sha256(byte[] bytes) {

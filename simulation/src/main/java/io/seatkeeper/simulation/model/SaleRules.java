@@ -209,7 +209,7 @@ final class SaleRules {
     event.sale = sale;
     String what = sale.stopped() ? "STOPPED" : sale.state().name();
     shard.changed(event.eventChanged(EventFact.SALE_CHANGED, what));
-    drawRules.closeOnceOpened(event);
+    drawRules.followSale(event);
   }
 
   /** Opens sales and closes draws whose time has come, the earliest first. */

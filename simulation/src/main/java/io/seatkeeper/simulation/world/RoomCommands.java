@@ -3,6 +3,7 @@ package io.seatkeeper.simulation.world;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.DoorRule;
+import io.seatkeeper.core.command.RoomCommand;
 import io.seatkeeper.core.command.RoomCommand.Enter;
 import io.seatkeeper.core.command.RoomCommand.LetIn;
 import io.seatkeeper.core.command.RoomCommand.LogSlips;
@@ -11,6 +12,7 @@ import io.seatkeeper.core.command.RoomCommand.RecordSeed;
 import io.seatkeeper.core.command.RoomCommand.SetDoor;
 import io.seatkeeper.core.command.RoomCommand.SetRoom;
 import io.seatkeeper.core.command.RoomPlan;
+import io.seatkeeper.core.command.SaleSchedule;
 import io.seatkeeper.core.command.SlipProof;
 import io.seatkeeper.core.command.TokenLease;
 import io.seatkeeper.core.room.DrawHashes;
@@ -62,9 +64,23 @@ final class RoomCommands {
     if (kind <= 35) {
       return join(event, number);
     }
-    boolean undrawn = room.draw().closed() && !room.draw().isDrawn();
-    if (kind <= (undrawn ? 75 : 38)) {
-      return seed(room.draw(), room.plan(), number);
+    RoomDraw undrawn =
+        room.draws().stream()
+            .filter(draw -> draw.closed() && !draw.isDrawn())
+            .findFirst()
+            .orElse(null);
+    if (kind <= (undrawn == null ? 38 : 70)) {
+      return seed(undrawn == null ? room.draw() : undrawn, room.plan(), number);
+    }
+    if (room.draw().closed() && !event.sale().opened() && dice.chance(60)) {
+      long later = clock.announcedMillis() + room.plan().drawBeforeMillis() + dice.between(0, 3000);
+      return new Command.ScheduleSale(number, new SaleSchedule(later, List.of()));
+    }
+    if (kind <= 43) {
+      return new RoomCommand.AddTime(number, dice.oneOf(0L, 1L, 4000L, 30_000L, 100_000_000L));
+    }
+    if (kind <= 47) {
+      return new RoomCommand.CallMore(number, dice.between(0, 6));
     }
     if (kind <= 60) {
       int people = (int) room.people();
@@ -92,7 +108,8 @@ final class RoomCommands {
         odd ? dice.oneOf(0L, 1L << 40) : dice.between(1000, 60_000),
         odd && dice.chance(50) ? Bytes.EMPTY : PUZZLE,
         dice.oneOf(0, 8, odd ? 41 : 12),
-        steps);
+        steps,
+        dice.chance(75) ? "" : odd ? "b".repeat(1001) : "beacon");
   }
 
   private Command join(EventView event, int number) {
@@ -119,8 +136,12 @@ final class RoomCommands {
       return new RecordSeed(number, draw.line(), Bytes.EMPTY);
     }
     long steps = dice.chance(95) ? plan.chainSteps() : plan.chainSteps() + 1;
-    byte[] milestones = SeedChain.milestones(draw.line().toArray(), steps, () -> true);
-    return new RecordSeed(number, draw.line(), Bytes.copyOf(Objects.requireNonNull(milestones)));
+    byte[] value =
+        new byte[dice.chance(draw.beacon().isEmpty() ? 5 : 80) ? dice.oneOf(48, 48, 48, 1001) : 0];
+    byte[] milestones =
+        SeedChain.milestones(SeedChain.start(draw.line().toArray(), value), steps, () -> true);
+    return new RecordSeed(
+        number, draw.line(), Bytes.copyOf(Objects.requireNonNull(milestones)), Bytes.copyOf(value));
   }
 
   private Command enter(EventView event, int number, TokenLease lease) {
@@ -131,10 +152,10 @@ final class RoomCommands {
     return new Enter(
         number,
         new TokenLease(
-            dice.chance(90) ? dice.anyLong() : lease.token(),
+            dice.chance(60) ? dice.anyLong() : lease.token(),
             lease.workspace(),
             dice.chance(95) ? clock.logMillis() + dice.between(500, 40_000) : clock.logMillis(),
-            lease.buyer()),
+            dice.chance(50) ? lease.buyer() : TokenLease.UNNAMED + lease.token()),
         Bytes.copyOf(batch.slips().get(leaf)),
         new SlipProof(
             numberOf(batch, event),

@@ -15,9 +15,12 @@ import io.seatkeeper.core.command.Command.SwitchBehaviour;
 import io.seatkeeper.core.command.Command.Tick;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.RoomCommand;
 import io.seatkeeper.core.command.RoomCommand.Enter;
 import io.seatkeeper.core.command.RoomCommand.LetIn;
 import io.seatkeeper.core.command.TokenLease;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.RoomView;
 import io.seatkeeper.core.state.TokenUse;
 import io.seatkeeper.core.state.TokenView;
 import io.seatkeeper.simulation.model.NaiveShard;
@@ -28,6 +31,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * A seed's world with all events in one placement group, so that all of it can move; with leases as
@@ -84,6 +88,7 @@ final class OneGroupWorld {
       case Enter enter when isUsed(enter.lease().token()) -> new Tick();
       case LetIn guest when isUsed(guest.lease().token()) -> new Tick();
       case ExtendToken extend when isIdle(extend.token()) -> new Tick();
+      case RoomCommand.AddTime more when hasIdleInside(more.event()) -> new Tick();
       case OpenOrder open when isIdle(open.token()) -> new Tick();
       case HoldObjects hold ->
           new HoldObjects(signed(hold.lease()), hold.selections(), hold.access());
@@ -110,7 +115,17 @@ final class OneGroupWorld {
   /** What was done to the life of a token that holds nothing stays behind, too. */
   private boolean isUsed(long token) {
     TokenView known = model.token(token);
-    return isIdle(token) && known != null && !known.use().equals(TokenUse.NONE);
+    TokenLease lease = signed.get(token);
+    return isIdle(token)
+        && known != null
+        && (!known.use().equals(TokenUse.NONE)
+            || (lease != null && lease.deadlineLogMillis() != known.deadlineLogMillis()));
+  }
+
+  private boolean hasIdleInside(int number) {
+    return model.event(number) instanceof EventView event
+        && event.room() instanceof RoomView room
+        && IntStream.range(0, room.entries()).anyMatch(entry -> isIdle(room.entry(entry).token()));
   }
 
   /** What a token's signature vouches for stays the same for as long as the token lives. */
