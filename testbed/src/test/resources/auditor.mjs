@@ -1,5 +1,5 @@
 // Checks a saved draw. It was written from docs/DRAW.md alone, to show that the manual is enough: keep it free of the product's code.
-// Use: node auditor.mjs SAVED.json [PLACE.json]. Exit code 0: fine, 1: something is WRONG or WEAK, 2: not readable as a draw.
+// Use: node auditor.mjs SAVED.json [PLACE.json]. Exit code 0: fine, 1: something is WRONG or WEAK, 2: not readable, or not yet checkable.
 import { createHash, createPublicKey, verify } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 
@@ -15,6 +15,11 @@ process.on('uncaughtException', error => {
 function say(kind, finding) {
   console.log(`${kind.padEnd(5)} ${finding}`);
   if (kind === 'WRONG' || kind === 'WEAK') process.exitCode = 1;
+}
+// A WRONG or a WEAK counts for more, whether it comes before or after.
+function notYet(finding) {
+  say('note', finding);
+  process.exitCode ??= 2;
 }
 function check(holds, right, wrong) {
   say(holds ? 'right' : 'WRONG', holds ? right : wrong);
@@ -58,7 +63,7 @@ const roundMillis = (beacon, round) => (number(beacon.genesisSeconds) + (round -
 function checkDraw(draw, before) {
   const { name, first, end } = draw;
   if (before && first < before.end) say('WRONG', `${name} begins at batch ${first}, before ${before.name} has ended`);
-  if (draw.line == null) return draw.milestones ? say('WRONG', `${name} has a seed but no line`) : say('note', `${name} is still open`);
+  if (draw.line == null) return draw.milestones ? say('WRONG', `${name} has a seed but no line`) : notYet(`${name} has no line yet`);
   if (first > end || end > batches.length) return say('WRONG', `${name} goes from batch ${first} to ${end}, but ${batches.length} are listed`);
   check(lineHashes[end].equals(bytes(draw.line)), `${name}: its line follows from the batches`, `${name}: its line does not follow from the batches`);
   const people = peopleBefore[end] - peopleBefore[first];
@@ -66,12 +71,10 @@ function checkDraw(draw, before) {
   if (people === 0) return draw.milestones ? say('WRONG', `${name} has a seed but no people`) : undefined;
   if (draw.mixed) checkBeacon(draw);
   if (draw.milestones) checkSeed(draw);
-  else say('note', `${name} is closed, and has no seed yet`);
-  const waitsForBeacon = draw.mixed && !draw.milestones;
-  if (people < 2 || waitsForBeacon) return;
-  if (draw.mixed?.value) say('right', `${name} has a beacon's value, so it needs no work`);
-  else if (chainSteps >= LEAST_STEPS) say('right', `${name} asks for enough work: ${chainSteps} steps`);
-  else say('WEAK', `${name} has no beacon's value and only ${chainSteps} steps, so seeds could be tried out`);
+  else notYet(`${name} is closed, and has no seed yet`);
+  if (people < 2 || draw.mixed) return;
+  if (chainSteps >= LEAST_STEPS) say('right', `${name} asks for enough work: ${chainSteps} steps`);
+  else say('WEAK', `${name} has no beacon and only ${chainSteps} steps, so seeds could be tried out`);
 }
 
 function checkBeacon({ name, mixed, closedAtMillis, milestones }) {
@@ -157,10 +160,12 @@ function checkWitness(witness) {
     // A draw of nobody can have the same line as the draw before it.
     const draw = draws.find(each => each.line === text(close.line) && each.drawnPeople > 0);
     if (!check(draw != null, `${draw?.name} has the line that the witness saw`, `no draw has the line ${close.line} that the witness saw`)) continue;
-    if (!draw.mixed) continue;
+    const sameKey = close.beaconKey?.toLowerCase() === draw.mixed?.beacon.publicKey.toLowerCase();
+    const same = sameKey && (close.round ?? null) === (draw.mixed?.round ?? null), subject = `${draw.name}: beacon and round are`;
+    if (!check(same, `${subject} as the witness saw them`, `${subject} not as the witness saw them`) || !draw.mixed) continue;
     const inTime = number(close.seenAtMillis) < roundMillis(draw.mixed.beacon, draw.mixed.round);
     if (inTime) say('right', `${draw.name}: the witness saw the line before the beacon's round`);
-    else if (close.watched) say('WRONG', `${draw.name}: the witness watched, but saw the line only after the beacon's round`);
+    else if (close.watched) say('WEAK', `${draw.name}: the witness did not see the line before the beacon's round: it or the draw was late`);
     else say('note', `${draw.name}: the witness came too late to tell whether it closed before the beacon's round`);
   }
 }
@@ -171,6 +176,8 @@ function checkReceipt(person) {
   const inBatch = check(leadsToRoot(person, receipt), "the slip is in the receipt's batch", "the slip's path does not lead to the receipt's root");
   const isPublic = check(sameBatch(receipt, batches[batch]), `batch ${batch} is as the receipt says`, `batch ${batch} is missing or has changed`);
   const draw = drawOf(batch), finding = `the receipt says ${word}, and its batch is in ${draw?.name ?? 'no draw'}`;
+  const mayBeDrawn = saved.draw.open === true && batch >= draws.at(-1).end;
+  if (mayBeDrawn && word === 'drawn') return notYet('the receipt says drawn, and its batch may be in the draw that is still to close');
   check((draw != null) === (word === 'drawn'), finding, finding);
   if (!inBatch || !isPublic) return;
   const place = placeOf(person);
@@ -178,6 +185,7 @@ function checkReceipt(person) {
 }
 
 draws.forEach((draw, index) => checkDraw(draw, draws[index - 1]));
+if (saved.draw.open === true) say('note', 'one more draw is still to close');
 checkEntries();
 if (saved.witness) checkWitness(saved.witness);
 else say('note', 'there was no witness');
