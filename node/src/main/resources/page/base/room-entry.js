@@ -7,7 +7,7 @@ import { PageMemory } from './page-memory.js';
 const memory = new PageMemory('sessionStorage');
 
 /** The token that this page has got. */
-const own = { token: '', until: 0 };
+let own = '';
 
 /** @param {string} event */
 const nameOf = (event) => `seatkeeper:entry:${event}`;
@@ -15,11 +15,9 @@ const nameOf = (event) => `seatkeeper:entry:${event}`;
 /**
  * Keeps the token of who has come in on this page.
  * @param {string} holdToken
- * @param {number} remainingMillis how long it lasts
  */
-export function keepEntry(holdToken, remainingMillis) {
-  own.token = holdToken;
-  own.until = performance.now() + remainingMillis;
+export function keepEntry(holdToken) {
+  own = holdToken;
 }
 
 /**
@@ -47,7 +45,7 @@ export function broughtEntry(event) {
  * @param {string} event
  */
 export function entryToken(event) {
-  return performance.now() < own.until ? own.token : broughtEntry(event);
+  return own || broughtEntry(event);
 }
 
 /**
@@ -55,6 +53,6 @@ export function entryToken(event) {
  * @param {string} event
  */
 export function dropEntry(event) {
-  keepEntry('', 0);
+  keepEntry('');
   memory.remove(nameOf(event));
 }

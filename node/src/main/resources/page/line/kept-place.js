@@ -5,8 +5,10 @@ import { makeSecret, slipOf, toText } from './line-slip.js';
 
 /**
  * A place as the node gave it, with its secret; `line` is the hash of all who were in the draw, as this browser first heard it.
+ * One that was `left` is kept, so that it can be taken back.
  * @typedef {{
- *   secret: string, batch: number, leaf: number, path: string, before: number, late: boolean, entered?: boolean, line?: string
+ *   secret: string, batch: number, leaf: number, path: string, before: number, late: boolean, entered?: boolean, line?: string,
+ *   left?: boolean, receipt?: {people: number, atMillis: number, signature: string}
  * }} Place
  */
 
@@ -45,6 +47,16 @@ export class KeptPlace {
     return secret;
   }
 
+  /** The secret of somebody who has registered; empty for none. */
+  get registration() {
+    return this.memory.read(`seatkeeper:registration:${this.event}`) ?? '';
+  }
+
+  /** @param {string} secret */
+  set registration(secret) {
+    this.memory.write(`seatkeeper:registration:${this.event}`, SECRET.test(secret) ? secret : '');
+  }
+
   /** Whether the slip was sent, and nobody knows what became of it. */
   get sent() {
     return this.all.sent === true;
@@ -77,10 +89,11 @@ export class KeptPlace {
     if (!place?.line) {
       return '';
     }
-    const { secret, batch, leaf, path, line } = place;
+    const { secret, batch, leaf, path, line, late, receipt } = place;
     const slip = toText(slipOf(this.event, secret));
+    const signed = receipt ? ` --receipt=${receipt.people}.${receipt.atMillis}.${late ? 'late' : 'drawn'}.${receipt.signature}` : '';
     return `./seatkeeper check-draw ${location.origin} ${this.event} --line=${line}`
-      + ` --slip=${slip} --batch=${batch} --leaf=${leaf} --path=${path}`;
+      + ` --slip=${slip} --batch=${batch} --leaf=${leaf} --path=${path}${signed}`;
   }
 
   drop() {

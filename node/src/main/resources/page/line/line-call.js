@@ -1,12 +1,14 @@
 // @ts-check
 import { textsOf } from './texts.js';
 
-/** Calls somebody whose tab is hidden: by the tab's title and icon, and by a notification where that was allowed. */
+/** Calls somebody who is away: by the tab's title and icon, and by a notification where that was allowed. */
 
 const text = textsOf('line');
 
 const ICON = '/page/icon-called.svg';
 const AGAIN_MILLIS = 1000;
+/** A page that nobody has touched for so long may have nobody before it. */
+const ALONE_MILLIS = 600_000;
 
 /** Whether the browser can be asked to let the page notify; that is done only when a button was pressed. */
 export function mayAsk() {
@@ -16,6 +18,7 @@ export function mayAsk() {
 /** @param {string} event the event's name */
 export function callVisitor(event) {
   if (!document.hidden) {
+    notify(event);
     return;
   }
   const title = `● ${text('yourTurn')}`;
@@ -39,6 +42,31 @@ export function callVisitor(event) {
     icon?.setAttribute('href', iconBefore);
     notification?.close();
   }, { once: true });
+}
+
+/** Knows whether somebody is there: a page that is shown may have been left alone. */
+export class Presence {
+  /**
+   * @param {() => void} back is told when somebody is there again
+   * @param {AbortSignal} signal
+   */
+  constructor(back, signal) {
+    this.lastMillis = Date.now();
+    const seen = () => {
+      const wasAway = Date.now() - this.lastMillis >= ALONE_MILLIS;
+      this.lastMillis = Date.now();
+      if (wasAway) {
+        back();
+      }
+    };
+    for (const sign of ['visibilitychange', 'pointerdown', 'pointermove', 'keydown', 'scroll', 'focusin']) {
+      document.addEventListener(sign, seen, { signal, passive: true });
+    }
+  }
+
+  get isThere() {
+    return !document.hidden && Date.now() - this.lastMillis < ALONE_MILLIS;
+  }
 }
 
 /** Resolves once somebody looks at the page. @returns {Promise<void>} */

@@ -24,16 +24,26 @@ export class LineDesk {
     this.buyer = buyer;
   }
 
+  get signed() {
+    return Boolean(this.buyer.buyerSignature);
+  }
+
+  /** @param {object} person one of `mail`, `phone` and `code`, with what the link needs */
+  register(person) {
+    return this.ask('/registrations', person, false);
+  }
+
   /**
-   * Joins the line: a buyer whom the shop has signed by that, others with a slip and some work.
+   * Joins the line: a buyer who is signed or has registered by that, others with a slip and some work.
    * @param {import('./kept-place.js').KeptPlace} kept
    * @param {import('./line-news.js').Line} line
    */
   async join(kept, { puzzle }) {
     const again = kept.sent;
-    const signed = Boolean(this.buyer.buyerSignature);
-    const secret = signed ? null : kept.secret;
-    const body = secret === null ? this.buyer : await this.slip(secret, puzzle);
+    const { signed } = this;
+    const { registration } = kept;
+    const secret = signed || registration ? null : kept.secret;
+    const body = signed ? this.buyer : secret === null ? { registration } : await this.slip(secret, puzzle);
     kept.sent = true;
     const answer = await this.ask('', { ...body, again }, signed);
     kept.sent = answer.unknown || (again && answer.passing);

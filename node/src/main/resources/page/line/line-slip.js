@@ -34,22 +34,29 @@ export function slipOf(event, secret) {
 }
 
 /**
+ * The closed draw that a place is in.
+ * @param {import('./line-news.js').Line} line
+ * @param {import('./kept-place.js').Place} place
+ */
+export function drawOf({ draw, laterDraws = [] }, { batch }) {
+  return draw && [draw, ...laterDraws].find(({ firstBatch = 0, batches }) => firstBatch <= batch && batch < batches);
+}
+
+/**
  * How many stand before somebody in the whole line; null while that is not drawn.
  * @param {import('./line-news.js').Line} line
  * @param {string} event
  * @param {import('./kept-place.js').Place} place
  */
-export function positionOf({ draw }, event, place) {
-  if (!draw) {
-    return null;
-  }
-  if (place.batch >= draw.batches) {
+export function positionOf(line, event, place) {
+  if (place.late) {
     return place.before + place.leaf;
   }
-  if (!draw.seed) {
+  const draw = drawOf(line, place);
+  if (!draw?.seed) {
     return null;
   }
   const seed = Uint8Array.from(draw.seed.match(/../g) ?? [], (byte) => Number.parseInt(byte, 16));
   const drawn = new DataView(sha256(joined(seed, slipOf(event, place.secret))).buffer).getBigUint64(0);
-  return Number((drawn * BigInt(draw.people)) >> 64n);
+  return (draw.before ?? 0) + Number((drawn * BigInt(draw.people)) >> 64n);
 }

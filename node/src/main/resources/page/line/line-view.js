@@ -10,11 +10,13 @@ const text = textsOf('line');
 const FRAME = `
 <main>
   <header><p class="room" id="room"></p><h1 id="event"></h1></header>
+  <section id="message" class="card" role="status" hidden><h2></h2><p></p></section>
   <section class="card" aria-labelledby="title">
     <h2 id="title" tabindex="-1"></h2>
     <p class="main"><b id="figure">…</b> <span id="label"></span></p>
     <div class="way" aria-hidden="true"><i></i></div>
     <p id="text"></p>
+    <div id="register" hidden></div>
     <dl><div><dt></dt><dd></dd></div><div><dt></dt><dd></dd></div></dl>
     <div class="acts">
       <button id="go" class="go" hidden></button>
@@ -42,6 +44,10 @@ const FRAME = `
     </details>
     <button id="presale" class="quiet" hidden></button>
     <button id="leave" class="quiet" hidden></button>
+    <div id="leaving" role="group" aria-labelledby="sure" hidden>
+      <p id="sure"></p>
+      <div class="acts"><button id="stay" class="go"></button><button id="leave-now" class="other"></button></div>
+    </div>
     <language-choice></language-choice>
   </section>
 </main>
@@ -65,6 +71,10 @@ const LABELS = () => ({
   '#proof p': text('howToCheck'),
   '#presale': text('haveCode'),
   '#leave': text('leave'),
+  '#sure': text('leaveSure'),
+  '#stay': text('stay'),
+  '#leave-now': text('leaveNow'),
+  '#message h2': text('fromOrganiser'),
 });
 
 /** With more letters a figure is written smaller: a countdown of days. */
@@ -112,6 +122,7 @@ export class LineView {
     this.write('#title', title);
     this.write('#figure', figure);
     this.find('#figure').classList.toggle('long', figure.length > LONG);
+    this.find('.main').hidden = figure === '';
     this.write('#label', label);
     this.write('#text', more);
     facts.forEach(([name, value], at) => {

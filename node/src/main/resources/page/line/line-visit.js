@@ -1,5 +1,5 @@
 // @ts-check
-import { positionOf } from './line-slip.js';
+import { drawOf, positionOf } from './line-slip.js';
 import { refusalFrom } from './line-words.js';
 import { pause, waitMillis } from './patience.js';
 
@@ -10,19 +10,20 @@ const CAN_JOIN = new Set(['open', 'drawing', 'drawn', 'moving', 'paused']);
 const CAN_ENTER = new Set(['moving', 'paused']);
 /** What is refused only for a moment to somebody who is called. */
 const NOT_YET = new Set(['ROOM_FULL', 'NOT_YOUR_TURN', 'NOT_ON_SALE_YET', 'SALE_PAUSED']);
-const NEAR = 100;
+/** The door calls some hundred people at once. */
+const NEAR = 1000;
 /** So many milliseconds after the draw somebody joins who came in its last moment. */
 const SPREAD_MILLIS = 4000;
 const NEXT_MILLIS = 1500;
 /** Answers of the node are up to some seconds old: a countdown that differs by less goes on. */
 const DRIFT_MILLIS = 2500;
 
-/** One visitor's way through a line: joins by itself, and comes in by itself. */
+/** One visitor's way through a line: joins by itself, and comes in once the visitor is there. */
 export class LineVisit {
   /**
    * @param {import('./line-desk.js').LineDesk} desk
    * @param {import('./kept-place.js').KeptPlace} kept
-   * @param {{changed: () => void, letIn: (entry: Entry) => void, hurry: () => void}} page
+   * @param {{changed: () => void, letIn: (entry: Entry) => void, hurry: () => void, isThere: () => boolean}} page
    */
   constructor(desk, kept, page) {
     this.desk = desk;
@@ -32,8 +33,8 @@ export class LineVisit {
     this.line = null;
     /** When something begins, by the browser's clock. @type {Record<string, number | null>} */
     this.moments = {};
-    /** Why the visitor is not in line and does not join: `left`, `used`, `guest`, `returned` or `refused`; empty while the page joins by itself. */
-    this.stopped = '';
+    /** Why the visitor is not in line and does not join: `used`, `guest`, `returned` or `refused`; empty while the page joins by itself. */
+    this.stoppedBy = '';
     /** Why the node refused for good, in words. */
     this.refusal = '';
     /** Whether somebody without a place wants to wait although all seats are taken. */
@@ -45,10 +46,18 @@ export class LineVisit {
     this.ended = false;
   }
 
-  /** @param {Line} line */
-  heard(line) {
+  /** The same, or `left`: that holds for all tabs. */
+  get stopped() {
+    return this.kept.place?.left ? 'left' : this.stoppedBy;
+  }
+
+  /**
+   * @param {Line} line
+   * @param {number} ageMillis how long a cache has had it
+   */
+  heard(line, ageMillis) {
     this.line = line;
-    const now = performance.now();
+    const now = performance.now() - ageMillis;
     for (const [name, millis] of Object.entries({
       opens: line.opensInMillis ?? null, draw: line.drawInMillis ?? null, doors: line.doorsInMillis ?? null,
     })) {
@@ -58,7 +67,17 @@ export class LineVisit {
         this.moments[name] = told;
       }
     }
+    this.keepLine();
     this.step();
+  }
+
+  /** Keeps the hash of the visitor's draw, or of the one before the visitor. */
+  keepLine() {
+    const { line, kept: { place } } = this;
+    const draw = line && place && (place.late ? line.laterDraws?.at(-1) ?? line.draw : drawOf(line, place));
+    if (draw) {
+      this.kept.keepLine(draw.line);
+    }
   }
 
   /** @param {string} name */
@@ -75,21 +94,34 @@ export class LineVisit {
   /** Whether the visitor's turn comes soon. */
   get isNear() {
     const { position } = this;
-    return position !== null && this.line !== null && position - this.line.called < NEAR;
+    return position !== null && this.line !== null && !this.stopped && position - this.line.called < NEAR;
+  }
+
+  /** Whether the line takes the visitor only after a registration. */
+  get mustRegister() {
+    return Boolean(this.line?.registration) && !this.kept.place && !this.kept.registration && !this.desk.signed;
+  }
+
+  /** Whether somebody vouches for the visitor, who then has one turn. */
+  get hasOneTurn() {
+    return this.desk.signed || this.kept.place?.secret === this.kept.registration;
   }
 
   get mayJoin() {
     const state = this.line?.state ?? '';
-    return !this.ended && !this.stopped && !this.kept.place
+    return !this.ended && !this.stopped && !this.kept.place && !this.mustRegister
       && (CAN_JOIN.has(state) || (state === 'sold-out' && this.stays));
   }
 
-  /** Whoever was let in before comes in again, whatever the line does. */
-  get mayEnter() {
+  get isCalled() {
     const { position, line } = this;
-    const { place } = this.kept;
-    return !this.ended && !this.stopped && line !== null && place !== null
-      && (place.entered === true || (position !== null && position < line.called && CAN_ENTER.has(line.state)));
+    return !this.ended && !this.stopped && line !== null && position !== null && position < line.called && CAN_ENTER.has(line.state);
+  }
+
+  /** The time inside begins with the entry: so that waits for the visitor. Whoever was in before comes in again, whatever the line does. */
+  get mayEnter() {
+    const again = !this.ended && !this.stopped && this.line !== null && this.kept.place?.entered === true;
+    return again || (this.isCalled && this.page.isThere());
   }
 
   /** Does what can be done by now. */
@@ -108,12 +140,16 @@ export class LineVisit {
       const { answer, code, detail, askedMillis, passing } = await this.desk.join(this.kept, this.line);
       this.closing = code === 'DRAW_CLOSING';
       if (answer && !this.kept.place) {
-        this.kept.write({ ...answer, line: this.line.draw?.line });
+        this.kept.write(answer);
+        this.keepLine();
       }
       if (answer || code === 'ROOM_NOT_OPEN') {
         break;
       }
-      if (code === 'PUZZLE_NOT_SOLVED') {
+      if (code === 'REGISTRATION_NEEDED') {
+        this.kept.registration = '';
+        this.page.hurry();
+      } else if (code === 'PUZZLE_NOT_SOLVED') {
         this.page.hurry();
       } else if (!passing && !this.closing) {
         this.stop('refused', refusalFrom(code, detail));
@@ -167,20 +203,20 @@ export class LineVisit {
    * @param {string} refusal
    */
   stop(why, refusal = '') {
-    this.stopped = why;
+    this.stoppedBy = why;
     this.refusal = refusal;
   }
 
   leave() {
-    this.kept.drop();
-    this.stays = false;
-    this.stop('left');
+    this.kept.write({ ...this.kept.all, left: true });
     this.page.changed();
   }
 
-  /** Joins although the visitor had left, the time inside was over, or all seats are taken. */
+  /** Takes a place back that was left, or joins although the time inside was over or all seats are taken. */
   joinAgain() {
-    if (this.stopped === 'used') {
+    if (this.stopped === 'left') {
+      this.kept.write({ ...this.kept.all, left: false });
+    } else if (this.stopped === 'used') {
       this.kept.drop();
     }
     this.stop('');

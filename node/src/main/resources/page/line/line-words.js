@@ -1,5 +1,5 @@
 // @ts-check
-import { amountOf, lasting, number } from './formats.js';
+import { amountOf, lasting, number, timeAt } from './formats.js';
 import { countdown } from './sale-clock.js';
 import { textsOf } from './texts.js';
 
@@ -15,11 +15,14 @@ import { textsOf } from './texts.js';
  * How it stands for one visitor.
  * @typedef {{
  *   line: import('./line-news.js').Line, joined: boolean, stays: boolean, position: number | null,
- *   closing: boolean, next: boolean, until: {opens: number | null, draw: number | null, doors: number | null}
- * }} Standing
+ *   closing: boolean, next: boolean, mustRegister: boolean, awaited: boolean, rough: boolean,
+ *   until: {opens: number | null, draw: number | null, doors: number | null}
+ * }} Standing `awaited`: called, and not there; `rough`: in a draw so small that one sees that places are shared
  */
 
 const text = textsOf('line');
+
+const MINUTE_MILLIS = 60_000;
 
 /** @param {number} count */
 const people = (count) => text('people', { count });
@@ -33,53 +36,88 @@ const clock = (millis) => (millis === null ? text('noTimeYet') : millis > 0 ? co
  * @returns {Words}
  */
 export function wordsFor(standing) {
-  const { line, joined, stays, position, until, closing } = standing;
+  const { line, joined, stays, position, until, closing, mustRegister } = standing;
   /** @type {[string, string]} */
   const doors = [text('doorsOpenIn'), clock(until.doors)];
   if (line.state === 'over') {
-    return still(line, text('saleOver'), text('ticketsStayValid'));
+    const [title, more] = line.calledOff === undefined
+      ? [text('saleOver'), text('ticketsStayValid')] : [text('calledOff'), line.calledOff || text('calledOffMeans')];
+    return { ...still(line, title, more), figure: '' };
+  }
+  if (joined) {
+    return position === null ? inDraw(standing, doors) : inLine(standing, position, doors);
   }
   if (line.state === 'soon') {
-    return {
-      title: text('notOpenYet'),
-      figure: until.opens === null ? text('soon') : clock(until.opens),
-      label: until.opens === null ? text('notAnnounced') : text('untilItOpens'),
-      more: text('joinsForYou'),
-      facts: [[text('inLine'), people(line.people)], doors],
-    };
+    const words = beforeTheLine(standing, doors);
+    return mustRegister ? { ...words, title: text('register'), more: text('registerMeans') } : words;
+  }
+  if (mustRegister) {
+    return { ...still(line, text('register'), text('registerMeans')), figure: '' };
   }
   if (closing) {
     return still(line, text('drawCloses'), text('joinAfterDraw'));
   }
-  if (!joined && !stays && line.state === 'sold-out') {
-    return { ...still(line, text('allTaken'), text('joinForReturned')), go: text('waitForReturned') };
-  }
-  if (!joined) {
-    return still(line, text('joining'), text('joiningTakes'));
-  }
-  if (position === null) {
-    return inDraw(standing, doors);
-  }
-  return inLine(standing, position, doors);
+  return !stays && line.state === 'sold-out'
+    ? { ...still(line, text('allTaken'), line.held === 0 ? text('allSold') : text('joinForReturned')), go: text('waitForReturned') }
+    : still(line, text('joining'), text('joiningTakes'));
+}
+
+/**
+ * @param {Standing} standing
+ * @param {[string, string]} doors
+ * @returns {Words}
+ */
+function beforeTheLine({ line, until }, doors) {
+  return {
+    title: line.draw ? text('postponed') : text('notOpenYet'),
+    figure: until.opens === null ? text('soon') : clock(until.opens),
+    label: until.opens === null ? text('notAnnounced') : text('untilItOpens'),
+    more: until.opens === null || until.draw === null ? text('joinsForYou') : `${text('joinsForYou')} ${awake(until.opens, until.draw)}`,
+    facts: [[text('inLine'), people(line.people)], doors],
+  };
+}
+
+/**
+ * When a device must be awake to get into the draw, by its own clock: rather too short a time than too long a one.
+ * @param {number} opensMillis
+ * @param {number} drawMillis
+ */
+function awake(opensMillis, drawMillis) {
+  const openMillis = drawMillis - opensMillis;
+  const exact = openMillis < 10 * MINUTE_MILLIS;
+  const step = exact ? 1000 : MINUTE_MILLIS;
+  const from = Math.round((Date.now() + opensMillis) / step) * step;
+  const until = from + Math.floor((openMillis - Math.min(MINUTE_MILLIS, openMillis / 2)) / step) * step;
+  const say = (/** @type {number} */ at) => timeAt(at, Intl.DateTimeFormat().resolvedOptions().timeZone, {
+    hour: 'numeric',
+    minute: '2-digit',
+    ...(exact ? { second: '2-digit' } : {}),
+    ...(new Date(at).toDateString() === new Date().toDateString() ? {} : { weekday: 'short', day: 'numeric', month: 'short' }),
+  });
+  return text('beAwake', { from: say(from), until: say(until) });
 }
 
 /**
  * The words for somebody who is not in line, and whom the page does not have join by itself.
- * @param {string} why
- * @param {string} refusal what was said when somebody was refused
+ * @param {{stopped: string, refusal: string, hasOneTurn: boolean}} visit
  * @param {import('./line-news.js').Line} line
+ * @param {boolean} hasTickets
  * @returns {Words}
  */
-export function stoppedWords(why, refusal, line) {
-  switch (why) {
-    case 'used':
-      return { ...still(line, text('timeOver'), text('timeOverMeans')), go: text('joinAgain') };
+export function stoppedWords({ stopped, refusal, hasOneTurn }, line, hasTickets) {
+  switch (stopped) {
+    case 'used': {
+      const title = hasTickets ? text('bought') : text('timeOver');
+      return hasOneTurn
+        ? still(line, title, text('oneTurn'))
+        : { ...still(line, title, hasTickets ? text('boughtMeans') : text('timeOverMeans')), go: text('joinAgain') };
+    }
     case 'guest':
       return { ...still(line, text('guestLink'), text('guestLinkMeans')), go: text('join') };
     case 'returned':
       return { ...still(line, text('sentBack'), text('sentBackMeans')), go: text('goToShop') };
     case 'left':
-      return { ...still(line, text('youLeft'), text('youLeftMeans')), go: text('join') };
+      return { ...still(line, text('youLeft'), text('youLeftMeans')), go: text('takeBack') };
     default:
       return { ...still(line, text('notInLine'), refusal), go: text('tryAgain') };
   }
@@ -117,9 +155,11 @@ function still({ free, people: joined, called }, title, more) {
  * @returns {Words}
  */
 function inDraw({ line, until }, doors) {
-  const isOpen = line.state === 'open';
+  const isOpen = line.state === 'open' || line.state === 'soon';
+  const drawn = line.draw && (line.laterDraws?.at(-1) ?? line.draw);
+  const others = until.draw === null && !isOpen ? drawn?.people : line.people - (drawn ? (drawn.before ?? 0) + drawn.people : 0);
   /** @type {[string, string][]} */
-  const facts = [[text('inTheDraw'), people(line.draw?.people ?? line.people)], doors];
+  const facts = [[text('inTheDraw'), people(Math.max(1, others ?? line.people))], doors];
   return line.state === 'paused'
     ? { title: text('salePaused'), figure: text('paused'), label: text('youAreInDraw'), more: text('stayInDraw'), facts }
     : {
@@ -137,7 +177,7 @@ function inDraw({ line, until }, doors) {
  * @param {[string, string]} doors
  * @returns {Words}
  */
-function inLine({ line, next }, position, doors) {
+function inLine({ line, next, awaited, rough }, position, doors) {
   const before = Math.max(0, position - line.called);
   /** @type {[string, string]} */
   const place = [text('yourPlace'), number(position + 1)];
@@ -145,18 +185,24 @@ function inLine({ line, next }, position, doors) {
   const pace = line.state === 'moving' ? line.pace : undefined;
   const words = {
     counts: true,
-    figure: number(before),
+    figure: rough && before > 0 ? text('about', { number: number(before) }) : number(before),
     label: text('before', { count: before }),
-    facts: [place, /** @type {[string, string]} */ ([text('wait'), line.state === 'paused' ? text('notKnown') : waitFor(before, pace)])],
+    facts: [place, /** @type {[string, string]} */ ([text('wait'), line.state === 'moving' ? waitFor(before, pace) : text('notKnown')])],
   };
+  if (awaited) {
+    return { ...words, title: text('yourTurn'), more: text('turnWaits'), go: text('chooseSeats') };
+  }
   switch (line.state) {
+    case 'soon':
+    case 'open':
+      return { ...words, title: text('postponed'), more: text('postponedMeans'), facts: [place, doors] };
     case 'drawing':
     case 'drawn':
       return { ...words, title: text('havePlace'), more: text('whenDoorsOpen'), facts: [place, doors] };
     case 'paused':
       return { ...words, title: text('standsStill'), more: text('standsStillMeans') };
     case 'sold-out':
-      return { ...words, title: text('allTaken'), more: text('stayForReturned') };
+      return { ...words, title: text('allTaken'), more: line.held === 0 ? text('allSold') : text('stayForReturned') };
     default:
       return isCalled || next
         ? { ...words, title: text('next'), more: text('nextMeans') }

@@ -1,11 +1,13 @@
 // @ts-check
-import { fetchEarly } from './early-answers.js';
+import { takeNote } from './address-note.js';
 import { KeptBasket } from './kept-basket.js';
 import { KeptPlace } from './kept-place.js';
-import { callVisitor, mayAsk, seen } from './line-call.js';
+import { Presence, callVisitor, mayAsk, seen } from './line-call.js';
 import { LineDesk } from './line-desk.js';
 import { LineNews } from './line-news.js';
+import { LineRegistration } from './line-registration.js';
 import { LineShop } from './line-shop.js';
+import { drawOf } from './line-slip.js';
 import { LineView } from './line-view.js';
 import { LineVisit } from './line-visit.js';
 import { stoppedWords, wordsFor } from './line-words.js';
@@ -16,6 +18,8 @@ import { texts, textsOf } from './texts.js';
 const text = textsOf('line');
 
 const MINUTE_MILLIS = 60_000;
+/** In a larger draw nobody sees that places are shared. */
+const SMALL_DRAW = 1000;
 
 /** What the document tells the shop, which comes later. */
 const OF_SHOP = ['card-key', 'card-script', 'mails'];
@@ -46,18 +50,28 @@ class LinePage {
       changed: () => this.show(),
       letIn: (entry) => this.letIn(entry),
       hurry: () => this.news.hurry(),
+      isThere: () => this.presence.isThere,
+    });
+    this.registration = new LineRegistration(this.view.find('#register'), this.desk, (secret) => {
+      this.kept.registration = secret;
+      this.visit.step();
+      this.view.find('#title').focus();
     });
     this.news = new LineNews(this.event, {
-      heard: (line) => this.heard(line),
+      heard: (line, ageMillis) => this.heard(line, ageMillis),
       silent: (busy) => this.view.write('#trouble', busy
         ? text('busy') : text('offline')),
       // The shop says that there is no such event.
       missing: () => this.goIn(),
-      isNear: () => this.visit.isNear,
+      isNear: () => this.visit.isNear && !this.awaited,
     });
     /** A place from a link, while this browser has another. @type {import('./kept-place.js').Place | null} */
     this.linked = null;
     this.gone = new AbortController();
+    this.presence = new Presence(() => this.visit.step(), this.gone.signal);
+    /** Whether the visitor is called, and is not there. */
+    this.awaited = false;
+    this.leaving = false;
     /** @type {Promise<any> | null} */
     this.goingIn = null;
     /** @type {HTMLLinkElement | undefined} */
@@ -74,7 +88,7 @@ class LinePage {
       return;
     }
     this.listen();
-    this.describe();
+    this.rename(this.name);
     const guest = this.shop ? '' : broughtEntry(this.event);
     if (guest) {
       this.receive(guest);
@@ -125,9 +139,16 @@ class LinePage {
     });
     on('#tickets', () => this.goIn());
     on('#presale', () => this.goIn());
-    on('#leave', () => {
+    const ask = (/** @type {boolean} */ leaving, /** @type {string} */ next) => {
+      this.leaving = leaving;
+      this.show();
+      this.view.find(next).focus();
+    };
+    on('#leave', () => ask(true, '#stay'));
+    on('#stay', () => ask(false, '#leave'));
+    on('#leave-now', () => {
       this.visit.leave();
-      this.view.find('#go').focus();
+      ask(false, '#go');
     });
     on('#take', () => this.takeLinked());
     on('#copy', () => this.copyLink());
@@ -135,7 +156,12 @@ class LinePage {
       await Notification.requestPermission();
       this.show();
     });
-    const back = () => document.hidden || this.news.hurry();
+    const back = () => {
+      if (!document.hidden) {
+        this.news.hurry();
+        this.visit.step();
+      }
+    };
     document.addEventListener('visibilitychange', back, { signal });
     addEventListener('online', back, { signal });
     addEventListener('pageshow', ({ persisted }) => persisted && back(), { signal });
@@ -144,34 +170,36 @@ class LinePage {
     this.clock = setInterval(() => this.show(), 1000);
   }
 
-  /** Learns the event's name, and whether a presale leads past the line. */
-  async describe() {
-    const path = `/v1/events/${encodeURIComponent(this.event)}`;
-    const read = (/** @type {string} */ what) => fetchEarly(path + what)
-      .then((response) => (response.ok ? response.json() : null)).catch(() => null);
-    this.view.write('#event', this.name);
-    const [event, sale] = await Promise.all([read(''), read('/sale')]);
-    this.name = event?.name || this.event;
-    this.view.write('#event', this.name);
-    document.title = `${this.name} · Seatkeeper`;
-    this.view.offer('#presale', !this.shop && (sale?.presales?.some((/** @type {any} */ { endsInMillis }) => endsInMillis > 0) ?? false));
-  }
-
-  /** @param {import('./line-news.js').Line} line */
-  heard(line) {
-    this.view.write('#trouble', '');
+  /**
+   * All that the page shows is in the line's answer, which a cache gives: the node hears of nobody who only waits.
+   * @param {import('./line-news.js').Line} line
+   * @param {number} ageMillis
+   */
+  heard(line, ageMillis) {
+    const { view } = this;
+    view.write('#trouble', '');
     if (line.state === 'off') {
       this.goIn();
       return;
     }
-    this.view.showStock(line);
-    if (line.draw) {
-      this.kept.keepLine(line.draw.line);
+    if (line.name && line.name !== this.name) {
+      this.rename(line.name);
     }
-    this.visit.heard(line);
+    view.offer('#presale', !this.shop && line.presale === true && line.state !== 'over');
+    view.write('#message p', line.message ?? '');
+    view.offer('#message', Boolean(line.message));
+    view.showStock(line.state === 'over' ? { ...line, left: [] } : line);
+    this.visit.heard(line, ageMillis);
     if (this.visit.isNear && !this.shop) {
       this.preloadShop();
     }
+  }
+
+  /** @param {string} name */
+  rename(name) {
+    this.name = name;
+    this.view.write('#event', name);
+    document.title = `${name} · Seatkeeper`;
   }
 
   /** The shop is there when its turn comes. Most who wait never need it: it is asked for near the head of the line only. */
@@ -193,26 +221,37 @@ class LinePage {
     }
     const { place } = this.kept;
     const { position } = visit;
-    const words = stopped && line.state !== 'over'
-      ? stoppedWords(stopped, visit.refusal, line)
+    const over = line.state === 'over';
+    const waits = place !== null && !stopped && !over;
+    const awaited = visit.isCalled && !this.presence.isThere && !place?.entered;
+    if (awaited && !this.awaited) {
+      callVisitor(this.name);
+    }
+    this.awaited = awaited;
+    const { mustRegister, stays, closing, next } = visit;
+    const drawn = (place && drawOf(line, place)?.people) ?? 0;
+    const words = stopped && !over
+      ? stoppedWords(visit, line, this.hasTickets === true)
       : wordsFor({
-        line, position, joined: place !== null, stays: visit.stays, closing: visit.closing, next: visit.next,
+        line, position, joined: place !== null, stays, closing, next, mustRegister, awaited, rough: drawn > 1 && drawn < SMALL_DRAW,
         until: { opens: visit.until('opens'), draw: visit.until('draw'), doors: visit.until('doors') },
       });
     view.show(words);
     view.offer('#go', words.go ?? false);
-    view.offer('#tickets', this.hasTickets === true && (stopped === 'used' || line.state === 'over'));
-    view.offer('#device', place !== null && !stopped);
-    view.offer('#leave', place !== null && !stopped);
-    view.offer('#kept', place !== null && !stopped);
-    view.offer('#onward', this.shop !== null && place !== null && !stopped && text('onward', { shop: this.shop.host }));
+    view.offer('#tickets', this.hasTickets === true && (stopped === 'used' || over));
+    this.registration.offer(mustRegister && !over && !stopped ? line.registration ?? [] : []);
+    view.offer('#device', waits);
+    view.offer('#leave', waits && !this.leaving);
+    view.offer('#leaving', waits && this.leaving);
+    view.offer('#kept', waits);
+    view.offer('#onward', this.shop !== null && waits && text('onward', { shop: this.shop.host }));
     view.offer('language-choice', place === null || this.lasts);
-    view.offer('#notify', place !== null && !stopped && mayAsk());
+    view.offer('#notify', waits && mayAsk());
     const { check } = this.kept;
     view.write('#check', check);
     view.offer('#proof', check !== '');
     view.offer('#linked', this.linked !== null);
-    view.showWay(position === null || stopped ? null : Math.min(1, line.called / Math.max(1, position)));
+    view.showWay(position === null || !waits ? null : Math.min(1, line.called / Math.max(1, position)));
     const link = view.find('#link');
     if (link instanceof HTMLInputElement && link.value !== this.kept.link) {
       link.value = this.kept.link;
@@ -220,8 +259,13 @@ class LinePage {
     view.speak(words);
   }
 
-  /** Takes the place that a link has brought, unless this browser has another. */
+  /** Takes the registration or the place that a link has brought, unless this browser has another place. */
   takeLink() {
+    const registration = takeNote('registration');
+    if (registration) {
+      this.kept.registration = registration;
+      this.visit.step();
+    }
     const place = KeptPlace.fromAddress();
     const own = this.kept.place;
     if (place && own && own.secret !== place.secret) {
@@ -254,18 +298,17 @@ class LinePage {
   /** @param {import('./line-visit.js').Entry} entry */
   async letIn(entry) {
     const { holdToken, remainingMillis } = entry;
-    callVisitor(this.name);
     if (this.shop) {
       await this.goOn(this.shop, entry);
       return;
     }
-    keepEntry(holdToken, remainingMillis);
+    keepEntry(holdToken);
     const page = await this.goIn();
     page.say(text('yourTurnFor', { count: Math.max(1, Math.floor(remainingMillis / MINUTE_MILLIS)) }), 'good');
   }
 
   /**
-   * Goes on to a shop's own page once the visitor looks: who is away is called meanwhile.
+   * Goes on to a shop's own page once the visitor looks.
    * @param {LineShop} shop
    * @param {import('./line-visit.js').Entry} entry
    */

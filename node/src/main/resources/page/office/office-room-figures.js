@@ -1,14 +1,17 @@
 // @ts-check
-import { css, html } from 'lit';
+import { css, html, nothing } from 'lit';
 import './office-plot.js';
 import { number } from './formats.js';
 import { OfficePart } from './office-part.js';
 import { office, tiles } from './office-style.js';
+import { lasting } from './office-words.js';
 import { textsOf } from './texts.js';
 
 /** @import { RoomFigures, RoomHistory } from './room-history.js' */
 
 const text = textsOf('sell');
+
+const MINUTE = 60_000;
 
 /** A waiting room in live figures: who is in line, who is inside, and how fast that changes. */
 export class OfficeRoomFigures extends OfficePart {
@@ -42,6 +45,7 @@ export class OfficeRoomFigures extends OfficePart {
         ${tile(text('room.guests'), guests, text('room.pastTheLine'))}
         ${tile(text('room.free'), free, text('room.forEverybody'))}
       </section>
+      ${renderForecast(history.forecast(figures))}
       <section class="card stack tight"><h2 class="kicker">${text('room.aSecond')}</h2>
         <office-plot label=${text('room.aSecondLabel')} .zone=${this.zone} .times=${history.times()}
           .lines=${[
@@ -51,6 +55,17 @@ export class OfficeRoomFigures extends OfficePart {
           ]}></office-plot></section>
     </div>`;
   }
+}
+
+/** @param {ReturnType<RoomHistory['forecast']>} forecast */
+function renderForecast({ lastMillis, soldOutMillis }) {
+  const about = (/** @type {number} */ millis) => ({ time: lasting(Math.ceil(millis / MINUTE) * MINUTE) });
+  const said = [
+    lastMillis === null ? '' : text('room.lastWaits', about(lastMillis)),
+    soldOutMillis === null ? '' : text('room.soldOutIn', about(soldOutMillis)),
+    lastMillis !== null && soldOutMillis !== null && soldOutMillis < lastMillis ? text('room.notForAll') : '',
+  ].filter(Boolean);
+  return said.length === 0 ? nothing : html`<p class="notice" id="forecast">${said.join(' ')}</p>`;
 }
 
 /**

@@ -1,7 +1,10 @@
 // @ts-check
 import { css, html, nothing } from 'lit';
+import './office-room-eve.js';
 import './office-room-figures.js';
 import './office-room-guest.js';
+import './office-room-hand.js';
+import './office-room-people.js';
 import { eventPath } from './office-desk.js';
 import { OfficePart, pill } from './office-part.js';
 import { office } from './office-style.js';
@@ -11,7 +14,7 @@ import { roomWords } from './room-words.js';
 import { textsOf } from './texts.js';
 
 /** @import { Line, Room } from './room-words.js' */
-/** @typedef {{joins: string, inside: string, most: string}} Typed what stands in the form */
+/** @typedef {{joins: string, inside: string, most: string, beacon: boolean}} Typed what stands in the form */
 
 const text = textsOf('sell');
 
@@ -87,7 +90,11 @@ export class OfficeRoom extends OfficePart {
    * @param {object} body
    */
   async put(rest, body) {
-    const room = await this.desk.put(eventPath(this.event, 'waiting-room', ...(rest ? [rest] : [])), body);
+    this.takeChanged(await this.desk.put(eventPath(this.event, 'waiting-room', ...(rest ? [rest] : [])), body));
+  }
+
+  /** @param {Room} room */
+  takeChanged(room) {
     this.changes += 1;
     this.take(room);
   }
@@ -101,6 +108,7 @@ export class OfficeRoom extends OfficePart {
       joins: String(room.opensBeforeMillis / MINUTE),
       inside: String(room.insideMillis / MINUTE),
       most: room.perMinute ? String(room.perMinute) : '',
+      beacon: Boolean(room.beacon),
     };
   }
 
@@ -110,7 +118,7 @@ export class OfficeRoom extends OfficePart {
    * @param {boolean} on
    */
   async save(room, on) {
-    const { joins, inside, most } = this.shown(room);
+    const { joins, inside, most, beacon } = this.shown(room);
     const perMinute = most ? Number(most) : null;
     await this.attempt(async () => {
       await this.put('', {
@@ -119,6 +127,7 @@ export class OfficeRoom extends OfficePart {
         drawBeforeMillis: room.drawBeforeMillis,
         insideMillis: Math.round(Number(inside) * MINUTE),
         puzzleBits: room.puzzleBits,
+        ...(beacon ? { beacon: room.beacon ?? {} } : {}),
       });
       if (perMinute !== (room.perMinute ?? null)) {
         await this.put('door', { paused: room.paused, ...(perMinute ? { perMinute } : {}) });
@@ -154,8 +163,13 @@ export class OfficeRoom extends OfficePart {
       ${this.failure ? html`<p class="notice warn" role="alert">${this.failure}</p>` : nothing}
       ${this.renderNow(room, over)}
       ${room.on && room.figures ? html`<office-room-figures .zone=${this.zone} .figures=${room.figures} .history=${RoomHistory.of(this.event)}></office-room-figures>` : nothing}
+      ${room.on && !over ? html`<office-room-hand .desk=${this.desk} .event=${this.event} .room=${room} ?selling=${this.sale?.state === 'on-sale'}
+        @room=${(/** @type {CustomEvent} */ { detail }) => this.takeChanged(detail.room)}></office-room-hand>` : nothing}
       ${over ? nothing : this.renderForm(room)}
       ${room.on && !over ? html`<office-room-guest .desk=${this.desk} .event=${this.event}></office-room-guest>` : nothing}
+      ${room.on && !over && room.registration ? html`<office-room-people .desk=${this.desk} .event=${this.event} .ways=${room.registration}
+        @ways=${(/** @type {CustomEvent} */ { detail }) => this.takeChanged({ ...room, registration: detail.ways })}></office-room-people>` : nothing}
+      ${room.on && !over && !this.sale?.opened ? html`<office-room-eve .desk=${this.desk} .event=${this.event} .room=${room}></office-room-eve>` : nothing}
       ${this.renderTurningOff(room)}</div>`;
   }
 
@@ -193,6 +207,9 @@ export class OfficeRoom extends OfficePart {
         <label>${text('room.most')} <small>${text('room.mostHint')}</small>
           <input id="most" type="number" min="1" max="1000000" .value=${typed.most} @input=${type('most')}></label>
       </div>
+      <div><label class="check"><input id="beacon" type="checkbox" .checked=${typed.beacon}
+        @change=${() => (this.typed = { ...typed, beacon: !typed.beacon })}> ${text('room.beacon')}</label>
+        <p class="hint">${text('room.beaconHint')}</p></div>
       ${!room.on && this.sale?.state === 'on-sale' ? html`<p class="notice warn">${text('room.saleIsOpen')}</p>` : nothing}
       <div class="line"><button class="go" id="room-on" ?disabled=${this.busy}>${text(room.on ? 'save' : 'room.turnOn')}</button>
         ${room.on ? html`<button type="button" class="plain" id="room-off" ?disabled=${this.busy} @click=${() => this.dialog.showModal()}>${text('room.turnOff')}</button>` : nothing}</div></form>`;

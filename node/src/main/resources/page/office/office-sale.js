@@ -1,4 +1,5 @@
 import { css, html, nothing } from 'lit';
+import './draw-warning.js';
 import './office-room-hint.js';
 import './sale-warning.js';
 import { renderLacks } from './event-path.js';
@@ -79,6 +80,9 @@ export class OfficeSale extends OfficePart {
     if (this.sale.state === 'draft' && !await this.isWanted()) {
       return;
     }
+    if (!await this.suitsDraw(this.opens ? Date.parse(toInstant(this.opens, this.zone)) - Date.now() : Infinity)) {
+      return;
+    }
     await this.attempt(async () => {
       const sale = await this.desk.put(eventPath(this.event, 'sale', 'schedule'), {
         onSaleAt: toInstant(this.opens, this.zone),
@@ -116,8 +120,13 @@ export class OfficeSale extends OfficePart {
     return this.renderRoot.querySelector('sale-warning').allows(this.lacks, this.evening);
   }
 
+  /** Whether it is to open then, with what that does to a waiting room's draw. */
+  suitsDraw(opensInMillis) {
+    return this.sale.opened || this.renderRoot.querySelector('draw-warning').allows(opensInMillis);
+  }
+
   async open() {
-    if (await this.isWanted()) {
+    if (await this.isWanted() && await this.suitsDraw(0)) {
       await this.turn('on-sale', text('sale.opened'));
     }
   }
@@ -144,6 +153,7 @@ export class OfficeSale extends OfficePart {
         </div></section>
       ${sale.state === 'closed' ? nothing : this.renderSchedule()}
       <sale-warning .event=${this.event}></sale-warning>
+      <draw-warning .desk=${this.desk} .event=${this.event}></draw-warning>
     </div>`;
   }
 

@@ -46,7 +46,7 @@ export class RoomHistory {
 
   /**
    * How many more there are than a minute ago, or, while that is not known, than at the first look; null before the second.
-   * @param {'people' | 'called' | 'came'} name
+   * @param {'people' | 'called' | 'came' | 'free'} name
    */
   lately(name) {
     const last = this.looks.at(-1);
@@ -55,6 +55,16 @@ export class RoomHistory {
       return null;
     }
     return { more: last.figures[name] - first.figures[name], millis: last.millis - first.millis };
+  }
+
+  /**
+   * How long it takes until the last in line is called, and until nothing is free, if it goes on as lately; null for what does not move.
+   * @param {RoomFigures} figures
+   */
+  forecast({ people, called, free }) {
+    const until = (/** @type {number} */ left, /** @type {ReturnType<RoomHistory['lately']>} */ known, /** @type {number} */ sign) =>
+      (known && sign * known.more > 0 && left > 0 ? (left * known.millis) / (sign * known.more) : null);
+    return { lastMillis: until(people - called, this.lately('called'), 1), soldOutMillis: until(free, this.lately('free'), -1) };
   }
 
   /** When somebody looked, in seconds. Before that comes a time of which nothing is known, so that a minute is shown at least. */

@@ -7,7 +7,8 @@ const text = textsOf('sell');
 /**
  * A waiting room as its organiser sees it.
  * @typedef {{on: boolean, opensBeforeMillis: number, drawBeforeMillis: number, insideMillis: number, puzzleBits: number,
- *   paused: boolean, perMinute?: number | null, drawn: boolean, figures?: import('./room-history.js').RoomFigures | null}} Room
+ *   paused: boolean, perMinute?: number | null, drawn: boolean, drawOpen?: boolean, seedMillis?: number, beacon?: object, message?: string,
+ *   registration?: {mail: boolean, phone: boolean, code: boolean, codes: number}, figures?: import('./room-history.js').RoomFigures | null}} Room
  */
 
 /**
@@ -34,12 +35,39 @@ export function roomWords(room, line, sale) {
     return { word: text('room.over'), sign: '■', tone: 'quiet', says: text('room.overMeans') };
   }
   if (room.paused) {
-    return { word: text('room.paused'), sign: '❚❚', tone: 'warn', says: text('room.pausedMeans') };
+    return { word: text('room.paused'), sign: '❚❚', tone: 'warn', says: `${text('room.pausedMeans')} ${heldUp(room, false)}` };
   }
   if (sale?.state === 'paused' || sale?.stopped) {
-    return { word: text('room.salePaused'), sign: '❚❚', tone: 'warn', says: text('room.salePausedMeans') };
+    return { word: text('room.salePaused'), sign: '❚❚', tone: 'warn', says: `${text('room.salePausedMeans')} ${heldUp(room, true)}` };
   }
   return lineWords(line, room);
+}
+
+/**
+ * Whom a pause holds up.
+ * @param {Room} room
+ * @param {boolean} ofSale a pause of the door does nothing to those inside
+ */
+export function heldUp({ figures }, ofSale) {
+  if (!figures) {
+    return '';
+  }
+  const waiting = text('room.holdsUp', { count: figures.people - figures.called });
+  return ofSale && figures.choosing > 0 ? `${waiting} ${text('room.clocksStand', { count: figures.choosing })}` : waiting;
+}
+
+/**
+ * What another opening does to the draw; empty for nothing that anybody would miss.
+ * @param {Room} room
+ * @param {number} opensInMillis 0 for now
+ */
+export function movingMeans({ on, drawOpen, drawBeforeMillis, figures }, opensInMillis) {
+  const closes = opensInMillis <= drawBeforeMillis;
+  const count = figures?.people ?? 0;
+  if (!on || drawOpen !== closes) {
+    return '';
+  }
+  return closes ? text('room.closesNow', { count }) : text('room.anotherDraw', { count });
 }
 
 /**

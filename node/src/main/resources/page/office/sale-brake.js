@@ -4,16 +4,19 @@ import { eventPath } from './office-desk.js';
 import { OfficePart } from './office-part.js';
 import { office } from './office-style.js';
 import { saleWords, stateOf } from './office-words.js';
+import { heldUp } from './room-words.js';
 import { textsOf } from './texts.js';
 
 const text = textsOf('office');
 const sell = textsOf('sell');
 
+const EVERY_MILLIS = 2000;
+
 /** @typedef {{state: string, stopped?: boolean, opened?: boolean}} Sale */
 
 /** The one brake of a sale. It pauses at once; whatever goes further is offered only then. */
 export class SaleBrake extends OfficePart {
-  static properties = { event: {}, evening: {}, sale: { attribute: false } };
+  static properties = { event: {}, evening: {}, sale: { attribute: false }, heldUp: { state: true } };
 
   static styles = [office, css`
     :host { display: contents; }
@@ -28,6 +31,18 @@ export class SaleBrake extends OfficePart {
     this.evening = '';
     /** @type {Sale} */
     this.sale = { state: 'draft' };
+    /** Whom the pause holds up in a waiting room. */
+    this.heldUp = '';
+  }
+
+  connectedCallback() {
+    super.connectedCallback();
+    this.repeat(EVERY_MILLIS, () => this.count());
+  }
+
+  async count() {
+    const room = this.sale.state === 'paused' ? await this.desk.get(eventPath(this.event, 'waiting-room')) : null;
+    this.heldUp = room?.on ? heldUp(room, true) : '';
   }
 
   get dialog() {
@@ -70,7 +85,7 @@ export class SaleBrake extends OfficePart {
     }
     return state === 'draft' && !stopped ? nothing : html`
       ${state === 'paused' ? html`<button class="go big" id="resume" ?disabled=${this.busy} @click=${this.resume}><span aria-hidden="true">▶</span> ${text('resume')}</button>` : nothing}
-      <div class="notice ${state === 'closed' && !stopped ? '' : 'warn'}"><p>${saleWords(stateOf(this.sale)).says}</p><div class="line">
+      <div class="notice ${state === 'closed' && !stopped ? '' : 'warn'}"><p>${saleWords(stateOf(this.sale)).says} ${state === 'paused' ? this.heldUp : ''}</p><div class="line">
         ${stopped ? html`<button class="plain small" id="go-on-alone" ?disabled=${this.busy} @click=${() => this.turn(state, sell('sale.shopGoesOn'))}>${sell('sale.goOnAlone')}</button>`
           : html`<button class="plain small" id="stop" ?disabled=${this.busy} @click=${() => this.turn('stopped', sell('sale.stopped'))}>${sell('sale.stop')}</button>`}
         ${state === 'closed' ? nothing : html`<button class="plain small" id="close" ?disabled=${this.busy} @click=${() => this.dialog.showModal()}>${sell('sale.close')}</button>`}</div></div>

@@ -32,6 +32,7 @@ export class ShopReturns {
     if (desk.enter()) {
       terms.learned = undefined;
     }
+    shop.inside.look();
     if (this.begun) {
       shop.keptSeats.ask();
       till.follow();
@@ -71,6 +72,7 @@ export class ShopReturns {
     const { shop } = this;
     const only = shop.held.size > 0 && !shop.till.ordering;
     const held = heldNow(shop);
+    shop.inside.look();
     if (shop.lease.token) {
       shop.till.doubt();
       await shop.attempt(async () => {

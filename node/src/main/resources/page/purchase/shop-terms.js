@@ -53,6 +53,7 @@ export class ShopTerms {
     const changed = shop.sale.take(document);
     if (changed) {
       shop.fire('sale', { before, state: document.state });
+      shop.inside.look();
     }
     if (changed && document.state === 'on-sale' && this.presaleCode) {
       shop.keptSeats.ask();

@@ -16,6 +16,7 @@ import { ShopReturns } from './shop-returns.js';
 import { ShopTerms } from './shop-terms.js';
 import { textsOf } from './texts.js';
 import { Till } from './till.js';
+import { TimeInside } from './time-inside.js';
 
 const text = textsOf('map');
 
@@ -49,7 +50,7 @@ export class Shop extends EventTarget {
       changed: () => this.keep(),
       gone: () => this.leaseGone(),
       lastCall: () => this.lastCalled(),
-      ended: () => this.expired(),
+      ended: () => this.clockEnded(),
     });
     this.till = new Till(this.desk, this.lease.clock, {
       changed: () => this.changed(),
@@ -61,6 +62,7 @@ export class Shop extends EventTarget {
     this.keptSeats = new KeptSeats(this);
     this.code = new ShopCode(this);
     this.returns = new ShopReturns(this);
+    this.inside = new TimeInside(this);
     /** Whether an object can be had; the map knows. @type {(object: number) => boolean} */
     this.isFree = () => false;
     /** What is offered for seats that have just gone. @type {import('./shop-offer.js').Offer | null} */
@@ -102,7 +104,7 @@ export class Shop extends EventTarget {
   }
 
   get remainingMillis() {
-    return this.lease.clock.remainingMillis;
+    return (this.inside.isOfLease ? this.inside.stoppedMillis : null) ?? this.lease.clock.remainingMillis;
   }
 
   /** Why nothing can be chosen now; empty when something can. */
@@ -248,8 +250,20 @@ export class Shop extends EventTarget {
   }
 
   lastCalled() {
+    if (this.inside.isOfLease && this.inside.stoppedMillis !== null) {
+      return;
+    }
     this.say(this.till.open ? text('minuteToPay') : text('minuteHeld'), 'warn');
     this.tell();
+  }
+
+  /** Who came through a waiting room may have got more time meanwhile. */
+  async clockEnded() {
+    if (!this.inside.isOfLease || !await this.inside.look()) {
+      this.expired();
+    } else {
+      this.lease.start(this.inside.deadline - performance.now());
+    }
   }
 
   expired() {

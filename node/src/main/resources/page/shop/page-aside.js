@@ -6,6 +6,7 @@ import { renderChoice } from './page-choice.js';
 import { renderFigures } from './page-figures.js';
 import { renderNext } from './page-next.js';
 import { STATES } from './purchase-states.js';
+import { countdown } from './sale-clock.js';
 import { textsOf } from './texts.js';
 
 /** @typedef {import('./seat-page.js').SeatPage} Page */
@@ -25,6 +26,7 @@ export function renderAside(page) {
   return html`<aside data-state=${state} data-shows=${shows.join(' ')} class=${listing ? 'listing' : ''} aria-label=${text('seatsAndBasket')}>
     <div class="sheet">
       ${page.rivals > 0 ? renderContest(page) : nothing} ${looking ? figures : nothing}
+      ${known && (looking || state === 'choosing') ? renderTimeInside(page.shop.inside) : nothing}
       ${below ? nothing : own}
       ${known && !page.calledOff && shows.includes('prices') ? renderChoice(page) : nothing}
       ${below ? own : nothing} ${looking ? nothing : figures}
@@ -34,6 +36,14 @@ export function renderAside(page) {
       ${known && mayReload(page) ? html`<language-choice></language-choice>` : nothing}
     </div>
     ${renderNext(page)}</aside>`;
+}
+
+/** Seats that are held have a clock of their own. @param {import('./time-inside.js').TimeInside} inside */
+function renderTimeInside({ remainingMillis, stoppedMillis, over }) {
+  if (remainingMillis === null) {
+    return over ? html`<p class="inside">${text('insideOver')}</p>` : nothing;
+  }
+  return html`<p class="inside" role="timer"><b id="inside">${countdown(remainingMillis)}</b> ${stoppedMillis === null ? text('inside') : text('insideStopped')}</p>`;
 }
 
 /** Another language loads the page anew: that must not disturb a purchase, nor lose one where the browser keeps nothing. @param {Page} page */

@@ -227,6 +227,8 @@ export const style = [placesStyle, css`
   .told.warn { box-shadow: var(--shadow), inset 3px 0 0 var(--warn); }
   .told.good { box-shadow: var(--shadow), inset 3px 0 0 var(--good); }
   .note { margin: auto 0 0; padding: 14px 24px; color: var(--faint); font-size: 12px; }
+  .inside { margin: 0; padding: 14px 24px 0; color: var(--muted); font-size: 14px; }
+  .inside b { color: var(--text); font-size: 17px; font-variant-numeric: tabular-nums; }
   .find { margin: 0; padding: 0 24px; font-size: 14px; }
   .find a { display: inline-block; padding: 10px 0; color: var(--muted); }
   language-choice { padding: 0 24px 8px; }
@@ -251,6 +253,7 @@ export const style = [placesStyle, css`
     .contest { padding: 12px 16px 0; }
     .onward { padding: 10px 16px 12px; }
     language-choice, .find { padding: 0 16px; }
+    .inside { padding: 8px 16px 0; }
     main .legend { display: none; }
     .banner { left: 14px; right: 14px; top: 66px; }
     .told { bottom: 18px; left: 14px; right: 66px; width: auto; max-width: none; transform: none; }

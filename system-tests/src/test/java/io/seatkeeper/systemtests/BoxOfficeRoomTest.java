@@ -6,10 +6,14 @@ import com.microsoft.playwright.Browser;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Chromium;
+import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -114,6 +118,97 @@ class BoxOfficeRoomTest {
       onPhone.show("office-room-phone");
       clerk.assertContent();
       onPhone.assertContent();
+    }
+  }
+
+  @Test
+  void shouldSayWhomAPauseHoldsUpAndLetAnOrganiserActByHand() throws Exception {
+    house.put(show.path("/waiting-room"), "{'on':true}");
+    house.put(show.path("/waiting-room/door"), "{'paused':true}");
+    try (BoxOfficeClerk clerk = clerk(Look.LIGHT);
+        WaitingCrowd crowd = new WaitingCrowd(show)) {
+      crowd.join(30);
+      clerk.go("event/" + show.key() + "/room");
+      clerk.awaitText("The pause holds up 30 people in line.");
+
+      clerk.fill("#people", "4");
+      clerk.click("#call-more");
+      crowd.enter(4);
+      clerk.awaitText("4 more people are called.");
+      clerk.click("#add-time");
+      clerk.awaitText("Everybody inside has 5 more minutes.");
+      clerk.fill("#message", "Cards fail just now.");
+      clerk.click("#tell-all");
+      clerk.find("#tell-none").waitFor();
+      clerk.awaitText("At this pace the last in line is called in about");
+      clerk.click("#pause");
+
+      clerk
+          .find(
+              "sale-brake .notice:has-text('holds up 26 people in line. The clocks of 4 people"
+                  + " inside stand still.')")
+          .waitFor();
+      assertThat(room().getString("message")).isEqualTo("Cards fail just now.");
+      clerk.show("office-room-hand");
+      clerk.assertContent();
+    }
+  }
+
+  @Test
+  void shouldAskBeforeAnotherOpeningClosesADrawOrOpensOne() throws Exception {
+    show = show.later();
+    house.put(show.path("/waiting-room"), "{'on':true,'drawBeforeMillis':1000}");
+    house.put(
+        show.path("/sale/schedule"),
+        "{'onSaleAt':'" + Instant.now().plusSeconds(1800) + "','timeZone':'UTC'}");
+    try (BoxOfficeClerk clerk = clerk(Look.DARK);
+        WaitingCrowd crowd = new WaitingCrowd(show)) {
+      crowd.join(3);
+      house.put(show.path("/waiting-room"), "{'on':true,'drawBeforeMillis':600000}");
+      clerk.go("event/" + show.key() + "/sale");
+
+      moveOpening(clerk, 5, "closes at once, with 3 people in line so far");
+      Until.holds("the draw is closed", () -> !room().getBoolean("drawOpen"));
+      moveOpening(clerk, 1440, "The 3 people in line keep their places.");
+
+      Until.holds("another draw is open", () -> room().getBoolean("drawOpen"));
+    }
+  }
+
+  private static void moveOpening(BoxOfficeClerk clerk, int minutes, String warning) {
+    clerk.fill(
+        "#opens",
+        LocalDateTime.now(ZoneOffset.UTC)
+            .plusMinutes(minutes)
+            .truncatedTo(ChronoUnit.MINUTES)
+            .toString());
+    clerk.click("#announce");
+    clerk.find("dialog[open]:has-text('" + warning + "')").waitFor();
+    clerk.show("office-room-moving");
+    clerk.click("#move-opening");
+  }
+
+  @Test
+  void shouldMakeCodesAndTestTheCacheOnTheDayBefore() throws IOException {
+    show = show.later();
+    house.put(show.path("/waiting-room"), "{'on':true}");
+    try (BoxOfficeClerk clerk = clerk(Look.PHONE)) {
+      clerk.go("event/" + show.key() + "/room");
+      clerk.click("#by-code");
+      clerk.fill("#count", "3");
+
+      Path file = clerk.page().waitForDownload(() -> clerk.click("#make-codes")).path();
+      clerk.click("#test-cache");
+
+      assertThat(Files.readAllLines(file))
+          .hasSize(4)
+          .last()
+          .asString()
+          .matches("(\\w{4}-){2}\\w{4}");
+      clerk.awaitText("No cache says that it answers");
+      clerk.awaitText("takes a free processor for 1 min");
+      clerk.show("office-room-eve-phone");
+      clerk.assertContent();
     }
   }
 

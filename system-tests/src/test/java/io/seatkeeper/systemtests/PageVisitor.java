@@ -109,6 +109,18 @@ final class PageVisitor implements AutoCloseable {
     return this;
   }
 
+  /** Has another tab stand in front of this one, or brings it back. */
+  void lookAway(boolean away) {
+    page.evaluate(
+        """
+        away => {
+          Object.defineProperty(document, 'hidden', { get: () => away, configurable: true });
+          document.dispatchEvent(new Event('visibilitychange'));
+        }
+        """,
+        away);
+  }
+
   Page page() {
     return page;
   }

@@ -155,7 +155,8 @@ class WaitingPageTest {
               .execute(command.subList(1, command.size()).toArray(String[]::new));
 
       assertThat(code).as(said.toString()).isZero();
-      assertThat(said.toString()).contains("Your place is 1 of 1");
+      assertThat(said.toString())
+          .contains("Your place is 1 of 1", "The node has signed that you joined");
     }
   }
 
@@ -181,17 +182,21 @@ class WaitingPageTest {
   }
 
   @Test
-  void shouldCallWhoLooksAtAnotherTab() {
+  void shouldCallWhoLooksAtAnotherTabAndLetThemInOnlyWhenTheyAreBack() {
     Show show = standing();
     try (PageVisitor buyer = join(show, Look.DARK)) {
       awaitPlace(buyer);
-      buyer.page().evaluate("() => Object.defineProperty(document, 'hidden', { get: () => true })");
+      buyer.lookAway(true);
 
       show.pauseLine(false);
 
       buyer.page().waitForFunction("() => document.title === '● It is your turn'");
-      buyer.find("seat-page").waitFor();
-      buyer.page().evaluate("() => document.dispatchEvent(new Event('visibilitychange'))");
+      buyer.awaitText("Your turn waits for you.");
+      assertThat(show.get("/waiting-room")).contains("\"came\":0");
+
+      buyer.lookAway(false);
+
+      buyer.find("#inside:text-matches('^(10:00|9:5.)$')").waitFor();
       buyer.page().waitForFunction("() => document.title.startsWith('A small show')");
     }
   }
@@ -205,7 +210,7 @@ class WaitingPageTest {
       buyer.page().addInitScript(WATCH_NOTIFICATIONS);
       buyer.page().navigate(show.url());
       awaitPlace(buyer);
-      buyer.page().evaluate("() => Object.defineProperty(document, 'hidden', { get: () => true })");
+      buyer.lookAway(true);
 
       show.pauseLine(false);
 
@@ -283,6 +288,8 @@ class WaitingPageTest {
       Accessibility.assertWell(buyer.page(), "a line with its link");
       tabTo(buyer, "#leave");
       buyer.type("Enter");
+      buyer.awaitFocus("#stay");
+      buyer.type("Tab", "Enter");
       buyer.awaitText("You have left the line");
       Accessibility.assertWell(buyer.page(), "a line that was left");
       buyer.type("Enter");

@@ -102,6 +102,8 @@ class WaitingPicturesTest {
       phone.awaitText("All seats are taken");
       show(phone, "line-sold-out-phone");
       phone.click("#leave");
+      show(phone, "line-leaving-phone");
+      phone.click("#leave-now");
       show(phone, "line-left-phone");
     }
   }

@@ -42,8 +42,9 @@ final class Draws {
     if (!room.draw().closed() && event.sale().opened()) {
       close(event, room);
     } else if (room.draw().closed() && isPostponed(event, room)) {
-      // A draw of nobody has decided nothing.
-      int number = room.draws().size() - (room.draw().people() == 0 ? 1 : 0);
+      // Where nobody has joined since it began, the draw opens again.
+      boolean isEmpty = room.draw().firstBatch() == room.batches().size();
+      int number = room.draws().size() - (isEmpty ? 1 : 0);
       if (number < Limits.ROOM_DRAWS) {
         state.setDraw(event, number, RoomDraw.openFrom(room.batches().size()));
       }

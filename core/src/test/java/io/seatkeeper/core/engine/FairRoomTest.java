@@ -201,6 +201,16 @@ class FairRoomTest {
   }
 
   @Test
+  void shouldKeepWhoCameAfterADrawOfNobodyInFront() {
+    house.pass(56_000);
+    room.join(event, 1);
+
+    postpone();
+
+    assertThat(room.room(event).draws()).extracting(RoomDraw::firstBatch).containsExactly(0, 1);
+  }
+
+  @Test
   void shouldHavePeopleStandInOrderAfterTheLastDraw() {
     for (int draw = 0; draw < Limits.ROOM_DRAWS; draw++) {
       room.join(event, 1);

@@ -62,10 +62,10 @@ public final class Api implements AutoCloseable {
     TermsPart terms = with(new TermsPart(ground));
     with(new SeatsPart(ground, terms));
     HousesPart houses = with(new HousesPart(ground));
-    with(new WaitingPart(ground, terms));
     shows = with(new ShowsPart(ground, terms));
     with(new PricesPart(ground, terms));
     texts = with(new TextsPart(ground));
+    with(new WaitingPart(ground, terms, shows, texts, outside.webhooks()));
     OrdersPart orders = with(new OrdersPart(ground, terms, shows));
     ReceiptsPart receipts = with(new ReceiptsPart(ground, shows, texts, orders));
     money = with(new MoneyPart(ground, shows, orders, receipts));

@@ -21,9 +21,11 @@ import io.seatkeeper.server.api.orders.CorrectionDocuments;
 import io.seatkeeper.server.api.orders.OrderDocuments;
 import io.seatkeeper.server.api.receipts.SellerRequests;
 import io.seatkeeper.server.api.room.DrawEndpoints;
+import io.seatkeeper.server.api.room.JoinEndpoint;
 import io.seatkeeper.server.api.room.LineDocuments;
 import io.seatkeeper.server.api.room.LineEndpoints;
 import io.seatkeeper.server.api.room.LineRequests;
+import io.seatkeeper.server.api.room.RegistrationEndpoints;
 import io.seatkeeper.server.api.room.RoomEndpoints;
 import io.seatkeeper.server.api.seats.SeatAnswers;
 import io.seatkeeper.server.api.seats.SeatRequests;
@@ -131,6 +133,8 @@ final class ApiDocument {
             DrawEndpoints.class,
             LineDocuments.class,
             LineEndpoints.class,
+            JoinEndpoint.class,
+            RegistrationEndpoints.class,
             RoomEndpoints.class,
             SaleDocuments.class,
             WebhookEndpoint.class));

@@ -28,7 +28,7 @@ public final class HoldTokens {
   public static final int MOST_CHARACTERS = 400;
 
   /** What the buyers' names begin with that tokens stand in for; shops cannot give such names. */
-  public static final String TOKEN_BUYER = "token:";
+  public static final String TOKEN_BUYER = TokenLease.UNNAMED;
 
   private static final int SIGNATURE_BYTES = 32;
   private static final byte VERSION = 1;

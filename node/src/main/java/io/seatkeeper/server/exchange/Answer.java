@@ -48,8 +48,12 @@ public record Answer(int status, String contentType, Buffer body, List<String> h
    * that do not tell sites apart.
    */
   public Answer forEverybody() {
-    return with("cache-control", Caching.SECOND)
-        .with("access-control-allow-origin", AllowedOrigins.ANY);
+    return forEverybody(Caching.SECOND);
+  }
+
+  /** The same by another rule of {@link Caching}. */
+  public Answer forEverybody(String rule) {
+    return with("cache-control", rule).with("access-control-allow-origin", AllowedOrigins.ANY);
   }
 
   /** The same with a header more. */

@@ -12,6 +12,10 @@ public final class Caching {
   /** It is the same for everybody for a second, and better than an error for half a minute. */
   public static final String SECOND = "public, max-age=1, stale-if-error=30";
 
+  /** The same where crowds ask: none of them waits while a cache asks again. */
+  public static final String CROWDS =
+      "public, max-age=1, stale-while-revalidate=1, stale-if-error=30";
+
   /**
    * CDNs may keep it for ten seconds. Browsers ask each time: whoever has just changed it wants to
    * see that.

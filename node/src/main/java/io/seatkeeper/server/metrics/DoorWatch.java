@@ -45,7 +45,7 @@ final class DoorWatch {
           open && figures.people() > figures.called() && figures.free() > figures.looking(),
           room.called(),
           room.admitted(),
-          room.draw().isDrawn(),
+          room.isDrawn(),
           room.plan().drawBeforeMillis());
     }
   }

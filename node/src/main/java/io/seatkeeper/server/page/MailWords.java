@@ -167,6 +167,24 @@ public final class MailWords {
     return text("mail.reminder");
   }
 
+  public String lineSubject(String event) {
+    return text("mail.lineSubject").replace("{event}", event);
+  }
+
+  /** What the link of somebody is for who has registered for a line. */
+  public String line(String event) {
+    return text("mail.line").replace("{event}", event);
+  }
+
+  public String lineOpen() {
+    return text("mail.lineOpen");
+  }
+
+  /** What to do who has not registered. */
+  public String lineNot() {
+    return text("mail.lineNot");
+  }
+
   public String testSubject() {
     return text("mail.testSubject");
   }

@@ -57,6 +57,8 @@ public enum ProblemCode {
   DOOR_PASS_OVER(403, "The door pass has ended."),
   HOLD_TOKEN_NEEDED(403, "A public key acts for a hold token."),
   PUZZLE_NOT_SOLVED(400, "The puzzle of the line is not solved."),
+  REGISTRATION_NEEDED(403, "Only people who have registered join this line."),
+  REGISTRATION_NOT_OFFERED(409, "Nobody registers in this way."),
   DRAW_CLOSING(409, "The draw of the line closes in a moment."),
   HOLD_TOKEN_UNUSED(409, "The hold token has held nothing yet."),
   CAUSAL_TOKEN_INVALID(400, "The causal token cannot be read."),

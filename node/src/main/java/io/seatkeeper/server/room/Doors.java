@@ -57,7 +57,7 @@ public final class Doors {
   public @Nullable MoveDoor move(ShardView view, EventView event, long nowMillis, boolean quick) {
     RoomView room = event.room();
     if (room == null
-        || !room.draw().isDrawn()
+        || !room.isDrawn()
         || room.rule().paused()
         || event.sale().state() != SaleState.ON_SALE) {
       doors.remove(event.event());

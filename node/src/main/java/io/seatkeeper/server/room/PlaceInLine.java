@@ -1,5 +1,7 @@
 package io.seatkeeper.server.room;
 
+import io.seatkeeper.server.json.Says;
+
 /**
  * What somebody gets who has joined a line: with the secret behind the slip it is all that is
  * needed to come in. The node forgets it.
@@ -10,4 +12,13 @@ package io.seatkeeper.server.room;
  * @param before how many had joined before the batch
  * @param late whether the draw was over: the place is then {@code before + leaf}
  */
-public record PlaceInLine(int batch, int leaf, String path, long before, boolean late) {}
+public record PlaceInLine(
+    int batch, int leaf, String path, long before, boolean late, Receipt receipt) {
+
+  /** What the node has signed of a batch: it proves the place, also against the organiser. */
+  public record Receipt(
+      @Says("Of the batch's tree, in base64url.") String root,
+      @Says("How many are in the batch.") int people,
+      @Says("By the node's clock, since 1970.") long atMillis,
+      @Says("By the key of the draw, in base64url.") String signature) {}
+}

@@ -3,45 +3,60 @@ package io.seatkeeper.server.room;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RoomCommand;
-import io.seatkeeper.core.command.RoomCommand.MoveDoor;
-import io.seatkeeper.core.command.RoomCommand.RecordSeed;
+import io.seatkeeper.core.command.RoomCommand.AddTime;
+import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.RoomDraw;
 import io.seatkeeper.core.state.RoomView;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.work.Upkeep;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Looks after the waiting rooms of a node's shards each second: tells the seeds of draws, and where
- * this node leads it moves the doors. Whoever leads next goes on from what the log says; without a
- * leader the doors stand still.
+ * this node leads it moves the doors and stops the clocks of paused sales. Whoever leads next goes
+ * on from what the log says; without a leader the doors stand still.
  */
 public final class RoomKeeper implements AutoCloseable {
+
   private static final String NAME = "room-keeper";
   private static final long EVERY_MILLIS = 1000;
 
   private final List<Shard> shards;
   private final BooleanSupplier quick;
-  private final SeedMaker seeds = new SeedMaker();
-  private final Map<Shard, Doors> doors = new HashMap<>();
+  private final SeedMaker seeds;
+  private final Map<Shard, Led> led = new HashMap<>();
+  private final Map<Shard, Set<Bytes>> undrawn = new HashMap<>();
   private @Nullable Upkeep upkeep;
+
+  /** What only the leader of a shard does. */
+  private record Led(Doors doors, InsideClocks clocks) {}
 
   /**
    * A keeper of the rooms on these shards.
    *
    * @param quick whether this node has answered holds in time lately
    */
-  public RoomKeeper(List<Shard> shards, BooleanSupplier quick) {
+  public RoomKeeper(List<Shard> shards, BooleanSupplier quick, BeaconReader beacons) {
     this.shards = List.copyOf(shards);
     this.quick = quick;
+    this.seeds = new SeedMaker(beacons);
   }
 
   public void start() {
@@ -53,41 +68,61 @@ public final class RoomKeeper implements AutoCloseable {
     for (Shard shard : shards) {
       Upkeep.attempt(NAME, () -> lookAfter(shard, isQuick));
     }
+    seeds.keep(undrawn.values().stream().flatMap(Set::stream).collect(Collectors.toSet()));
   }
 
-  private void lookAfter(Shard shard, boolean isQuick) {
-    Doors led = null;
-    if (shard.status().leader()) {
-      led = doors.computeIfAbsent(shard, _ -> new Doors());
-    } else {
-      doors.remove(shard);
+  private void lookAfter(Shard shard, boolean isQuick) throws InterruptedException {
+    for (RoomCommand seed : shard.read(view -> seeds(shard, view))) {
+      var _ = shard.submit(Request.unkeyed(seed));
     }
-    Doors ours = led;
-    for (RoomCommand command : shard.read(view -> commands(view, ours, isQuick))) {
-      var _ = shard.submit(Request.unkeyed(command));
+    if (!shard.status().leader()) {
+      led.remove(shard);
+      return;
+    }
+    Led ours = led.computeIfAbsent(shard, _ -> new Led(new Doors(), new InsideClocks()));
+    long logMillis = shard.logMillis();
+    for (RoomCommand command : shard.read(view -> commands(view, ours, isQuick, logMillis))) {
+      CompletableFuture<Reply> reply = shard.submit(Request.unkeyed(command));
+      if (command instanceof AddTime time && isDone(reply)) {
+        ours.clocks().given(time);
+      }
     }
   }
 
-  private List<RoomCommand> commands(ShardView view, @Nullable Doors led, boolean isQuick) {
+  /** In doubt the time is given once more. */
+  private static boolean isDone(CompletableFuture<Reply> reply) throws InterruptedException {
+    try {
+      return reply.get(InsideClocks.AHEAD_MILLIS, TimeUnit.MILLISECONDS).outcome()
+          instanceof Outcome.Done;
+    } catch (ExecutionException | TimeoutException _) {
+      return false;
+    }
+  }
+
+  private List<RoomCommand> seeds(Shard shard, ShardView view) {
+    List<RoomCommand> known = new ArrayList<>();
+    Set<Bytes> lines = new HashSet<>();
+    for (EventView event : view.eventsWithRooms()) {
+      RoomView room = Objects.requireNonNull(event.room());
+      for (RoomDraw draw : room.draws()) {
+        if (draw.closed() && !draw.isDrawn()) {
+          lines.add(draw.line());
+          Optional.ofNullable(seeds.seed(event.event(), draw, room.plan())).ifPresent(known::add);
+        }
+      }
+    }
+    undrawn.put(shard, lines);
+    return known;
+  }
+
+  private static List<RoomCommand> commands(
+      ShardView view, Led ours, boolean isQuick, long logMillis) {
     List<RoomCommand> commands = new ArrayList<>();
     long nowMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     for (EventView event : view.eventsWithRooms()) {
-      RoomView room = Objects.requireNonNull(event.room());
-      if (room.draw().closed() && !room.draw().isDrawn()) {
-        Bytes line = room.draw().line();
-        Bytes milestones = seeds.milestones(line, room.plan().chainSteps());
-        if (milestones != null) {
-          commands.add(new RecordSeed(event.event(), line, milestones));
-        }
-      } else if (room.draw().closed()) {
-        seeds.forget(room.draw().line());
-      }
-      if (led != null) {
-        MoveDoor move = led.move(view, event, nowMillis, isQuick);
-        if (move != null) {
-          commands.add(move);
-        }
-      }
+      Optional.ofNullable(ours.doors().move(view, event, nowMillis, isQuick))
+          .ifPresent(commands::add);
+      Optional.ofNullable(ours.clocks().due(view, event, logMillis)).ifPresent(commands::add);
     }
     return commands;
   }

@@ -1,8 +1,13 @@
 package io.seatkeeper.server.room;
 
 import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.RoomCommand.RecordSeed;
+import io.seatkeeper.core.command.RoomPlan;
 import io.seatkeeper.core.room.SeedChain;
+import io.seatkeeper.core.state.RoomDraw;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -10,66 +15,77 @@ import org.jspecify.annotations.Nullable;
  * Works out the seeds of draws, each on a thread of its own. Every node does so for itself: when
  * one is lost, another has the seed just as soon.
  */
-public final class SeedMaker implements AutoCloseable {
+final class SeedMaker implements AutoCloseable {
+
   private final Map<Bytes, Chain> chains = new ConcurrentHashMap<>();
+  private final BeaconReader beacons;
+
+  SeedMaker(BeaconReader beacons) {
+    this.beacons = beacons;
+  }
 
   /** The way from a line's hash to its seed. */
-  private static final class Chain {
+  private final class Chain {
+    private final @Nullable Beacon beacon;
     private volatile boolean wanted = true;
-    private volatile @Nullable Bytes milestones;
+    private volatile @Nullable RecordSeed seed;
 
-    void run(byte[] line, long steps) {
-      byte[] made = SeedChain.milestones(line, steps, () -> wanted);
-      if (made != null) {
-        milestones = Bytes.copyOf(made);
+    Chain(@Nullable Beacon beacon) {
+      this.beacon = beacon;
+    }
+
+    void run(int event, RoomDraw draw, long steps) {
+      try {
+        byte[] value =
+            beacon == null
+                ? new byte[0]
+                : beacons.await(beacon, beacon.roundAfter(draw.closedWallMillis()), () -> wanted);
+        if (value != null) {
+          byte[] made =
+              SeedChain.milestones(
+                  SeedChain.start(draw.line().toArray(), value), steps, () -> wanted);
+          seed =
+              made == null
+                  ? null
+                  : new RecordSeed(event, draw.line(), Bytes.copyOf(made), Bytes.copyOf(value));
+        }
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
       }
     }
   }
 
-  /** The milestones of a draw; null while they are worked out. */
-  @Nullable Bytes milestones(Bytes line, long steps) {
-    return chains.computeIfAbsent(line, _ -> begin(line, steps)).milestones;
+  /** What tells the seed of a closed draw; null while it is worked out. */
+  @Nullable RecordSeed seed(int event, RoomDraw draw, RoomPlan plan) {
+    Beacon beacon = plan.beacon().isEmpty() ? null : Beacon.named(draw.beacon());
+    Chain chain = chains.get(draw.line());
+    if (chain != null && Objects.equals(chain.beacon, beacon)) {
+      return chain.seed;
+    }
+    forget(draw.line());
+    Chain begun = new Chain(beacon);
+    chains.put(draw.line(), begun);
+    Thread.ofPlatform()
+        .name("draw-seed")
+        .daemon()
+        .start(() -> begun.run(event, draw, plan.chainSteps()));
+    return null;
   }
 
-  private static Chain begin(Bytes line, long steps) {
-    Chain chain = new Chain();
-    Thread thread =
-        Thread.ofPlatform()
-            .name("draw-seed")
-            .daemon()
-            .unstarted(() -> chain.run(line.toArray(), steps));
-    thread.start();
-    return chain;
-  }
-
-  /** Forgets a draw whose seed is known. */
-  void forget(Bytes line) {
+  private void forget(Bytes line) {
     Chain chain = chains.remove(line);
     if (chain != null) {
       chain.wanted = false;
     }
   }
 
-  @Override
-  public void close() {
-    chains.values().forEach(chain -> chain.wanted = false);
+  /** Gives up all draws but these: their seeds are known, or their rooms are gone. */
+  void keep(Set<Bytes> lines) {
+    chains.keySet().stream().filter(line -> !lines.contains(line)).toList().forEach(this::forget);
   }
 
-  /**
-   * How many steps take about so long on one core of this machine.
-   *
-   * @param millis how long the seed is to take
-   */
-  public static long stepsFor(long millis) {
-    byte[] line = new byte[32];
-    long steps = 200_000;
-    long nanos = 0;
-    while (nanos < 50_000_000) {
-      steps *= 2;
-      long began = System.nanoTime();
-      SeedChain.milestones(line, steps, () -> true);
-      nanos = System.nanoTime() - began;
-    }
-    return (long) ((double) steps / nanos * 1_000_000 * millis);
+  @Override
+  public void close() {
+    keep(Set.of());
   }
 }

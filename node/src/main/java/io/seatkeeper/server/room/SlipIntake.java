@@ -7,12 +7,14 @@ import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.SlipsLogged;
 import io.seatkeeper.core.room.DrawHashes;
 import io.seatkeeper.core.room.SlipTree;
+import io.seatkeeper.core.state.SlipBatch;
 import io.seatkeeper.server.json.ByteText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +26,7 @@ public final class SlipIntake implements AutoCloseable {
   static final long GATHER_MILLIS = 250;
 
   private final RoomLog log;
+  private final Signer signer;
   private final ConcurrentHashMap<String, Gathering> gatherings = new ConcurrentHashMap<>();
   private volatile boolean closed;
 
@@ -40,19 +43,29 @@ public final class SlipIntake implements AutoCloseable {
     Outcome send(String event, IntFunction<RoomCommand> command) throws InterruptedException;
   }
 
+  /** Signs for a batch that the log has taken. */
+  @FunctionalInterface
+  public interface Signer {
+    PlaceInLine.Receipt sign(String event, SlipsLogged logged, SlipBatch batch);
+  }
+
   /** An intake over the log of events. */
-  public SlipIntake(RoomLog log) {
+  public SlipIntake(RoomLog log, Signer signer) {
     this.log = log;
+    this.signer = signer;
   }
 
   /**
    * Lets a slip join an event's line.
    *
-   * @param then is told the place, or why there is none, on another thread
+   * @param then is told how to get the place, which is small to keep, or why there is none, on
+   *     another thread
    * @return whether people are still taken; if not, nobody is told anything
    */
   public boolean join(
-      String event, byte[] slip, BiConsumer<@Nullable PlaceInLine, @Nullable Throwable> then) {
+      String event,
+      byte[] slip,
+      BiConsumer<@Nullable Supplier<PlaceInLine>, @Nullable Throwable> then) {
     while (!closed) {
       Gathering gathering = gatherings.computeIfAbsent(event, Gathering::new);
       if (gathering.add(slip, then)) {
@@ -67,7 +80,7 @@ public final class SlipIntake implements AutoCloseable {
   private final class Gathering {
     private final String event;
     private final List<byte[]> slips = new ArrayList<>();
-    private final List<BiConsumer<@Nullable PlaceInLine, @Nullable Throwable>> waiting =
+    private final List<BiConsumer<@Nullable Supplier<PlaceInLine>, @Nullable Throwable>> waiting =
         new ArrayList<>();
     private boolean over;
 
@@ -77,7 +90,7 @@ public final class SlipIntake implements AutoCloseable {
 
     /** Adds somebody, unless it is over. */
     synchronized boolean add(
-        byte[] slip, BiConsumer<@Nullable PlaceInLine, @Nullable Throwable> then) {
+        byte[] slip, BiConsumer<@Nullable Supplier<PlaceInLine>, @Nullable Throwable> then) {
       if (over) {
         return false;
       }
@@ -104,7 +117,7 @@ public final class SlipIntake implements AutoCloseable {
         Bytes root = Bytes.copyOf(tree.root());
         SlipsLogged logged =
             (SlipsLogged) log.send(event, number -> new LogSlips(number, root, slips.size()));
-        answer(tree, logged);
+        answer(tree, logged, signer.sign(event, logged, new SlipBatch(root, slips.size())));
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         waiting.forEach(each -> each.accept(null, e));
@@ -113,13 +126,21 @@ public final class SlipIntake implements AutoCloseable {
       }
     }
 
-    private void answer(SlipTree tree, SlipsLogged logged) {
+    private void answer(SlipTree tree, SlipsLogged logged, PlaceInLine.Receipt receipt) {
       for (int leaf = 0; leaf < waiting.size(); leaf++) {
-        String path = ByteText.of(tree.path(leaf));
+        int own = leaf;
         waiting
             .get(leaf)
             .accept(
-                new PlaceInLine(logged.batch(), leaf, path, logged.before(), logged.late()), null);
+                () ->
+                    new PlaceInLine(
+                        logged.batch(),
+                        own,
+                        ByteText.of(tree.path(own)),
+                        logged.before(),
+                        logged.late(),
+                        receipt),
+                null);
       }
     }
   }

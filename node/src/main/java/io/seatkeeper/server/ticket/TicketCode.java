@@ -3,6 +3,7 @@ package io.seatkeeper.server.ticket;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.seatkeeper.server.auth.SigningKey;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
@@ -57,7 +58,7 @@ public record TicketCode(
   }
 
   /** The digits that the QR code shows, always the same for the same content. */
-  public String signed(TicketKey key) {
+  public String signed(SigningKey key) {
     ByteBuffer code = ByteBuffer.allocate(CONTENT_BYTES + SIGNATURE_BYTES);
     put(code, event, 4);
     put(code, object, 3);
@@ -83,7 +84,7 @@ public record TicketCode(
     }
     byte[] message = message(Arrays.copyOf(code, CONTENT_BYTES));
     byte[] signature = Arrays.copyOfRange(code, CONTENT_BYTES, code.length);
-    if (!TicketKey.isSigned(key, message, signature)) {
+    if (!SigningKey.isSigned(key, message, signature)) {
       return null;
     }
     ByteBuffer content = ByteBuffer.wrap(code);

@@ -28,6 +28,7 @@ public final class Courier implements AutoCloseable {
 
   private static final int CONNECT_MILLIS = 5_000;
   private static final long ANSWER_SECONDS = 15;
+  private static final int MOST_FETCHED = 16_384;
 
   private final Destinations destinations;
   private @Nullable Vertx vertx;
@@ -68,26 +69,72 @@ public final class Courier implements AutoCloseable {
     }
   }
 
+  /** Reads a short document from an address; empty when there is none, whatever the reason. */
+  public String fetch(String url) throws InterruptedException {
+    try {
+      URI uri = Destinations.parsed(url);
+      for (InetAddress address : destinations.resolve(uri)) {
+        String read = fetch(options(uri, address));
+        if (!read.isEmpty()) {
+          return read;
+        }
+      }
+      return "";
+    } catch (Destinations.Closed _) {
+      return "";
+    }
+  }
+
+  private String fetch(RequestOptions options) throws InterruptedException {
+    Buffer read = Buffer.buffer();
+    Future<HttpClientRequest> asking = client().request(options);
+    Future<Void> answered =
+        asking.compose(
+            request ->
+                request
+                    .exceptionHandler(_ -> {})
+                    .send()
+                    .compose(
+                        answer ->
+                            answer
+                                .handler(
+                                    part ->
+                                        read.appendBuffer(
+                                            read.length() < MOST_FETCHED ? part : Buffer.buffer()))
+                                .end()));
+    try {
+      answered.toCompletionStage().toCompletableFuture().get(CONNECT_MILLIS, TimeUnit.MILLISECONDS);
+      return read.toString();
+    } catch (ExecutionException | TimeoutException _) {
+      asking.onSuccess(HttpClientRequest::reset);
+      return "";
+    }
+  }
+
   private static RequestOptions options(
       URI uri, InetAddress address, WebhookSecret secret, String id, byte[] body) {
+    long seconds = System.currentTimeMillis() / 1000;
+    return options(uri, address)
+        .setMethod(HttpMethod.POST)
+        .putHeader("content-type", "application/json")
+        .putHeader("webhook-id", id)
+        .putHeader("webhook-timestamp", Long.toString(seconds))
+        .putHeader("webhook-signature", secret.signature(id, seconds, body));
+  }
+
+  private static RequestOptions options(URI uri, InetAddress address) {
     boolean secure = Destinations.isSecure(uri);
     int port = uri.getPort() >= 0 ? uri.getPort() : secure ? 443 : 80;
-    long seconds = System.currentTimeMillis() / 1000;
     URI ascii = URI.create(uri.toASCIIString());
     String path = ascii.getRawPath().isEmpty() ? "/" : ascii.getRawPath();
     return new RequestOptions()
-        .setMethod(HttpMethod.POST)
         .setServer(SocketAddress.inetSocketAddress(port, address.getHostAddress()))
         .setHost(uri.getHost())
         .setPort(port)
         .setSsl(secure)
         .setURI(ascii.getRawQuery() == null ? path : path + "?" + ascii.getRawQuery())
         .setConnectTimeout(CONNECT_MILLIS)
-        .putHeader("content-type", "application/json")
-        .putHeader("user-agent", "Seatkeeper")
-        .putHeader("webhook-id", id)
-        .putHeader("webhook-timestamp", Long.toString(seconds))
-        .putHeader("webhook-signature", secret.signature(id, seconds, body));
+        .putHeader("user-agent", "Seatkeeper");
   }
 
   private Receipt send(RequestOptions options, byte[] body) throws InterruptedException {

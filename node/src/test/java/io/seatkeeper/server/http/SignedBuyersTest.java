@@ -87,6 +87,10 @@ class SignedBuyersTest {
   void shouldLetNobodyElseJoinTheLineWithAKeyOrWithout() {
     assertThat(ask(LINE, null, slip()).json("pointer")).isEqualTo("/buyerSignature");
     assertThat(ask(LINE, server.publicKey(), slip()).json("pointer")).isEqualTo("/buyerSignature");
+    assertThat(
+            ask(LINE, null, slip() + ",\"buyerSignature\":\"" + "0".repeat(64) + "\"")
+                .json("pointer"))
+        .isEqualTo("/buyerSignature");
     assertThat(ask(LINE, server.publicKey(), signed("bert")).status()).isEqualTo(201);
   }
 

@@ -115,7 +115,7 @@ class WaitingRoomTest {
     String another = server.post("/v1/hold-tokens", "{}").json("holdToken").toString();
     assertThat(hold("big", another, "Stalls-A-2").code()).isEqualTo("ROOM_FIRST");
     assertThat(line("big").header("Cache-Control"))
-        .isEqualTo("public, max-age=1, stale-if-error=30");
+        .isEqualTo("public, max-age=1, stale-while-revalidate=1, stale-if-error=30");
     Until.holds("the line moves", () -> line("big").json("state").equals("moving"));
   }
 

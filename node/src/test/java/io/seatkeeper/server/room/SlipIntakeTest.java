@@ -24,7 +24,7 @@ class SlipIntakeTest {
   @Test
   void shouldGiveACrowdItsPlacesWithAFewEntriesOfTheLog() {
     long startNanos = System.nanoTime();
-    try (SlipIntake intake = new SlipIntake((_, command) -> log((LogSlips) command.apply(1)))) {
+    try (SlipIntake intake = intake()) {
       List<CompletableFuture<PlaceInLine>> places =
           IntStream.range(0, CROWD).mapToObj(number -> join(intake, slip(number))).toList();
 
@@ -43,10 +43,16 @@ class SlipIntakeTest {
 
   @Test
   void shouldTakeNobodyWhenItIsClosed() {
-    SlipIntake intake = new SlipIntake((_, command) -> log((LogSlips) command.apply(1)));
+    SlipIntake intake = intake();
     intake.close();
 
     assertThat(intake.join("show", slip(1), (_, _) -> {})).isFalse();
+  }
+
+  private SlipIntake intake() {
+    return new SlipIntake(
+        (_, command) -> log((LogSlips) command.apply(1)),
+        (_, _, batch) -> new PlaceInLine.Receipt("", batch.people(), 0, ""));
   }
 
   private synchronized SlipsLogged log(LogSlips batch) {
@@ -64,7 +70,7 @@ class SlipIntakeTest {
                   if (given == null) {
                     place.completeExceptionally(new AssertionError(failure));
                   } else {
-                    place.complete(given);
+                    place.complete(given.get());
                   }
                 }))
         .isTrue();

@@ -5,12 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.seatkeeper.server.auth.HoldTokens;
+import io.seatkeeper.server.auth.SigningKey;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Makes codes, reads them, and forges them. */
 class TicketCodeTest {
-  private static final TicketKey KEY = key("a secret");
+  private static final SigningKey KEY = key("a secret");
   private static final TicketCode CODE =
       new TicketCode(
           TicketCode.eventNumber("gala"),
@@ -95,7 +96,7 @@ class TicketCodeTest {
         .isInstanceOf(IllegalArgumentException.class);
   }
 
-  private static TicketKey key(String secret) {
-    return TicketKey.of(new HoldTokens("main", secret.getBytes(UTF_8)));
+  private static SigningKey key(String secret) {
+    return SigningKey.ofTickets(new HoldTokens("main", secret.getBytes(UTF_8)));
   }
 }

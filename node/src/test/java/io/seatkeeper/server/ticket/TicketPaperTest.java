@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.auth.HoldTokens;
+import io.seatkeeper.server.auth.SigningKey;
 import io.seatkeeper.server.page.PageTexts;
 import io.seatkeeper.server.page.TicketWords;
 import io.seatkeeper.server.text.Letterhead;
@@ -20,8 +21,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Prints tickets and reads the paper. */
 class TicketPaperTest {
-  private static final TicketKey KEY =
-      TicketKey.of(new HoldTokens("main", "a secret".getBytes(UTF_8)));
+  private static final SigningKey KEY =
+      SigningKey.ofTickets(new HoldTokens("main", "a secret".getBytes(UTF_8)));
   private static final TicketShow SHOW =
       new TicketShow(
           "A tragedy",

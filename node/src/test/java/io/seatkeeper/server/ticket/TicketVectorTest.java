@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.auth.HoldTokens;
+import io.seatkeeper.server.auth.SigningKey;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** Holds codes to one that was printed: tickets and scanners of others rely on it for ever. */
 class TicketVectorTest {
   private JsonObject printed = new JsonObject();
-  private TicketKey key = key(new byte[1]);
+  private SigningKey key = key(new byte[1]);
 
   @BeforeEach
   void readIt() throws IOException {
@@ -53,7 +54,7 @@ class TicketVectorTest {
         printed.getLong("seconds"));
   }
 
-  private static TicketKey key(byte[] tokenSecret) {
-    return TicketKey.of(new HoldTokens("main", tokenSecret));
+  private static SigningKey key(byte[] tokenSecret) {
+    return SigningKey.ofTickets(new HoldTokens("main", tokenSecret));
   }
 }

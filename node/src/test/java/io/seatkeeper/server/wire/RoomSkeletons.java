@@ -19,6 +19,7 @@ final class RoomSkeletons {
 
   private final String entry;
   private final String slip;
+  private final String code;
 
   RoomSkeletons(TestServer server) {
     server.createEvent("queue");
@@ -31,6 +32,19 @@ final class RoomSkeletons {
         server.shard().read(view -> Objects.requireNonNull(view.eventByKey("queue")).event());
     server.shard().submit(Request.unkeyed(new MoveDoor(event, 1, 1000))).join();
     put(server, "waiting-room/door", "{\"paused\":true}");
+    server.createEvent("members");
+    server.send(
+        "PUT",
+        "/v1/events/members/waiting-room/registration",
+        server.secretKey(),
+        "{\"code\":true}",
+        Map.of());
+    code =
+        server
+            .post("/v1/events/members/waiting-room/codes", "{\"count\":1}")
+            .list("codes")
+            .getFirst()
+            .toString();
     entry =
         "{\"secret\":\"%s\",\"batch\":%d,\"leaf\":%d,\"path\":\"%s\"}"
             .formatted(
@@ -80,6 +94,30 @@ final class RoomSkeletons {
         event + "line",
         "{\"slip\":\"%s\",\"answers\":[1,2],\"again\":false}".formatted(slip),
         LineRequests.Join.class);
+    change.add(
+        "PUT",
+        event + "waiting-room/message",
+        "{\"text\":\"Soon\"}",
+        LineRequests.LineMessage.class);
+    change.add(
+        "POST",
+        event + "waiting-room/extensions",
+        "{\"millis\":1000}",
+        LineRequests.MoreTime.class);
+    change.add(
+        "POST", event + "waiting-room/calls", "{\"people\":1}", LineRequests.MorePeople.class);
+    change.add(
+        "POST", event + "waiting-room/codes", "{\"count\":1}", LineRequests.NewLineCodes.class);
+    change.add(
+        "PUT",
+        event + "waiting-room/registration",
+        "{\"mail\":false,\"smsUrl\":\"\",\"code\":false}",
+        LineRequests.RegistrationWays.class);
+    change.add(
+        "POST",
+        "/v1/events/members/line/registrations",
+        "{\"code\":\"%s\",\"language\":\"en\"}".formatted(code),
+        LineRequests.Registering.class);
     change.add("POST", event + "line/entries", entry, LineRequests.Entry.class);
   }
 }

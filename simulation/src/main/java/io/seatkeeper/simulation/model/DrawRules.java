@@ -47,7 +47,9 @@ final class DrawRules {
             && event.sale.state() == SaleState.SCHEDULED
             && shard.wallMillis < SaleRules.opening(event) - room.plan.drawBeforeMillis();
     if (postponed && room.draw().closed()) {
-      room.draws.removeIf(draw -> draw.people() == 0);
+      if (room.peopleBefore(room.draw().firstBatch()) == room.people()) {
+        room.draws.removeLast();
+      }
       if (room.draws.size() < 16) {
         room.draws.add(RoomDraw.openFrom(room.batches()));
       }

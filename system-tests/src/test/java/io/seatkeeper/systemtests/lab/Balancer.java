@@ -83,7 +83,7 @@ public final class Balancer implements AutoCloseable {
             daemon off;
             pid nginx.pid;
             error_log stderr;
-            events {}
+            events { worker_connections 4096; }
             http {
               %s
               client_body_temp_path client;
@@ -93,7 +93,7 @@ public final class Balancer implements AutoCloseable {
               scgi_temp_path scgi;
               upstream node {
                 server 127.0.0.1:%d;
-                keepalive 8;
+                keepalive 512;
                 keepalive_timeout %dms;
               }
               server {

@@ -13,6 +13,9 @@ import java.io.PrintWriter;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -38,10 +41,13 @@ import picocli.CommandLine.Spec;
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:the draw is right",
-      "1:something is wrong with it, or your own place is not in line",
+      "1:something is wrong with it, too little is proved, or your own place is not in line",
       "2:the node does not answer, the event has no draw yet, or the file is none"
     })
 public final class CheckDrawCommand implements Callable<Integer> {
+
+  private static final String WITNESS = "witness";
+
   @Parameters(
       index = "0",
       arity = "0..1",
@@ -60,6 +66,29 @@ public final class CheckDrawCommand implements Callable<Integer> {
 
   @ArgGroup(exclusive = false, multiplicity = "0..1")
   private @Nullable OwnPlace own;
+
+  @Option(
+      names = "--watch",
+      description = "Records the line until the draw has its seed, as a witness. Give --save, too.")
+  private boolean watch;
+
+  @Option(
+      names = "--witness",
+      paramLabel = "FILE",
+      description = "Compares the draw with what --watch has saved.")
+  private @Nullable Path witness;
+
+  @Option(
+      names = "--least-steps",
+      paramLabel = "STEPS",
+      description = "The work that you ask of a seed without a beacon (${DEFAULT-VALUE}).")
+  private long leastSteps = ChanceCheck.LEAST_STEPS;
+
+  @Option(
+      names = "--beacon-key",
+      paramLabel = "KEY",
+      description = "The public key of a beacon that you trust, besides quicknet.")
+  private List<String> beaconKeys = new ArrayList<>();
 
   @Option(
       names = "--save",
@@ -99,6 +128,11 @@ public final class CheckDrawCommand implements Callable<Integer> {
         required = true,
         description = "What proves it; empty when you were alone in it.")
     private String path = "";
+
+    @Option(
+        names = "--receipt",
+        description = "What the node has signed for it, as your page says.")
+    private @Nullable String receipt;
   }
 
   @Override
@@ -109,16 +143,23 @@ public final class CheckDrawCommand implements Callable<Integer> {
             ? null
             : new PublicDraw.Place(
                 hash("--slip", own.slip), own.batch, own.leaf, bytes("--path", own.path));
+    DrawCheck check =
+        new DrawCheck(new ChanceCheck(leastSteps, beaconKeys), kept, place, receipt());
     CommandLine commandLine = Objects.requireNonNull(spec).commandLine();
     PrintWriter output = commandLine.getOut();
     PrintWriter talk = json ? commandLine.getErr() : output;
     try {
-      JsonObject data = data();
+      JsonObject data = data(talk);
+      if (witness != null) {
+        data.put(WITNESS, witnessIn(witness));
+      }
       PublicDraw draw = PublicDraw.of(data);
       if (save != null) {
         write(save, data);
       }
-      DrawVerdict verdict = DrawCheck.check(draw, kept, place, talk::println);
+      DrawVerdict verdict =
+          check.check(
+              draw, data.getValue(WITNESS) instanceof JsonObject seen ? seen : null, talk::println);
       output.println(json ? verdict.json() : verdict.text());
       return verdict.ok() ? ExitCode.WELL : ExitCode.NOT_VERIFIED;
     } catch (DrawException e) {
@@ -126,15 +167,40 @@ public final class CheckDrawCommand implements Callable<Integer> {
     }
   }
 
-  private JsonObject data() throws DrawException, InterruptedException {
-    if (from != null && node == null) {
+  private @Nullable OwnReceipt receipt() {
+    if (own == null || own.receipt == null) {
+      return null;
+    }
+    OwnReceipt receipt = OwnReceipt.of(own.receipt);
+    if (receipt == null) {
+      throw wrong("--receipt is none: give it as your page shows it");
+    }
+    return receipt;
+  }
+
+  private static JsonObject witnessIn(Path file) throws DrawException {
+    if (read(file).getValue(WITNESS) instanceof JsonObject seen) {
+      return seen;
+    }
+    throw new DrawException(file + " has no witness: --watch with --save writes such a file.");
+  }
+
+  private JsonObject data(PrintWriter talk) throws DrawException, InterruptedException {
+    if (from != null && node == null && !watch) {
       return read(from);
     }
     if (from != null || node == null || event == null) {
       throw wrong("Say either NODE_URL and EVENT, or --from FILE.");
     }
     try (DrawReader reader = new DrawReader(node, event)) {
-      return reader.read();
+      JsonObject seen = watch ? new DrawWatch(reader, talk::println).watch(this::keep) : null;
+      return seen == null ? reader.read() : reader.read().put(WITNESS, seen);
+    }
+  }
+
+  private void keep(JsonObject seen) throws DrawException {
+    if (save != null) {
+      write(save, new JsonObject().put(WITNESS, seen));
     }
   }
 
@@ -150,7 +216,9 @@ public final class CheckDrawCommand implements Callable<Integer> {
 
   private static void write(Path file, JsonObject data) throws DrawException {
     try {
-      Files.writeString(file, data.encode(), UTF_8);
+      // Whoever stops a watch keeps a whole file.
+      Path next = Files.writeString(Path.of(file + ".new"), data.encode(), UTF_8);
+      Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException e) {
       throw new DrawException(file + " cannot be written: " + e, e);
     }

@@ -1,45 +1,99 @@
 package io.seatkeeper.testbed.draw;
 
 import io.seatkeeper.core.command.Bytes;
+import io.vertx.core.json.JsonObject;
 import java.util.Locale;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** All checks of a draw, one after the other. */
-final class DrawCheck {
-  private DrawCheck() {}
+/**
+ * All checks of a draw, one after the other.
+ *
+ * @param kept the line's hash that somebody's page has kept; null for none
+ * @param own somebody's own place; null for nobody's
+ * @param receipt for that place; null for none
+ */
+record DrawCheck(
+    ChanceCheck chance,
+    @Nullable Bytes kept,
+    PublicDraw.@Nullable Place own,
+    @Nullable OwnReceipt receipt) {
 
   /**
    * Checks a draw.
    *
-   * @param kept the line's hash that somebody's page has kept; null for none
-   * @param own somebody's own place; null for nobody's
+   * @param witness what somebody saw while people joined; null for nothing
    * @param progress is told how far it is, a line each
    * @throws DrawException when there is no seed yet
    */
-  static DrawVerdict check(
-      PublicDraw draw,
-      @Nullable Bytes kept,
-      PublicDraw.@Nullable Place own,
-      Consumer<String> progress)
+  DrawVerdict check(PublicDraw shown, @Nullable JsonObject witness, Consumer<String> progress)
       throws DrawException, InterruptedException {
-    boolean anybodyCame = draw.entries().stream().anyMatch(PublicDraw.Place.class::isInstance);
-    if (draw.drawnPeople() > 0 && draw.milestones() == null && !anybodyCame) {
+    boolean anybodyCame = shown.entries().stream().anyMatch(PublicDraw.Place.class::isInstance);
+    if (shown.draws().stream().anyMatch(PublicDraw.Draw::awaitsSeed) && !anybodyCame) {
       throw new DrawException("The seed is still being worked out. Check again in a moment.");
     }
     DrawVerdict verdict = new DrawVerdict();
-    new LineCheck(draw, verdict).check(kept, progress);
-    LinePlaces places = new LinePlaces(draw);
-    new EntryCheck(draw, places).check(verdict);
-    if (own != null) {
-      tell(places.position(own), places.people(), draw.called(), verdict);
+    checkDraws(shown, verdict, progress);
+    if (kept != null) {
+      compare(kept, shown, verdict);
     }
+    if (witness != null) {
+      new WitnessCheck(witness, shown, verdict).check();
+    }
+    LinePlaces places = new LinePlaces(shown);
+    new EntryCheck(shown, places).check(verdict);
+    if (own != null) {
+      tell(own, shown, places, verdict);
+    }
+    if (own != null && receipt != null) {
+      receipt.check(shown, own, verdict);
+    }
+    if (kept == null && witness == null) {
+      verdict.note(
+          "witness",
+          "Nobody here saw the line when it closed: one that was changed later, with everything"
+              + " worked out anew, looks right, too.");
+    }
+    verdict.note(
+        "people",
+        "No check can show that those who joined are real people, or that nobody was turned away.");
     return verdict;
   }
 
-  private static void tell(long position, long people, long called, DrawVerdict verdict) {
+  private void checkDraws(PublicDraw shown, DrawVerdict verdict, Consumer<String> progress)
+      throws InterruptedException {
+    int end = 0;
+    for (PublicDraw.Draw draw : shown.draws()) {
+      if (draw.firstBatch() < end) {
+        verdict.wrong(
+            "line",
+            "A draw begins with batch " + draw.firstBatch() + ", which is in the draw before it.");
+      }
+      end = draw.batches();
+      new LineCheck(shown, draw, verdict).check(progress);
+      chance.check(shown, draw, verdict);
+    }
+  }
+
+  private static void compare(Bytes kept, PublicDraw shown, DrawVerdict verdict) {
+    if (shown.draws().stream().anyMatch(draw -> draw.line().equals(kept))) {
+      verdict.right("kept", "The hash that you kept is the line's.");
+    } else {
+      verdict.wrong(
+          "kept",
+          "The hash that you kept is another one: people were added or taken out after you had got"
+              + " it.");
+    }
+  }
+
+  private static void tell(
+      PublicDraw.Place own, PublicDraw shown, LinePlaces places, DrawVerdict verdict) {
+    long position = places.position(own);
     if (position < 0) {
       verdict.wrong("own", "Your slip is not in line, or not where you say.");
+    } else if (!shown.isDecided(own.batch())) {
+      verdict.note(
+          "own", "Your slip is in line. A further draw is still open, and you may be in it.");
     } else {
       verdict.right(
           "own",
@@ -47,8 +101,8 @@ final class DrawCheck {
               Locale.ROOT,
               "Your place is %,d of %,d; %,d are called.",
               position + 1,
-              people,
-              called));
+              places.people(),
+              shown.called()));
     }
   }
 }

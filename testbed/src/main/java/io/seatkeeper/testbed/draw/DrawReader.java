@@ -69,7 +69,8 @@ final class DrawReader implements AutoCloseable {
     return all;
   }
 
-  private JsonObject get(String what) throws DrawException, InterruptedException {
+  /** One of the line's documents. */
+  JsonObject get(String what) throws DrawException, InterruptedException {
     String key = URLEncoder.encode(event, UTF_8).replace("+", "%20");
     try {
       HttpRequest request =

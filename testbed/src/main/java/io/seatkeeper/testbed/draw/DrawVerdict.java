@@ -4,10 +4,25 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /** What was checked of a draw, in that order. */
 final class DrawVerdict {
+
   private final List<Finding> findings = new ArrayList<>();
+
+  private enum Weight {
+    RIGHT("right  "),
+    NOTE("note   "),
+    WEAK("WEAK   "),
+    WRONG("WRONG  ");
+
+    private final String word;
+
+    Weight(String word) {
+      this.word = word;
+    }
+  }
 
   /**
    * One thing that was checked.
@@ -15,14 +30,29 @@ final class DrawVerdict {
    * @param check what it is about, a word
    * @param says what was found, for people
    */
-  record Finding(String check, boolean ok, String says) {}
+  private record Finding(String check, Weight weight, String says) {
+
+    boolean ok() {
+      return weight == Weight.RIGHT || weight == Weight.NOTE;
+    }
+  }
 
   void right(String check, String says) {
-    findings.add(new Finding(check, true, says));
+    findings.add(new Finding(check, Weight.RIGHT, says));
+  }
+
+  /** Says where the proof ends. */
+  void note(String check, String says) {
+    findings.add(new Finding(check, Weight.NOTE, says));
+  }
+
+  /** Nothing is wrong, but somebody could have chosen the outcome. */
+  void weak(String check, String says) {
+    findings.add(new Finding(check, Weight.WEAK, says));
   }
 
   void wrong(String check, String says) {
-    findings.add(new Finding(check, false, says));
+    findings.add(new Finding(check, Weight.WRONG, says));
   }
 
   boolean ok() {
@@ -32,11 +62,13 @@ final class DrawVerdict {
   /** A line for each. */
   String text() {
     StringBuilder text = new StringBuilder();
-    for (Finding finding : findings) {
-      text.append(finding.ok() ? "right  " : "WRONG  ").append(finding.says()).append('\n');
-    }
-    long wrong = findings.stream().filter(finding -> !finding.ok()).count();
-    return text.append(wrong == 0 ? "The draw is right." : "The draw is NOT RIGHT.").toString();
+    findings.forEach(finding -> text.append(finding.weight.word).append(finding.says).append('\n'));
+    boolean wrong = findings.stream().anyMatch(finding -> finding.weight == Weight.WRONG);
+    return text.append(
+            wrong
+                ? "The draw is NOT RIGHT."
+                : ok() ? "The draw is right." : "The draw is NOT PROVED.")
+        .toString();
   }
 
   String json() {
@@ -44,9 +76,10 @@ final class DrawVerdict {
     for (Finding finding : findings) {
       checks.add(
           new JsonObject()
-              .put("check", finding.check())
+              .put("check", finding.check)
               .put("ok", finding.ok())
-              .put("says", finding.says()));
+              .put("weight", finding.weight.name().toLowerCase(Locale.ROOT))
+              .put("says", finding.says));
     }
     return new JsonObject().put("ok", ok()).put("checks", checks).encode();
   }

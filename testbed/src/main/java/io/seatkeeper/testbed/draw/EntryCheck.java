@@ -74,7 +74,7 @@ final class EntryCheck {
 
   /** Whose time inside is over may stand behind everybody once more. */
   private boolean hasJoinedAgain(int before, int batch) {
-    return batch > before && batch >= draw.drawnBatches();
+    return batch > before && draw.drawOf(batch) == null;
   }
 
   private void check(int number, long position) {

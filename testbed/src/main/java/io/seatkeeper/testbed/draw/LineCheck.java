@@ -3,17 +3,19 @@ package io.seatkeeper.testbed.draw;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.room.DrawHashes;
 import io.seatkeeper.core.room.SeedChain;
+import io.seatkeeper.core.state.SlipBatch;
 import java.util.Locale;
 import java.util.SortedSet;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** Checks who is in a draw, and that its seed was made from nothing else. */
 final class LineCheck {
-  private final PublicDraw draw;
+  private final PublicDraw shown;
+  private final PublicDraw.Draw draw;
   private final DrawVerdict verdict;
 
-  LineCheck(PublicDraw draw, DrawVerdict verdict) {
+  LineCheck(PublicDraw shown, PublicDraw.Draw draw, DrawVerdict verdict) {
+    this.shown = shown;
     this.draw = draw;
     this.verdict = verdict;
   }
@@ -21,28 +23,24 @@ final class LineCheck {
   /**
    * Checks.
    *
-   * @param kept the line's hash that somebody's page has kept; null for none
    * @param progress is told how far it is, a line each
    */
-  void check(@Nullable Bytes kept, Consumer<String> progress) throws InterruptedException {
-    if (draw.batches().size() < draw.drawnBatches()) {
+  void check(Consumer<String> progress) throws InterruptedException {
+    if (shown.batches().size() < draw.batches() || draw.batches() < draw.firstBatch()) {
       verdict.wrong("line", "The node does not show all batches of the draw.");
     } else {
       checkLine();
       checkPeople();
-    }
-    if (kept != null) {
-      compare(kept);
     }
     checkSeed(progress);
   }
 
   private void checkLine() {
     DrawHashes hashes = new DrawHashes();
-    byte[] line = hashes.line(draw.event(), draw.puzzle().toArray());
+    byte[] line = hashes.line(shown.event(), shown.puzzle().toArray());
     long added = 0;
     boolean wasRight = isLine(line);
-    for (PublicDraw.Batch batch : draw.batches().subList(0, draw.drawnBatches())) {
+    for (SlipBatch batch : shown.batches().subList(0, draw.batches())) {
       line = hashes.line(line, batch.root().toArray(), batch.people());
       added = wasRight ? added + batch.people() : 0;
       wasRight |= isLine(line);
@@ -57,8 +55,8 @@ final class LineCheck {
           String.format(
               Locale.ROOT,
               "%,d people in %,d batches give the line's hash: %s",
-              draw.drawnPeople(),
-              draw.drawnBatches(),
+              draw.people(),
+              draw.batches() - draw.firstBatch(),
               draw.line()));
     } else {
       verdict.wrong(
@@ -70,49 +68,38 @@ final class LineCheck {
 
   private void checkPeople() {
     long people = 0;
-    for (PublicDraw.Batch batch : draw.batches().subList(0, draw.drawnBatches())) {
+    for (SlipBatch batch : shown.batches().subList(draw.firstBatch(), draw.batches())) {
       people += batch.people();
     }
-    if (people != draw.drawnPeople()) {
+    if (people != draw.people()) {
       verdict.wrong(
           "people",
           String.format(
               Locale.ROOT,
               "Places were drawn for %,d people, but %,d are in the draw.",
-              draw.drawnPeople(),
+              draw.people(),
               people));
-    }
-  }
-
-  private void compare(Bytes kept) {
-    if (kept.equals(draw.line())) {
-      verdict.right("kept", "The hash that you kept is the line's.");
-    } else {
-      verdict.wrong(
-          "kept",
-          "The hash that you kept is another one: people were added or taken out after you had"
-              + " got it.");
     }
   }
 
   private void checkSeed(Consumer<String> progress) throws InterruptedException {
     Bytes milestones = draw.milestones();
-    if (milestones == null) {
-      if (draw.drawnPeople() > 0) {
+    if (milestones.length() == 0) {
+      if (draw.people() > 0) {
         verdict.wrong("seed", "People were let in before there was a seed.");
       }
       return;
     }
     SeedCheck.Found found =
-        SeedCheck.check(draw.line().toArray(), draw.chainSteps(), milestones.toArray(), progress);
+        SeedCheck.check(draw.start(), shown.chainSteps(), milestones.toArray(), progress);
     if (found.wrong().isEmpty()) {
       verdict.right(
           "seed",
           String.format(
               Locale.ROOT,
-              "The seed is the line's hash after %,d steps, for which one core here needs %.1f s:"
-                  + " %s",
-              draw.chainSteps(),
+              "The seed follows from the line's hash in %,d steps, for which one core here needs"
+                  + " %.1f s: %s",
+              shown.chainSteps(),
               found.seconds(),
               Bytes.copyOf(SeedChain.seed(milestones.toArray()))));
     } else {

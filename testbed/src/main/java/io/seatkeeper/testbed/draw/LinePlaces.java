@@ -3,6 +3,7 @@ package io.seatkeeper.testbed.draw;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.room.DrawHashes;
 import io.seatkeeper.core.room.SeedChain;
+import io.seatkeeper.core.state.SlipBatch;
 
 /** Where people stand in a line, worked out from their slips. */
 final class LinePlaces {
@@ -14,7 +15,6 @@ final class LinePlaces {
 
   private final PublicDraw draw;
   private final long[] before;
-  private final byte[] seed;
   private final DrawHashes hashes = new DrawHashes();
 
   LinePlaces(PublicDraw draw) {
@@ -23,9 +23,6 @@ final class LinePlaces {
     for (int batch = 0; batch < draw.batches().size(); batch++) {
       before[batch + 1] = before[batch] + draw.batches().get(batch).people();
     }
-    Bytes milestones = draw.milestones();
-    this.seed =
-        milestones == null ? new byte[DrawHashes.BYTES] : SeedChain.seed(milestones.toArray());
   }
 
   /** How many people have joined. */
@@ -38,7 +35,7 @@ final class LinePlaces {
     if (place.batch() < 0 || place.batch() >= draw.batches().size()) {
       return NOWHERE;
     }
-    PublicDraw.Batch batch = draw.batches().get(place.batch());
+    SlipBatch batch = draw.batches().get(place.batch());
     if (place.leaf() < 0 || place.leaf() >= batch.people()) {
       return NOWHERE;
     }
@@ -47,8 +44,14 @@ final class LinePlaces {
     if (root == null || !batch.root().equals(Bytes.copyOf(root))) {
       return OF_ANOTHER;
     }
-    return place.batch() < draw.drawnBatches()
-        ? hashes.position(seed, slip, draw.drawnPeople())
-        : before[place.batch()] + place.leaf();
+    PublicDraw.Draw its = draw.drawOf(place.batch());
+    if (its == null) {
+      return before[place.batch()] + place.leaf();
+    }
+    byte[] seed =
+        its.milestones().length() == 0
+            ? new byte[DrawHashes.BYTES]
+            : SeedChain.seed(its.milestones().toArray());
+    return before[its.firstBatch()] + hashes.position(seed, slip, its.people());
   }
 }

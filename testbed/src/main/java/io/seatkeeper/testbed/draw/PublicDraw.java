@@ -1,43 +1,88 @@
 package io.seatkeeper.testbed.draw;
 
+import static io.seatkeeper.testbed.draw.DrawFields.bytes;
+import static io.seatkeeper.testbed.draw.DrawFields.hash;
+import static io.seatkeeper.testbed.draw.DrawFields.items;
+import static io.seatkeeper.testbed.draw.DrawFields.millis;
+import static io.seatkeeper.testbed.draw.DrawFields.number;
+import static io.seatkeeper.testbed.draw.DrawFields.object;
+import static io.seatkeeper.testbed.draw.DrawFields.text;
+
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.engine.Limits;
 import io.seatkeeper.core.room.DrawHashes;
 import io.seatkeeper.core.room.SeedChain;
+import io.seatkeeper.core.state.SlipBatch;
+import io.seatkeeper.server.room.BatchReceipt;
+import io.seatkeeper.server.room.Beacon;
 import io.vertx.core.json.DecodeException;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.util.ArrayList;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.spec.X509EncodedKeySpec;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that everybody may know of a draw that has closed.
+ * All that everybody may know of a line whose first draw has closed.
  *
- * @param drawnBatches how many batches are in the draw; people of later ones stand behind
- * @param drawnPeople how many people the node says are in it
- * @param line the hash of all who are in it
- * @param milestones from that hash to the seed; null while they are worked out, or for nobody
+ * @param key checks receipts; empty where a node of an earlier release has answered
+ * @param draws those that have closed, in their order
+ * @param open whether a further one is still to close
  * @param entries who was let in, in that order
  */
 record PublicDraw(
     String event,
     Bytes puzzle,
     long chainSteps,
-    int drawnBatches,
-    long drawnPeople,
-    Bytes line,
-    @Nullable Bytes milestones,
+    Bytes key,
+    List<Draw> draws,
+    boolean open,
     long called,
-    List<Batch> batches,
+    List<SlipBatch> batches,
     List<Entry> entries) {
+
+  private static final long LAST_GENESIS_SECONDS = 10_000_000_000L;
+
   PublicDraw {
+    draws = List.copyOf(draws);
     batches = List.copyOf(batches);
     entries = List.copyOf(entries);
   }
 
-  /** People who joined together. */
-  record Batch(Bytes root, int people) {}
+  /**
+   * One draw.
+   *
+   * @param batches how many batches had joined when it closed
+   * @param people how many the node says are in it
+   * @param milestones the way to the seed; empty while it is worked out, or for nobody
+   */
+  record Draw(
+      int firstBatch,
+      int batches,
+      long people,
+      Bytes line,
+      Bytes milestones,
+      long closedAtMillis,
+      @Nullable Mixed mixed) {
+
+    boolean awaitsSeed() {
+      return people > 0 && milestones.length() == 0;
+    }
+
+    /** Where the way to the seed begins. */
+    byte[] start() {
+      return SeedChain.start(line.toArray(), mixed == null ? new byte[0] : mixed.value().toArray());
+    }
+  }
+
+  /**
+   * What a beacon is to add.
+   *
+   * @param value empty where it has not
+   */
+  record Mixed(Beacon beacon, long round, Bytes value) {}
 
   /** Somebody who was let in. */
   sealed interface Entry {}
@@ -48,6 +93,32 @@ record PublicDraw(
   /** A slip, and where it says it is in line. */
   record Place(Bytes slip, int batch, int leaf, Bytes path) implements Entry {}
 
+  /** The draw that a batch is in; null where its people stand in order of coming. */
+  @Nullable Draw drawOf(int batch) {
+    return draws.stream()
+        .filter(draw -> draw.firstBatch <= batch && batch < draw.batches)
+        .findFirst()
+        .orElse(null);
+  }
+
+  /**
+   * Whether a batch is not in a further draw that is still open; once people are called, none is.
+   */
+  boolean isDecided(int batch) {
+    return !open || called > 0 || batch < draws.getLast().batches;
+  }
+
+  /** Whether the published key has signed a receipt. */
+  boolean hasSigned(BatchReceipt receipt, Bytes signature) {
+    try {
+      return receipt.isSigned(
+          KeyFactory.getInstance("EC").generatePublic(new X509EncodedKeySpec(key.toArray())),
+          signature);
+    } catch (GeneralSecurityException _) {
+      return false;
+    }
+  }
+
   /**
    * Reads what a node has answered.
    *
@@ -57,87 +128,69 @@ record PublicDraw(
    */
   static PublicDraw of(JsonObject data) throws DrawException {
     try {
-      JsonObject draw = object(data.getJsonObject("draw"), "draw");
-      if (draw.getValue("line") == null) {
-        throw new DrawException("The draw has not closed. Check it when the sale has opened.");
+      JsonObject shown = object(data, "draw");
+      if (shown.getValue("line") == null) {
+        throw new DrawException(
+            "The draw has not closed. Check it when the sale has opened, or be its witness with"
+                + " --watch.");
       }
-      String milestones = draw.getString("milestones");
       return new PublicDraw(
           text(data, "event"),
-          HashText.bytes(text(draw, "puzzle"), DrawHashes.SECRET_BYTES),
-          number(draw, "chainSteps", Limits.CHAIN_STEPS),
-          (int) number(draw, "drawnBatches", Integer.MAX_VALUE),
-          number(draw, "drawnPeople", Long.MAX_VALUE),
-          HashText.bytes(text(draw, "line"), DrawHashes.BYTES),
-          milestones == null
-              ? null
-              : HashText.bytes(milestones, SeedChain.MILESTONES * DrawHashes.BYTES),
-          number(draw, "called", Long.MAX_VALUE),
-          batches(data),
-          entries(data));
+          HashText.bytes(text(shown, "puzzle"), DrawHashes.SECRET_BYTES),
+          number(shown, "chainSteps", Limits.CHAIN_STEPS),
+          bytes(shown, "key"),
+          draws(shown),
+          shown.getBoolean("open", false),
+          number(shown, "called", Long.MAX_VALUE),
+          DrawFields.batches(data, "batches"),
+          items(data, "entries").stream().map(PublicDraw::entry).toList());
     } catch (ClassCastException | IllegalArgumentException | DecodeException e) {
       throw new DrawException("This is no draw of a waiting room: " + e.getMessage(), e);
     }
   }
 
-  private static List<Batch> batches(JsonObject data) {
-    List<Batch> batches = new ArrayList<>();
-    for (JsonObject batch : items(data, "batches")) {
-      batches.add(
-          new Batch(
-              HashText.bytes(text(batch, "root"), DrawHashes.BYTES),
-              (int) number(batch, "people", Limits.SLIPS_PER_BATCH)));
-    }
-    return batches;
+  /** The draws that have closed, by a node's answer. */
+  static List<Draw> draws(JsonObject shown) {
+    List<JsonObject> later = shown.getValue("later") == null ? List.of() : items(shown, "later");
+    return shown.getValue("line") == null
+        ? List.of()
+        : Stream.concat(Stream.of(shown), later.stream()).map(PublicDraw::draw).toList();
   }
 
-  private static List<Entry> entries(JsonObject data) {
-    List<Entry> entries = new ArrayList<>();
-    for (JsonObject entry : items(data, "entries")) {
-      entries.add(
-          entry.getBoolean("guest", false)
-              ? new Guest()
-              : new Place(
-                  HashText.bytes(text(entry, "slip"), DrawHashes.BYTES),
-                  (int) number(entry, "batch", Integer.MAX_VALUE),
-                  (int) number(entry, "leaf", Integer.MAX_VALUE),
-                  HashText.bytes(text(entry, "path"))));
-    }
-    return entries;
+  private static Draw draw(JsonObject draw) {
+    return new Draw(
+        draw.getValue("firstBatch") == null
+            ? 0
+            : (int) number(draw, "firstBatch", Integer.MAX_VALUE),
+        (int) number(draw, "drawnBatches", Integer.MAX_VALUE),
+        number(draw, "drawnPeople", Long.MAX_VALUE),
+        hash(draw, "line"),
+        draw.getValue("milestones") == null
+            ? Bytes.EMPTY
+            : HashText.bytes(text(draw, "milestones"), SeedChain.MILESTONES * DrawHashes.BYTES),
+        draw.getValue("closedAtMillis") == null ? 0 : millis(draw, "closedAtMillis"),
+        draw.getValue("mixed") == null ? null : mixed(object(draw, "mixed")));
   }
 
-  private static List<JsonObject> items(JsonObject data, String field) {
-    JsonArray items = data.getJsonArray(field);
-    if (items == null) {
-      throw new IllegalArgumentException("it has no " + field);
-    }
-    List<JsonObject> objects = new ArrayList<>();
-    for (int at = 0; at < items.size(); at++) {
-      objects.add(object(items.getJsonObject(at), field));
-    }
-    return objects;
+  private static Mixed mixed(JsonObject mixed) {
+    JsonObject beacon = object(mixed, "beacon");
+    return new Mixed(
+        new Beacon(
+            text(beacon, "url"),
+            text(beacon, "publicKey"),
+            number(beacon, "genesisSeconds", LAST_GENESIS_SECONDS),
+            (int) Math.max(1, number(beacon, "periodSeconds", Short.MAX_VALUE))),
+        number(mixed, "round", Long.MAX_VALUE),
+        bytes(mixed, "value"));
   }
 
-  private static JsonObject object(@Nullable JsonObject value, String field) {
-    if (value == null) {
-      throw new IllegalArgumentException("it has no " + field);
-    }
-    return value;
-  }
-
-  private static String text(JsonObject from, String field) {
-    String value = from.getString(field);
-    if (value == null) {
-      throw new IllegalArgumentException("it has no " + field);
-    }
-    return value;
-  }
-
-  private static long number(JsonObject from, String field, long most) {
-    Long value = from.getLong(field);
-    if (value == null || value < 0 || value > most) {
-      throw new IllegalArgumentException(field + " is " + value);
-    }
-    return value;
+  private static Entry entry(JsonObject entry) {
+    return entry.getBoolean("guest", false)
+        ? new Guest()
+        : new Place(
+            hash(entry, "slip"),
+            (int) number(entry, "batch", Integer.MAX_VALUE),
+            (int) number(entry, "leaf", Integer.MAX_VALUE),
+            HashText.bytes(text(entry, "path")));
   }
 }

@@ -40,6 +40,7 @@ final class Night {
   private final Service service;
   private final Visitors visitors;
   private final Arrivals arrivals;
+  private final Traffic traffic = new Traffic();
   private final List<String> faults = new ArrayList<>();
   private Doors doors = new Doors();
   private long awayMillis;
@@ -54,7 +55,8 @@ final class Night {
    * @param answersPerSecond what the cluster can serve of those inside
    * @param nodes how many nodes take people into the line
    */
-  record Options(int people, int seats, int answersPerSecond, int nodes, long seed) {}
+  record Options(
+      int people, int seats, int answersPerSecond, int nodes, long seed, Machines machines) {}
 
   Night(Options options, Consumer<String> progress) {
     this.options = options;
@@ -72,6 +74,10 @@ final class Night {
     long now = 0;
     while (house.show().counts().booked() < options.seats() && now < LONGEST_MILLIS) {
       now += TICK_MILLIS;
+      if (now % 1000 == 0) {
+        traffic.pass(
+            arrivals.until(now), line.people(), visitors.payments(), house.room().isDrawn());
+      }
       if (now % KILL_EVERY_MILLIS == 0) {
         kill(now);
       }
@@ -109,6 +115,8 @@ final class Night {
         service.answered(),
         service.quantileMillis(500),
         service.quantileMillis(990),
+        visitors.payments() - visitors.bought(),
+        new TrafficReport(traffic.seconds(), traffic.gaveUp(), options.machines(), options.nodes()),
         faults);
   }
 

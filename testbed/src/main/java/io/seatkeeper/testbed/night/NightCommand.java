@@ -15,7 +15,10 @@ import picocli.CommandLine.Option;
       "Simulates the night of a big on-sale in memory: people join a waiting room for an hour, are"
           + " drawn, called and let in, and buy until the house is sold out.",
       "A fifth of them leave. The leader dies every two minutes, and voters' clocks are wrong. The"
-          + " engine and what moves the door are those of a node. The last line is JSON."
+          + " engine and what moves the door are those of a node.",
+      "Pages look at the line as the real one does; a quarter of the people have a second device."
+          + " It says which machine would break first, with and without a CDN; the night itself"
+          + " goes on as if none did. The last line is JSON."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
@@ -49,6 +52,36 @@ public final class NightCommand implements Callable<Integer> {
       description = "How many nodes people join at (default: ${DEFAULT-VALUE}).")
   private int nodes;
 
+  @Option(
+      names = "--looks",
+      paramLabel = "PER-SECOND",
+      description = "Looks that one node answers; see bench line (default: ${DEFAULT-VALUE}).")
+  private int looks = Machines.USUAL.looks();
+
+  @Option(
+      names = "--joins",
+      paramLabel = "PER-SECOND",
+      description = "People who join at one node (default: ${DEFAULT-VALUE}).")
+  private int joins = Machines.USUAL.joins();
+
+  @Option(
+      names = "--handshakes",
+      paramLabel = "PER-SECOND",
+      description = "TLS handshakes of one node (default: ${DEFAULT-VALUE}, assumed).")
+  private int handshakes = Machines.USUAL.handshakes();
+
+  @Option(
+      names = "--gigabits",
+      paramLabel = "PER-SECOND",
+      description = "What one node's network sends (default: ${DEFAULT-VALUE}).")
+  private int gigabits = Machines.USUAL.gigabits();
+
+  @Option(
+      names = "--payments",
+      paramLabel = "PER-SECOND",
+      description = "Payments that the provider takes (default: ${DEFAULT-VALUE}).")
+  private int payments = Machines.USUAL.payments();
+
   @Option(names = "--seed", defaultValue = "1", description = "The same seed is the same night.")
   private long seed;
 
@@ -58,8 +91,15 @@ public final class NightCommand implements Callable<Integer> {
     NumberBounds.check("--seats", seats, 50, 200_000);
     NumberBounds.check("--answers", answers, 1, 1_000_000);
     NumberBounds.check("--nodes", nodes, 1, 100);
+    NumberBounds.check("--looks", looks, 1, 100_000_000);
+    NumberBounds.check("--joins", joins, 1, 100_000_000);
+    NumberBounds.check("--handshakes", handshakes, 1, 100_000_000);
+    NumberBounds.check("--gigabits", gigabits, 1, 10_000);
+    NumberBounds.check("--payments", payments, 1, 1_000_000);
+    Machines machines = new Machines(looks, joins, handshakes, gigabits, payments);
     Night night =
-        new Night(new Night.Options(people, seats, answers, nodes, seed), System.out::println);
+        new Night(
+            new Night.Options(people, seats, answers, nodes, seed, machines), System.out::println);
     NightReport report = night.run();
     System.out.println(report.text());
     System.out.println(report.json());

@@ -14,6 +14,7 @@ import java.util.Locale;
  * @param heldBack how often somebody who was called had to ask again
  * @param unsold seats that were not sold
  * @param soldOutMillis after the doors opened
+ * @param declined payments whose card was declined
  * @param faults what should not have happened
  */
 record NightReport(
@@ -32,6 +33,8 @@ record NightReport(
     long answers,
     long medianMillis,
     long slowMillis,
+    long declined,
+    TrafficReport traffic,
     List<String> faults) {
 
   /** Whether the house sold out, nobody overtook anybody, and holds were quick. */
@@ -46,7 +49,7 @@ record NightReport(
             Locale.ROOT,
             """
             %,d people joined, at most %,d in a quarter of a second: %,d entries of the log
-            %,d were called, %,d came in, %,d bought; %,d times somebody had to ask again
+            %,d were called, %,d came in, %,d bought, %,d cards were declined; %,d times somebody had to ask again
             %s %d:%02d minutes after the doors opened, with %d leaders lost
             those inside waited %d ms for an answer, 99 of 100 at most %d ms (goal: %d)
             """,
@@ -56,6 +59,7 @@ record NightReport(
             called,
             letIn,
             bought,
+            declined,
             heldBack,
             unsold == 0 ? "sold out" : unsold + " seats unsold",
             soldOutMillis / 60_000,
@@ -64,6 +68,7 @@ record NightReport(
             medianMillis,
             slowMillis,
             Service.GOAL_MILLIS));
+    text.append(traffic.text());
     faults.stream().limit(10).forEach(fault -> text.append("WRONG: ").append(fault).append('\n'));
     return text.append(ok() ? "Nobody overtook anybody." : "Not as it should be.").toString();
   }
@@ -82,6 +87,8 @@ record NightReport(
         .put("soldOutMillis", soldOutMillis)
         .put("medianMillis", medianMillis)
         .put("slowMillis", slowMillis)
+        .put("declined", declined)
+        .put("traffic", traffic.json())
         .put("faults", faults.size())
         .encode();
   }

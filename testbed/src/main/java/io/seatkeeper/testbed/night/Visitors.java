@@ -3,6 +3,7 @@ package io.seatkeeper.testbed.night;
 import io.seatkeeper.core.command.Caller;
 import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.OrderCommand;
 import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.RoomCommand.Enter;
@@ -17,12 +18,13 @@ import java.util.SplittableRandom;
 
 /**
  * Those who were called: most come at once, some late, some never. Inside they choose, think, buy
- * or give back, and wait for each answer as long as it takes.
+ * or give back, try another card, and wait for each answer as long as it takes.
  */
 final class Visitors {
   private static final int NEVER_PERCENT = 20;
   private static final int ASLEEP_PERCENT = 5;
   private static final int GIVES_BACK_PERCENT = 15;
+  private static final int DECLINED_PERCENT = 8;
   private static final int TRIES = 20;
   private static final long PAY_MILLIS = 300_000;
 
@@ -36,6 +38,7 @@ final class Visitors {
   private long letIn;
   private long heldBack;
   private long bought;
+  private long payments;
 
   Visitors(NightHouse house, PeopleInLine line, Service service, long seed) {
     this.house = house;
@@ -152,7 +155,7 @@ final class Visitors {
       house.apply(new Command.EndToken(lease(step.token())));
       return;
     }
-    String order = "o" + step.token();
+    String order = "o" + step.token() + "-" + step.tries();
     Outcome opened =
         house.apply(
             new OpenOrder(
@@ -163,6 +166,17 @@ final class Visitors {
                 house.logMillis() + PAY_MILLIS,
                 order,
                 new Caller.Buyer("")));
+    payments++;
+    if (random.nextInt(100) < DECLINED_PERCENT) {
+      house.apply(new OrderCommand.FailOrder(house.event(), order));
+      add(
+          step.millis() + random.nextInt(15_000, 45_000),
+          Kind.DECIDE,
+          step.person(),
+          step.token(),
+          step.tries() + 1);
+      return;
+    }
     Outcome confirmed = house.apply(new ConfirmOrder(house.event(), order, ""));
     if (confirmed instanceof Outcome.Done) {
       bought++;
@@ -187,6 +201,11 @@ final class Visitors {
   /** How often somebody who was called had to ask again, because the room was full. */
   long heldBack() {
     return heldBack;
+  }
+
+  /** How often somebody tried to pay. */
+  long payments() {
+    return payments;
   }
 
   long bought() {

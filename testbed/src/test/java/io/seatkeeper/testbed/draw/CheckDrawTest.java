@@ -31,6 +31,9 @@ class CheckDrawTest {
   private static final Base64.Encoder TEXT = Base64.getUrlEncoder().withoutPadding();
   private static final byte[] ANOTHER = new byte[DrawHashes.BYTES];
 
+  /** This draw closes a moment before its sale. */
+  private static final String LITTLE_WORK = "--least-steps=1";
+
   @TempDir static Path folder;
 
   private static DrawnEvent drawn;
@@ -44,7 +47,8 @@ class CheckDrawTest {
     drawn = new DrawnEvent(folder.resolve("node"));
     Path file = folder.resolve("saved.json");
     StringWriter said = new StringWriter();
-    int code = run(said, drawn.url().toString(), DrawnEvent.EVENT, "--save", file.toString());
+    int code =
+        run(said, drawn.url().toString(), DrawnEvent.EVENT, LITTLE_WORK, "--save", file.toString());
     assertThat(code).as(said.toString()).isEqualTo(ExitCode.WELL);
     saved = Files.readString(file, UTF_8);
   }
@@ -59,7 +63,7 @@ class CheckDrawTest {
     data = new JsonObject(saved);
   }
 
-  private static int run(StringWriter said, String... arguments) {
+  static int run(StringWriter said, String... arguments) {
     PrintWriter writer = new PrintWriter(said, true);
     return new CommandLine(new CheckDrawCommand())
         .setOut(writer)
@@ -76,7 +80,7 @@ class CheckDrawTest {
   private int check(String... more) throws IOException {
     Path file = Files.createTempFile(folder, "draw", ".json");
     Files.writeString(file, data.encode(), UTF_8);
-    List<String> arguments = new ArrayList<>(List.of("--from", file.toString()));
+    List<String> arguments = new ArrayList<>(List.of(LITTLE_WORK, "--from", file.toString()));
     arguments.addAll(List.of(more));
     return run(said, arguments.toArray(String[]::new));
   }

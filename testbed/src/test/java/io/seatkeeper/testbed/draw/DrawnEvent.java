@@ -6,6 +6,7 @@ import io.seatkeeper.core.room.DrawHashes;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.testsupport.Until;
+import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,7 +15,9 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** A real node with an event whose line was drawn: seven people in it, one behind, one guest. */
 final class DrawnEvent implements AutoCloseable {
@@ -33,23 +36,55 @@ final class DrawnEvent implements AutoCloseable {
     String path() {
       return place.json("path").toString();
     }
+
+    /** What the line's page tells its visitor to give to the check. */
+    List<String> arguments() {
+      JsonObject receipt = new JsonObject(place.body()).getJsonObject("receipt");
+      String kind = Boolean.TRUE.equals(place.json("late")) ? "late" : "drawn";
+      return List.of(
+          "--slip=" + slip,
+          "--batch=" + place.number("batch"),
+          "--leaf=" + place.number("leaf"),
+          "--path=" + path(),
+          "--receipt=%s.%s.%s.%s"
+              .formatted(
+                  receipt.getValue("people"),
+                  receipt.getValue("atMillis"),
+                  kind,
+                  receipt.getValue("signature")));
+    }
   }
 
   DrawnEvent(Path folder) {
+    this(folder, "", _ -> {});
+  }
+
+  /**
+   * The same with more.
+   *
+   * @param room further fields of its waiting room, each after a comma
+   * @param beforeJoining is given the node's address
+   */
+  DrawnEvent(Path folder, String room, Consumer<URI> beforeJoining) {
     server = TestServer.start(folder);
     server.createEvent("house-is-there");
     server.post("/v1/events", "{\"key\":\"" + EVENT + "\",\"chart\":\"house\",\"draft\":true}");
     put(
         "/waiting-room",
-        "{\"on\":true,\"opensBeforeMillis\":7200000,\"drawBeforeMillis\":400,\"puzzleBits\":0}");
+        "{\"on\":true,\"opensBeforeMillis\":7200000,\"drawBeforeMillis\":400,\"puzzleBits\":0"
+            + room
+            + "}");
     put("/sale/schedule", "{\"onSaleAt\":\"%s\"}".formatted(Instant.now().plusSeconds(3600)));
-    people =
-        IntStream.range(0, PEOPLE)
+    beforeJoining.accept(url());
+    Kept first = join(0);
+    List<Kept> others =
+        IntStream.range(1, PEOPLE)
             .mapToObj(number -> CompletableFuture.supplyAsync(() -> join(number)))
             .toList()
             .stream()
             .map(CompletableFuture::join)
             .toList();
+    people = Stream.concat(Stream.of(first), others.stream()).toList();
     put("/sale/state", "{\"state\":\"on-sale\"}");
     late = join(PEOPLE);
     people.forEach(this::enter);
@@ -61,7 +96,7 @@ final class DrawnEvent implements AutoCloseable {
     return URI.create("http://127.0.0.1:" + server.port());
   }
 
-  /** Somebody in the draw. */
+  /** Somebody in the draw, who joined first and alone. */
   Kept somebody() {
     return people.getFirst();
   }

@@ -1,7 +1,11 @@
 package io.seatkeeper.testbed.night;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -10,10 +14,37 @@ class NightTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
   void shouldSellOutWithoutLettingAnybodyOvertake(long seed) {
-    NightReport report = new Night(new Night.Options(50_000, 2000, 1000, 3, seed), _ -> {}).run();
+    NightReport report =
+        new Night(new Night.Options(50_000, 2000, 1000, 3, seed, Machines.USUAL), _ -> {}).run();
 
     assertThat(report.faults()).isEmpty();
     assertThat(report.ok()).as(report.text()).isTrue();
     assertThat(report.kills()).isPositive();
+    assertThat(report.declined()).isPositive();
+  }
+
+  @Test
+  void shouldCountALookOfEachDeviceEveryTenOrTwentySeconds() {
+    Traffic traffic = new Traffic();
+
+    IntStream.range(0, 600).forEach(_ -> traffic.pass(80_000, 80_000, 0, false));
+
+    // 100,000 devices, half of them hidden; a twentieth load the page again each minute.
+    assertThat(traffic.seconds().getLast().looks())
+        .isCloseTo(5000 + 2500 + 83, withinPercentage(1));
+  }
+
+  @Test
+  void shouldNameTheMachineThatBreaksFirst() {
+    List<Traffic.Second> seconds =
+        List.of(
+            new Traffic.Second(0, 1000, 10, 0),
+            new Traffic.Second(0, 130_000, 10, 0),
+            new Traffic.Second(0, 0, 0, 26));
+    TrafficReport report =
+        new TrafficReport(seconds, 0, new Machines(200_000, 1000, 1000, 1, 25), 1);
+
+    assertThat(report.json().getString("breaksFirst")).isEqualTo("the nodes' network");
+    assertThat(report.json().getString("breaksFirstBehindCdn")).isEqualTo("the payment provider");
   }
 }

@@ -13,21 +13,26 @@ import io.seatkeeper.core.command.Command.RemovePaper;
 import io.seatkeeper.core.command.Command.StorePaper;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Outcome.PaperStored;
+import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.PaperView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.problem.ProblemException;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A workspace's papers of one kind, each a record under a name. */
 public final class PaperFolder<T extends Record> implements EventPapers {
   private static final Logger LOG = LoggerFactory.getLogger(PaperFolder.class);
+
+  private static final int MOST_TRIES = 10;
 
   private final Shard catalogue;
   private final Sender sender;
@@ -165,6 +170,29 @@ public final class PaperFolder<T extends Record> implements EventPapers {
             Request.unkeyed(new StorePaper(workspace, folder + name, revision, bytes)));
     stores.incrementAndGet();
     return reply;
+  }
+
+  /** A record that was stored, with the log's answer. */
+  public record Changed<T>(T record, Reply reply) {}
+
+  /**
+   * Changes a record, again if somebody else has just done so.
+   *
+   * @throws ProblemException when it is refused
+   */
+  public Changed<T> change(String workspace, String name, UnaryOperator<T> change)
+      throws InterruptedException {
+    for (int attempt = 1; ; attempt++) {
+      Kept<T> kept = of(workspace, name);
+      T record = change.apply(kept.record);
+      try {
+        return new Changed<>(record, store(workspace, name, kept.revision, record));
+      } catch (ProblemException refused) {
+        if (attempt == MOST_TRIES || !refused.problem().is(Rejection.PAPER_CHANGED)) {
+          throw refused;
+        }
+      }
+    }
   }
 
   /** How many records were stored through this node. Does not block. */

@@ -1,7 +1,6 @@
 package io.seatkeeper.server.api.room;
 
-import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.state.RoomDraw;
 import io.seatkeeper.core.state.RoomEntry;
 import io.seatkeeper.core.state.RoomView;
@@ -10,6 +9,7 @@ import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.exchange.Access;
 import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.exchange.Caching;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
@@ -17,10 +17,10 @@ import io.seatkeeper.server.json.Answered;
 import io.seatkeeper.server.json.ByteText;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.Says;
-import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.room.BatchReceipt;
+import io.seatkeeper.server.room.Beacon;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -32,9 +32,14 @@ public final class DrawEndpoints {
   private static final String LIMIT = "limit";
   static final String NEXT = "Send it as after for more; left out at the end.";
 
-  private final EventDirectory events;
+  private static final String MILESTONES = "64 hashes on the way to the seed, which is the last.";
+  private static final String CLOSED = "When the draw closed, since 1970.";
 
-  public DrawEndpoints(EventDirectory events) {
+  private final EventDirectory events;
+  private final LineKeys keys;
+
+  DrawEndpoints(EventDirectory events, LineKeys keys) {
+    this.keys = keys;
     this.events = events;
   }
 
@@ -47,7 +52,7 @@ public final class DrawEndpoints {
             .taking(LIMIT, Route.AFTER));
   }
 
-  /** A draw. */
+  /** The first draw of a line, and what all its draws share. */
   @io.avaje.jsonb.Json
   @Answered
   record Draw(
@@ -59,15 +64,63 @@ public final class DrawEndpoints {
           @Nullable Integer drawnBatches,
       @Says("How many people were in the draw.") @Nullable Long drawnPeople,
       @Says("The line's hash when the draw closed; left out until then.") @Nullable String line,
-      @Says("64 hashes from line to the seed, which is the last.") @Nullable String milestones,
-      @Says("Everybody in a place below it may come in.") long called) {}
+      @Says(MILESTONES) @Nullable String milestones,
+      @Says("Everybody in a place below it may come in.") long called,
+      @Says("Checks receipts: ECDSA on P-256, as SubjectPublicKeyInfo in base64url.") String key,
+      @Says("Whether people who join get into a draw that is still to close.") boolean open,
+      @Says("The one that is named for that draw.") @Nullable Beacon beacon,
+      @Says(CLOSED) @Nullable Long closedAtMillis,
+      @Nullable Mixed mixed,
+      @Says("Further draws, for those who joined after the sale was postponed.")
+          List<LaterDraw> later) {}
 
-  private Answer draw(Exchange exchange) {
-    return answer(Draw.class, read(exchange, DrawEndpoints::drawOf));
+  /** What a beacon has added to a draw. */
+  @io.avaje.jsonb.Json
+  record Mixed(
+      @Says("The one that was named when the draw closed.") Beacon beacon,
+      @Says("Its first round that is 10 s after the close, or later.") long round,
+      @Says("That round's signature, in base64url. A seed without it: the beacon was given up.")
+          @Nullable String value) {
+
+    static @Nullable Mixed of(RoomDraw draw) {
+      Beacon beacon = Beacon.named(draw.beacon());
+      return beacon == null
+          ? null
+          : new Mixed(beacon, beacon.roundAfter(draw.closedWallMillis()), text(draw.beaconValue()));
+    }
   }
 
-  private static Draw drawOf(RoomView room) {
-    RoomDraw draw = room.draw();
+  /** A further draw, which is closed. */
+  @io.avaje.jsonb.Json
+  record LaterDraw(
+      @Says("People of earlier batches stand before.") int firstBatch,
+      @Says("How many batches had joined when it closed.") int drawnBatches,
+      @Says("How many people were in it.") long drawnPeople,
+      @Says("The hash of all batches until then.") String line,
+      @Says(MILESTONES) @Nullable String milestones,
+      @Says(CLOSED) long closedAtMillis,
+      @Nullable Mixed mixed) {
+
+    static LaterDraw of(RoomDraw draw) {
+      return new LaterDraw(
+          draw.firstBatch(),
+          draw.batches(),
+          draw.people(),
+          ByteText.of(draw.line()),
+          text(draw.milestones()),
+          draw.closedWallMillis(),
+          Mixed.of(draw));
+    }
+  }
+
+  private Answer draw(Exchange exchange) {
+    KnownEvent event = events.find(exchange.param("event"));
+    String key = ByteText.of(keys.signing(event).publicKey().getEncoded());
+    return answer(Draw.class, Rooms.read(event, room -> drawOf(room, key)));
+  }
+
+  private static Draw drawOf(RoomView room, String key) {
+    RoomDraw draw = room.draws().getFirst();
     return new Draw(
         ByteText.of(room.plan().puzzle()),
         room.plan().chainSteps(),
@@ -75,9 +128,19 @@ public final class DrawEndpoints {
         room.people(),
         draw.closed() ? Integer.valueOf(draw.batches()) : null,
         draw.closed() ? Long.valueOf(draw.people()) : null,
-        draw.closed() ? ByteText.of(draw.line()) : null,
-        draw.milestones().length() == 0 ? null : ByteText.of(draw.milestones()),
-        room.called());
+        text(draw.line()),
+        text(draw.milestones()),
+        room.called(),
+        key,
+        !room.draw().closed(),
+        Beacon.named(room.plan().beacon()),
+        draw.closedWallMillis() == 0 ? null : Long.valueOf(draw.closedWallMillis()),
+        Mixed.of(draw),
+        room.draws().stream().skip(1).filter(RoomDraw::closed).map(LaterDraw::of).toList());
+  }
+
+  private static @Nullable String text(Bytes bytes) {
+    return bytes.length() == 0 ? null : ByteText.of(bytes);
   }
 
   /** People who joined together: the root of their slips' tree. */
@@ -91,13 +154,25 @@ public final class DrawEndpoints {
   /** Batches in the order in which they joined. */
   @io.avaje.jsonb.Json
   @Answered(as = "LineBatches")
-  record Batches(List<Batch> items, @Says(NEXT) @Nullable Long next) {}
+  record Batches(
+      List<Batch> items,
+      @Says(NEXT) @Nullable Long next,
+      @Says("When this page was signed, since 1970.") long atMillis,
+      @Says("The receipt for this page, by the key of the draw.") String signature) {}
 
   private Answer batches(Exchange exchange) {
     Window window = Window.asked(exchange, MOST_BATCHES);
-    Part<SlipBatch> seen = read(exchange, room -> window.of(room.batches(), room::batch));
+    KnownEvent event = events.find(exchange.param("event"));
+    Part<SlipBatch> seen = Rooms.read(event, room -> window.of(room.batches(), room::batch));
+    Bytes puzzle = Rooms.read(event, room -> room.plan().puzzle());
+    long now = System.currentTimeMillis();
+    String signature =
+        new BatchReceipt(
+                event.key(), puzzle, window.after(), now, BatchReceipt.Kind.LISTED, seen.items())
+            .signedWith(keys.signing(event));
     return answer(
-        Batches.class, new Batches(seen.items().stream().map(Batch::of).toList(), seen.next()));
+        Batches.class,
+        new Batches(seen.items().stream().map(Batch::of).toList(), seen.next(), now, signature));
   }
 
   /** Somebody who was let in; a guest has nothing but the number. */
@@ -127,7 +202,9 @@ public final class DrawEndpoints {
 
   private Answer entries(Exchange exchange) {
     Window window = Window.asked(exchange, MOST_ENTRIES);
-    Part<RoomEntry> seen = read(exchange, room -> window.of(room.entries(), room::entry));
+    Part<RoomEntry> seen =
+        Rooms.read(
+            events.find(exchange.param("event")), room -> window.of(room.entries(), room::entry));
     return answer(
         Entries.class, new Entries(seen.items().stream().map(Entry::of).toList(), seen.next()));
   }
@@ -153,25 +230,7 @@ public final class DrawEndpoints {
   /** Some of a list, and where it goes on; null where it ends. */
   private record Part<T>(List<T> items, @Nullable Long next) {}
 
-  /** What is found in an event's waiting room; it is written down when the shard can go on. */
-  private <T> T read(Exchange exchange, Function<RoomView, T> found) {
-    KnownEvent event = events.find(exchange.param("event"));
-    T seen =
-        event
-            .shard()
-            .read(
-                view -> {
-                  EventView about = view.event(event.number());
-                  RoomView room = about == null ? null : about.room();
-                  return room == null ? null : found.apply(room);
-                });
-    if (seen == null) {
-      throw Problem.of(Rejection.ROOM_NOT_OPEN, event.key()).thrown();
-    }
-    return seen;
-  }
-
   private static <T> Answer answer(Class<T> type, T document) {
-    return Answer.json(200, Json.type(type), document).forEverybody();
+    return Answer.json(200, Json.type(type), document).forEverybody(Caching.CROWDS);
   }
 }

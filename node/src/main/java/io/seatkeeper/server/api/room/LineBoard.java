@@ -6,18 +6,19 @@ import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.RoomView;
 import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.KnownEvent;
-import io.seatkeeper.server.api.terms.CodeBook;
 import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.exchange.Caching;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.room.LinePace;
-import java.util.List;
+import io.seatkeeper.server.room.Registrations;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -34,12 +35,15 @@ public final class LineBoard {
   private static final int MOST_KEPT = 1000;
 
   private final EventDirectory events;
-  private final CodeBook codes;
+  private final Function<KnownEvent, LineDocuments.Beside> besides;
+  private final LineKeys keys;
   private final Map<String, Slot> slots = new ConcurrentHashMap<>();
 
-  public LineBoard(EventDirectory events, CodeBook codes) {
+  LineBoard(
+      EventDirectory events, Function<KnownEvent, LineDocuments.Beside> besides, LineKeys keys) {
     this.events = events;
-    this.codes = codes;
+    this.besides = besides;
+    this.keys = keys;
   }
 
   /** An event's place on the board. */
@@ -79,6 +83,7 @@ public final class LineBoard {
    *     time closes it
    * @param insideMillis how long who is let in may hold places
    * @param over whether the sale is closed for good
+   * @param mustRegister whether only those join whom somebody vouches for
    */
   record Notice(
       KnownEvent event,
@@ -87,6 +92,8 @@ public final class LineBoard {
       long drawAtWallMillis,
       long insideMillis,
       boolean over,
+      boolean mustRegister,
+      Registrations registrations,
       long madeNanos) {}
 
   /** Goes on with what is known of an event's line, at once or in a moment. Call on the loop. */
@@ -137,23 +144,23 @@ public final class LineBoard {
       long drawAtWallMillis,
       long insideMillis,
       boolean over) {
-    static Seen of(EventView event, List<String> hidden, long nowMillis, Slot slot) {
+    static Seen of(EventView event, LineDocuments.Beside beside, long nowMillis, Slot slot) {
       RoomView room = event.room();
       RoomPlan plan = room == null ? RoomPlan.NONE : room.plan();
       return new Seen(
-          LineDocuments.of(event, hidden, nowMillis, slot::pace),
+          LineDocuments.of(event, beside, nowMillis, slot::pace),
           plan,
           room == null
               ? Long.MAX_VALUE
               : room.drawClosesAtWallMillis(event.sale().opensAtWallMillis()),
           Math.min(plan.insideMillis(), event.settings().maxHoldMillis()),
-          event.sale().state() == SaleState.CLOSED);
+          event.sale().state() == SaleState.CLOSED || beside.calledOff() != null);
     }
   }
 
   private Notice make(String key, Slot slot) {
     KnownEvent event = events.find(key);
-    List<String> hidden = codes.of(event).hidden();
+    LineDocuments.Beside beside = besides.apply(event);
     long now = System.currentTimeMillis();
     Seen seen =
         event
@@ -163,7 +170,7 @@ public final class LineBoard {
                   EventView found = view.event(event.number());
                   return found == null
                       ? null
-                      : Seen.of(found, hidden, Math.max(now, view.wallMillis()), slot);
+                      : Seen.of(found, beside, Math.max(now, view.wallMillis()), slot);
                 });
     if (seen == null) {
       events.forget(event);
@@ -171,11 +178,14 @@ public final class LineBoard {
     }
     return new Notice(
         event,
-        Answer.json(200, Json.type(LineDocuments.Line.class), seen.line()).forEverybody(),
+        Answer.json(200, Json.type(LineDocuments.Line.class), seen.line())
+            .forEverybody(Caching.CROWDS),
         seen.plan(),
         seen.drawAtWallMillis(),
         seen.insideMillis(),
         seen.over(),
+        !beside.notes().ways().isEmpty(),
+        keys.registrations(event),
         System.nanoTime());
   }
 }

@@ -33,7 +33,9 @@ public final class LineDocuments {
   @Json
   @Answered
   record Line(
-      @Says("open: people who join now are in the draw. drawn: the sale opens soon.")
+      @Says(
+              "soon: nobody can join yet. open: people who join now are in a draw. drawn: the sale"
+                  + " opens soon.")
           @Bounds(
               words = {
                 "off",
@@ -62,7 +64,27 @@ public final class LineDocuments {
       @Says("Places called in a minute, from and to.") LinePace.@Nullable Range pace,
       @Says("Places that anybody may take.") long free,
       String currency,
-      @Says("The same by category; empty when there are more than 20.") List<Left> left) {}
+      @Says("The same by category; empty when there are more than 20.") List<Left> left,
+      @Says("Places that others hold or pay for: they may come back.") long held,
+      @Says("The event's.") String name,
+      @Says("Further draws, for those who joined after the sale was postponed.")
+          @Nullable List<Draw> laterDraws,
+      @Says("What the organiser says to all who wait.") @Nullable String message,
+      @Says("What the organiser said when the show was called off; it may be empty.")
+          @Nullable String calledOff,
+      @Says("Whether a presale runs or is to come: its code leads past the line.") boolean presale,
+      @Says(
+              value = "How people register; left out where anybody may join.",
+              each = "mail, phone or code.")
+          @Nullable List<String> registration) {}
+
+  /**
+   * What is kept of an event beside its sale.
+   *
+   * @param hidden the ticket types that not everybody may see
+   * @param calledOff null while the show takes place
+   */
+  record Beside(List<String> hidden, LineNotes notes, @Nullable String calledOff) {}
 
   /** A proof of work. */
   @Json
@@ -74,7 +96,9 @@ public final class LineDocuments {
       @Says("How many were in it.") long people,
       @Says("People of later batches stand behind.") int batches,
       @Says("SHA-256 of all who were in it, hexadecimal.") String line,
-      @Says("Hexadecimal; left out until it is worked out.") @Nullable String seed) {}
+      @Says("Hexadecimal; left out until it is worked out.") @Nullable String seed,
+      @Says("People of earlier batches stand before.") int firstBatch,
+      @Says("How many stand before all who were in it.") long before) {}
 
   /** Places of a category. */
   @Json
@@ -84,35 +108,60 @@ public final class LineDocuments {
   /**
    * The line of an event as it stands.
    *
-   * @param hidden the ticket types that not everybody may see
    * @param pace says how fast it moves, now that so many are called; null while that is not known
    */
   static Line of(
-      EventView event,
-      List<String> hidden,
-      long nowMillis,
-      LongFunction<LinePace.@Nullable Range> pace) {
+      EventView event, Beside beside, long nowMillis, LongFunction<LinePace.@Nullable Range> pace) {
     RoomView room = event.room();
     if (room == null || !room.plan().on()) {
       return new Line(
-          "off", 0, 0, null, null, null, null, null, null, event.freeToAll(), "", List.of());
+          "off",
+          0,
+          0,
+          null,
+          null,
+          null,
+          null,
+          null,
+          null,
+          event.freeToAll(),
+          "",
+          List.of(),
+          event.counts().held(),
+          event.name(),
+          null,
+          null,
+          beside.calledOff(),
+          false,
+          null);
     }
     long doorsAt = event.sale().opensAtWallMillis();
     long free = event.freeToAll();
     RoomPlan plan = room.plan();
+    List<Draw> draws =
+        room.draws().stream().filter(RoomDraw::closed).map(draw -> draw(draw, room)).toList();
+    LineNotes notes = beside.notes();
     return new Line(
-        state(event, room, nowMillis, free),
+        beside.calledOff() == null ? state(event, room, nowMillis, free) : "over",
         room.people(),
         room.called(),
         until(doorsAt, plan.opensBeforeMillis(), nowMillis),
         room.draw().closed() ? null : until(doorsAt, plan.drawBeforeMillis(), nowMillis),
         until(doorsAt, 0, nowMillis),
         plan.puzzleBits() == 0 ? null : puzzle(plan),
-        room.draw().closed() ? draw(room.draw()) : null,
+        draws.isEmpty() ? null : draws.getFirst(),
         pace.apply(room.called()),
         free,
         event.prices().currency(),
-        left(event, CodeBook.without(event.prices(), hidden)));
+        left(event, CodeBook.without(event.prices(), beside.hidden())),
+        event.counts().held(),
+        event.name(),
+        draws.size() < 2 ? null : draws.subList(1, draws.size()),
+        notes.message().isEmpty() ? null : notes.message(),
+        beside.calledOff(),
+        event.sale().schedule().presales().stream()
+            .anyMatch(window -> window.untilWallMillis() > nowMillis),
+        notes.ways().isEmpty() ? null : notes.ways());
   }
 
   /**
@@ -130,12 +179,14 @@ public final class LineDocuments {
     if (sale == SaleState.PAUSED || event.sale().stopped()) {
       return "paused";
     }
-    if (!room.draw().closed()) {
-      Long opensIn =
-          until(event.sale().opensAtWallMillis(), room.plan().opensBeforeMillis(), nowMillis);
-      return opensIn == null ? "open" : "soon";
+    if (until(event.sale().opensAtWallMillis(), room.plan().opensBeforeMillis(), nowMillis)
+        != null) {
+      return "soon";
     }
-    if (!room.draw().isDrawn()) {
+    if (!room.draw().closed()) {
+      return "open";
+    }
+    if (!room.isDrawn()) {
       return "drawing";
     }
     if (sale == SaleState.SCHEDULED) {
@@ -154,13 +205,15 @@ public final class LineDocuments {
     return new PuzzleToSolve(ByteText.of(plan.puzzle()), plan.puzzleBits(), Puzzle.ANSWERS);
   }
 
-  private static Draw draw(RoomDraw draw) {
+  private static Draw draw(RoomDraw draw, RoomView room) {
     byte[] milestones = draw.milestones().toArray();
     return new Draw(
         draw.people(),
         draw.batches(),
         draw.line().toString(),
-        milestones.length == 0 ? null : HexFormat.of().formatHex(SeedChain.seed(milestones)));
+        milestones.length == 0 ? null : HexFormat.of().formatHex(SeedChain.seed(milestones)),
+        draw.firstBatch(),
+        draw.firstBatch() < room.batches() ? room.peopleBefore(draw.firstBatch()) : room.people());
   }
 
   /** What is left for everybody in each category; costs a look at each place. */

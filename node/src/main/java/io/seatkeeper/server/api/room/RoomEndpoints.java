@@ -27,11 +27,19 @@ import io.seatkeeper.server.json.Answered;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.json.Says;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.room.Beacon;
 import io.seatkeeper.server.room.RoomFigures;
-import io.seatkeeper.server.room.SeedMaker;
+import io.seatkeeper.server.room.SeedWork;
+import io.seatkeeper.server.text.TypedText;
+import io.seatkeeper.server.webhook.Destinations;
+import io.vertx.core.http.HttpMethod;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +51,12 @@ public final class RoomEndpoints {
   private static final JsonBody<LineRequests.Door> DOOR = JsonBody.of(LineRequests.Door.class);
   private static final JsonBody<LineRequests.Guest> GUEST = JsonBody.of(LineRequests.Guest.class);
 
+  private static final JsonBody<LineRequests.LineMessage> MESSAGE =
+      JsonBody.of(LineRequests.LineMessage.class);
+  private static final JsonBody<LineRequests.MoreTime> TIME =
+      JsonBody.of(LineRequests.MoreTime.class);
+  private static final JsonBody<LineRequests.MorePeople> PEOPLE =
+      JsonBody.of(LineRequests.MorePeople.class);
   private static final long OPENS_BEFORE_MILLIS = 3_600_000;
   private static final long DRAW_BEFORE_MILLIS = 120_000;
   private static final long INSIDE_MILLIS = 600_000;
@@ -53,9 +67,18 @@ public final class RoomEndpoints {
   private final EventDirectory events;
   private final Sender sender;
   private final Leases leases;
+  private final LineBook book;
+  private final Destinations destinations;
   private final SecureRandom random = new SecureRandom();
 
-  public RoomEndpoints(EventDirectory events, Sender sender, Leases leases) {
+  RoomEndpoints(
+      EventDirectory events,
+      Sender sender,
+      Leases leases,
+      LineBook book,
+      Destinations destinations) {
+    this.book = book;
+    this.destinations = destinations;
     this.events = events;
     this.sender = sender;
     this.leases = leases;
@@ -66,6 +89,11 @@ public final class RoomEndpoints {
         Route.read(PATH, Access.SECRET, Endpoint.blocking(this::read)),
         Route.put(PATH, Access.SECRET, Endpoint.blocking(this::set)),
         Route.put(PATH + "/door", Access.SECRET, Endpoint.blocking(this::setDoor)),
+        Route.put(PATH + "/message", Access.SECRET, Endpoint.blocking(this::say)),
+        Route.change(
+            HttpMethod.POST, PATH + "/extensions", Access.SECRET, Endpoint.blocking(this::addTime)),
+        Route.change(
+            HttpMethod.POST, PATH + "/calls", Access.SECRET, Endpoint.blocking(this::callMore)),
         Route.ask(PATH + "/guests", Access.SECRET, Endpoint.blocking(this::letIn)));
   }
 
@@ -85,8 +113,13 @@ public final class RoomEndpoints {
       boolean paused,
       @Says("Left out: as many as the sale serves.") @Nullable Integer perMinute,
       boolean drawn,
-      @Nullable RoomFigures figures) {
-    static Room of(RoomView room, RoomFigures figures) {
+      @Nullable RoomFigures figures,
+      @Says("Whether people who join get into a draw that is still to close.") boolean drawOpen,
+      @Says("How long one core of this node works for a seed.") long seedMillis,
+      @Nullable Beacon beacon,
+      @Says("What all who wait are told; empty for nothing.") String message,
+      RegistrationEndpoints.Ways registration) {
+    static Room of(RoomView room, RoomFigures figures, LineNotes notes, long stepsAMilli) {
       RoomPlan plan = room.plan();
       int perMinute = room.rule().perMinute();
       return new Room(
@@ -97,11 +130,16 @@ public final class RoomEndpoints {
           plan.puzzleBits(),
           room.rule().paused(),
           perMinute == 0 ? null : Integer.valueOf(perMinute),
-          room.draw().isDrawn(),
-          figures);
+          room.isDrawn(),
+          figures,
+          !room.draw().closed(),
+          plan.chainSteps() / stepsAMilli,
+          Beacon.named(plan.beacon()),
+          notes.message(),
+          RegistrationEndpoints.Ways.of(notes, null));
     }
 
-    static Room none() {
+    static Room none(LineNotes notes) {
       return new Room(
           false,
           OPENS_BEFORE_MILLIS,
@@ -111,7 +149,12 @@ public final class RoomEndpoints {
           false,
           null,
           false,
-          null);
+          null,
+          true,
+          DRAW_BEFORE_MILLIS / 2,
+          null,
+          notes.message(),
+          RegistrationEndpoints.Ways.of(notes, null));
     }
   }
 
@@ -121,7 +164,9 @@ public final class RoomEndpoints {
     return shown(event);
   }
 
-  private static Answer shown(KnownEvent event) {
+  private Answer shown(KnownEvent event) {
+    LineNotes notes = book.of(event);
+    long stepsAMilli = SeedWork.stepsFor(1);
     Room room =
         event
             .shard()
@@ -132,8 +177,8 @@ public final class RoomEndpoints {
                   return seen == null
                       ? null
                       : found == null
-                          ? Room.none()
-                          : Room.of(found, RoomFigures.of(view, seen, found));
+                          ? Room.none(notes)
+                          : Room.of(found, RoomFigures.of(view, seen, found), notes, stepsAMilli);
                 });
     if (room == null) {
       throw Problems.eventUnknown(event.key()).thrown();
@@ -143,7 +188,34 @@ public final class RoomEndpoints {
 
   private Answer set(Exchange exchange) throws InterruptedException {
     LineRequests.WaitingRoom body = exchange.body(ROOM);
-    return change(exchange, event -> new SetRoom(event.number(), plan(body, Standing.of(event))));
+    String beacon = body.beacon() == null ? "" : beacon(body.beacon()).name();
+    return change(
+        exchange,
+        event ->
+            Request.unkeyed(new SetRoom(event.number(), plan(body, beacon, Standing.of(event)))));
+  }
+
+  private Beacon beacon(LineRequests.BeaconWish wish) {
+    Beacon usual = Beacon.QUICKNET;
+    Beacon beacon =
+        new Beacon(
+            wish.url() == null
+                ? usual.url()
+                : RegistrationEndpoints.reachable(
+                        wish.url(), usual.url(), destinations, "/beacon/url")
+                    .replaceFirst("/+$", ""),
+            Objects.requireNonNullElse(wish.publicKey(), usual.publicKey())
+                .toLowerCase(Locale.ROOT),
+            or(wish.genesisSeconds(), usual.genesisSeconds()),
+            Objects.requireNonNullElse(wish.periodSeconds(), usual.periodSeconds()));
+    if (!beacon.hasKey()) {
+      throw Problem.of(
+              ProblemCode.VALUE_INVALID,
+              "This is no key of such a network. Take public_key from its /info.")
+          .at("/beacon/publicKey")
+          .thrown();
+    }
+    return beacon;
   }
 
   /**
@@ -171,7 +243,7 @@ public final class RoomEndpoints {
   }
 
   /** The puzzle stays, and while people are in line so does the way to the seed. */
-  private RoomPlan plan(LineRequests.WaitingRoom body, Standing before) {
+  private RoomPlan plan(LineRequests.WaitingRoom body, String beacon, Standing before) {
     long draw = or(body.drawBeforeMillis(), DRAW_BEFORE_MILLIS);
     boolean isNew = before.plan().puzzle().length() == 0;
     boolean hasMoved = before.isEmpty() && draw != before.plan().drawBeforeMillis();
@@ -184,7 +256,8 @@ public final class RoomEndpoints {
         or(body.insideMillis(), INSIDE_MILLIS),
         isNew ? Bytes.copyOf(puzzle) : before.plan().puzzle(),
         body.puzzleBits() == null ? PUZZLE_BITS : body.puzzleBits(),
-        isNew || hasMoved ? SeedMaker.stepsFor(draw / 2) : before.plan().chainSteps());
+        isNew || hasMoved ? SeedWork.stepsFor(draw / 2) : before.plan().chainSteps(),
+        beacon);
   }
 
   private static long or(@Nullable Long value, long otherwise) {
@@ -195,17 +268,50 @@ public final class RoomEndpoints {
     LineRequests.Door body = exchange.body(DOOR);
     int perMinute = body.perMinute() == null ? 0 : body.perMinute();
     return change(
-        exchange, event -> new SetDoor(event.number(), new DoorRule(body.paused(), perMinute)));
+        exchange,
+        event ->
+            Request.unkeyed(new SetDoor(event.number(), new DoorRule(body.paused(), perMinute))));
   }
 
-  private Answer change(Exchange exchange, Function<KnownEvent, RoomCommand> command)
+  private Answer say(Exchange exchange) throws InterruptedException {
+    String text = TypedText.clean(exchange.body(MESSAGE).text());
+    KnownEvent event = events.find(exchange.param("event"));
+    event.permit(exchange.credential());
+    Reply reply =
+        book.change(
+                event,
+                was -> new LineNotes(text, was.byMail(), was.smsUrl(), was.byCode(), was.codes()))
+            .reply();
+    return Sender.stamped(shown(event), reply);
+  }
+
+  private Answer addTime(Exchange exchange) throws InterruptedException {
+    long millis = exchange.body(TIME).millis();
+    return change(
+        exchange,
+        event ->
+            new Request(
+                new RoomCommand.AddTime(event.number(), millis),
+                exchange.requestKey(event.group(), null)));
+  }
+
+  private Answer callMore(Exchange exchange) throws InterruptedException {
+    int people = exchange.body(PEOPLE).people();
+    return change(
+        exchange,
+        event ->
+            new Request(
+                new RoomCommand.CallMore(event.number(), people),
+                exchange.requestKey(event.group(), null)));
+  }
+
+  private Answer change(Exchange exchange, Function<KnownEvent, Request> request)
       throws InterruptedException {
     return sender.whileMoving(
         () -> {
           KnownEvent event = events.find(exchange.param("event"));
           event.permit(exchange.credential());
-          Reply reply =
-              sender.sendAndWait(event.shard(), event, Request.unkeyed(command.apply(event)));
+          Reply reply = sender.sendAndWait(event.shard(), event, request.apply(event));
           return Sender.stamped(shown(event), reply);
         });
   }

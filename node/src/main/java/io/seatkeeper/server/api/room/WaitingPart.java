@@ -7,11 +7,19 @@ import io.seatkeeper.replication.Reply;
 import io.seatkeeper.server.api.ask.ApiPart;
 import io.seatkeeper.server.api.ask.Ground;
 import io.seatkeeper.server.api.ask.Sender;
+import io.seatkeeper.server.api.shows.CallOffDocuments.CalledOff;
+import io.seatkeeper.server.api.shows.ShowsPart;
 import io.seatkeeper.server.api.terms.TermsPart;
+import io.seatkeeper.server.api.texts.TextsPart;
 import io.seatkeeper.server.metrics.CommandRates;
 import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.room.BeaconReader;
+import io.seatkeeper.server.room.RecentSlips;
 import io.seatkeeper.server.room.RoomKeeper;
 import io.seatkeeper.server.room.SlipIntake;
+import io.seatkeeper.server.webhook.Courier;
+import io.seatkeeper.server.webhook.Destinations;
+import io.seatkeeper.server.work.Upkeep;
 import java.util.function.IntFunction;
 
 /** Waiting rooms. */
@@ -19,21 +27,45 @@ public final class WaitingPart extends ApiPart {
   /** A hold that takes longer is too slow. */
   private static final int GOAL_MICROS = 300_000;
 
-  public WaitingPart(Ground ground, TermsPart terms) {
-    SlipIntake slips = new SlipIntake((event, command) -> logged(ground.sender(), event, command));
+  public WaitingPart(
+      Ground ground, TermsPart terms, ShowsPart shows, TextsPart texts, Destinations destinations) {
+    LineKeys keys = new LineKeys(ground.events(), ground.catalogue());
+    LineBook book = new LineBook(ground);
+    keeps(book);
+    SlipIntake slips =
+        new SlipIntake((event, command) -> logged(ground.sender(), event, command), keys::sign);
     ends(slips::close);
+    RecentSlips recent = new RecentSlips();
+    repeats(() -> Upkeep.every(RecentSlips.BEFORE_MILLIS, "recent-slips", recent::tidy));
+    Courier courier = new Courier(destinations);
+    ends(courier::close);
+    LinkSender links =
+        new LinkSender(ground.mail(), courier, keys, texts.texts.pages(), shows.profiles);
+    ends(links::close);
+
+    LineBoard board =
+        new LineBoard(
+            ground.events(),
+            event -> {
+              CalledOff off = shows.calledOff.of(event.workspace(), event.key());
+              return new LineDocuments.Beside(
+                  terms.codes.of(event).hidden(), book.of(event), off == null ? null : off.note());
+            },
+            keys);
     answers(
-        new LineEndpoints(
-                new LineBoard(ground.events(), terms.codes),
-                slips,
-                ground.sender(),
-                ground.leases(),
-                ground.signedBuyers())
+        new LineEndpoints(board, ground.sender(), ground.leases(), ground.signedBuyers()).routes());
+    answers(new JoinEndpoint(board, slips, recent, ground.signedBuyers()).route());
+    answers(
+        new RoomEndpoints(ground.events(), ground.sender(), ground.leases(), book, destinations)
             .routes());
-    answers(new RoomEndpoints(ground.events(), ground.sender(), ground.leases()).routes());
-    answers(new DrawEndpoints(ground.events()).routes());
+    answers(new RegistrationEndpoints(ground, book, keys, links, destinations).routes());
+    answers(new DrawEndpoints(ground.events(), keys).routes());
+
     RoomKeeper rooms =
-        new RoomKeeper(ground.shards().ofEvents(), () -> isQuick(ground.meters().commandRates()));
+        new RoomKeeper(
+            ground.shards().ofEvents(),
+            () -> isQuick(ground.meters().commandRates()),
+            new BeaconReader(courier));
     starts(rooms::start);
     ends(rooms::close);
   }

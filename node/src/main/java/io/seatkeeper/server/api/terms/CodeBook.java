@@ -1,7 +1,6 @@
 package io.seatkeeper.server.api.terms;
 
 import io.seatkeeper.core.command.Prices;
-import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
@@ -15,7 +14,6 @@ import java.util.function.UnaryOperator;
 
 /** The codes of events, and the ticket types that nobody sees without one. */
 public final class CodeBook implements EventPapers {
-  private static final int MOST_TRIES = 10;
 
   private final PaperFolder<KeptCodes> folder;
 
@@ -70,16 +68,7 @@ public final class CodeBook implements EventPapers {
    */
   public Reply change(String workspace, String event, UnaryOperator<KeptCodes> change)
       throws InterruptedException {
-    for (int attempt = 1; ; attempt++) {
-      PaperFolder.Kept<KeptCodes> kept = folder.of(workspace, event);
-      try {
-        return folder.store(workspace, event, kept.revision(), change.apply(kept.record()));
-      } catch (ProblemException refused) {
-        if (attempt == MOST_TRIES || !refused.problem().is(Rejection.PAPER_CHANGED)) {
-          throw refused;
-        }
-      }
-    }
+    return folder.change(workspace, event, change).reply();
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.seatkeeper.core.command.SaleSchedule.PresaleWindow;
 import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.state.EventSale;
 import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.RoomView;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -37,7 +38,29 @@ public final class SaleNotes {
         && event.counts().held() > 0) {
       notes.add("Holds stay until their deadline, and open orders can be paid.");
     }
+    if (event.room() instanceof RoomView room && room.plan().on()) {
+      noteRoom(room, sale, command instanceof ScheduleSale, now, notes);
+    }
     return notes;
+  }
+
+  private static void noteRoom(
+      RoomView room, EventSale sale, boolean announced, long now, List<String> notes) {
+    if (sale.state() == SaleState.PAUSED && room.people() > 0) {
+      notes.add(
+          "The pause holds up "
+              + (room.people() - room.called())
+              + " people in line. They keep their places, and the clocks of those inside stand"
+              + " still.");
+    } else if (announced
+        && !room.draw().closed()
+        && room.drawClosesAtWallMillis(sale.opensAtWallMillis()) <= now) {
+      notes.add("The draw of the waiting room closes now. People who come later stand behind.");
+    } else if (announced && !room.draw().closed() && room.draws().size() > 1) {
+      notes.add(
+          "People in line keep their places. Those who join from now on get a draw of their own,"
+              + " behind them.");
+    }
   }
 
   private static String emptyChannel(String channel) {

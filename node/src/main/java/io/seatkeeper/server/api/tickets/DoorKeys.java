@@ -14,7 +14,7 @@ import io.seatkeeper.server.auth.DoorPass;
 import io.seatkeeper.server.auth.DoorPass.Door;
 import io.seatkeeper.server.auth.DoorPasses;
 import io.seatkeeper.server.auth.HoldTokens;
-import io.seatkeeper.server.ticket.TicketKey;
+import io.seatkeeper.server.auth.SigningKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -28,13 +28,14 @@ public final class DoorKeys {
   private final PaperFolder<DoorSeries> series;
   private final Map<String, Keys> workspaces = new ConcurrentHashMap<>();
 
-  private record Keys(DoorPasses passes, TicketKey tickets) {
+  private record Keys(DoorPasses passes, SigningKey tickets) {
     static @Nullable Keys of(ShardView view, String workspace) {
       for (WorkspaceView each : view.workspaces()) {
         if (each.workspace().equals(workspace)) {
           byte[] secret = each.tokenSecret().toArray();
           return new Keys(
-              new DoorPasses(workspace, secret), TicketKey.of(new HoldTokens(workspace, secret)));
+              new DoorPasses(workspace, secret),
+              SigningKey.ofTickets(new HoldTokens(workspace, secret)));
         }
       }
       return null;
@@ -113,7 +114,7 @@ public final class DoorKeys {
   }
 
   /** What signs a workspace's tickets. */
-  TicketKey ticketKey(String workspace) {
+  SigningKey ticketKey(String workspace) {
     return keys(workspace).tickets;
   }
 

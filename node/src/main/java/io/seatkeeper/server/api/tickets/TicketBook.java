@@ -20,6 +20,7 @@ import io.seatkeeper.server.api.tickets.TicketedEvent.Named;
 import io.seatkeeper.server.auth.HoldTokens;
 import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.auth.Secret;
+import io.seatkeeper.server.auth.SigningKey;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
@@ -30,7 +31,6 @@ import io.seatkeeper.server.ticket.TicketCode;
 import io.seatkeeper.server.ticket.TicketDocuments.Ticket;
 import io.seatkeeper.server.ticket.TicketDocuments.TicketShow;
 import io.seatkeeper.server.ticket.TicketDocuments.Tickets;
-import io.seatkeeper.server.ticket.TicketKey;
 import io.seatkeeper.server.ticket.TicketPlace;
 import io.seatkeeper.server.ticket.TicketRule;
 import java.util.ArrayList;
@@ -53,7 +53,7 @@ public final class TicketBook {
   private final ProfileBook profiles;
   private final BookedPlaces booked;
   private final PlaceBook places;
-  private final Map<String, TicketKey> keys = new ConcurrentHashMap<>();
+  private final Map<String, SigningKey> keys = new ConcurrentHashMap<>();
 
   public TicketBook(
       OrderBook orders, PastEvents past, ShowsPart shows, Trail trail, PlaceBook places) {
@@ -93,10 +93,10 @@ public final class TicketBook {
   }
 
   /** The key that signs the tickets of a workspace that a shard knows. */
-  TicketKey keyOf(Shard shard, String workspace) {
+  SigningKey keyOf(Shard shard, String workspace) {
     return keys.computeIfAbsent(
         workspace,
-        name -> TicketKey.of(new HoldTokens(name, shard.read(view -> secret(view, name)))));
+        name -> SigningKey.ofTickets(new HoldTokens(name, shard.read(view -> secret(view, name)))));
   }
 
   private static byte[] secret(ShardView view, String workspace) {
@@ -232,7 +232,7 @@ public final class TicketBook {
   private final class Maker {
     private final Booking booking;
     private final String origin;
-    private final TicketKey signer;
+    private final SigningKey signer;
     private final OrderKeys orderKeys;
     private final Map<Integer, Optional<TicketedEvent>> events = new HashMap<>();
     private final Map<String, TicketShow> told = new HashMap<>();

@@ -1,4 +1,4 @@
-package io.seatkeeper.server.ticket;
+package io.seatkeeper.server.auth;
 
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;

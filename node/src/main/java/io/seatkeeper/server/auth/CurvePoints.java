@@ -1,4 +1,4 @@
-package io.seatkeeper.server.ticket;
+package io.seatkeeper.server.auth;
 
 import java.math.BigInteger;
 import java.security.spec.ECFieldFp;

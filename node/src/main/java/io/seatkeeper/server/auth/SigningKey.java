@@ -1,6 +1,5 @@
-package io.seatkeeper.server.ticket;
+package io.seatkeeper.server.auth;
 
-import io.seatkeeper.server.auth.HoldTokens;
 import java.math.BigInteger;
 import java.security.AlgorithmParameters;
 import java.security.GeneralSecurityException;
@@ -15,12 +14,12 @@ import java.security.spec.ECPublicKeySpec;
 import java.util.Arrays;
 
 /**
- * The key pair that signs a workspace's tickets: ECDSA on the curve P-256.
+ * A key pair with which a workspace signs for everybody to check: ECDSA on the curve P-256.
  *
  * <p>It follows from the workspace's token secret. So every node has it, nothing is stored, and API
  * keys that come and go do not change it.
  */
-public final class TicketKey {
+public final class SigningKey {
   private static final String ALGORITHM = "SHA256withECDSAinP1363Format";
   private static final int SECRET_BYTES = 48;
   private static final ECParameterSpec CURVE = curve();
@@ -29,7 +28,7 @@ public final class TicketKey {
   private final PrivateKey privateKey;
   private final PublicKey publicKey;
 
-  private TicketKey(byte[] secret, BigInteger number) {
+  private SigningKey(byte[] secret, BigInteger number) {
     this.secret = secret;
     try {
       KeyFactory keys = KeyFactory.getInstance("EC");
@@ -41,23 +40,32 @@ public final class TicketKey {
     }
   }
 
-  /** The key of the workspace whose hold tokens these are; takes some milliseconds. */
-  public static TicketKey of(HoldTokens workspace) {
-    byte[] first = workspace.derive("tickets 1");
-    byte[] secret = Arrays.copyOf(first, SECRET_BYTES);
-    byte[] second = workspace.derive("tickets 2");
-    System.arraycopy(second, 0, secret, first.length, SECRET_BYTES - first.length);
-    BigInteger most = CURVE.getOrder().subtract(BigInteger.ONE);
-    return new TicketKey(secret, new BigInteger(1, secret).mod(most).add(BigInteger.ONE));
+  /** Signs the tickets of the workspace whose hold tokens these are; takes some milliseconds. */
+  public static SigningKey ofTickets(HoldTokens workspace) {
+    return of(workspace, "tickets");
   }
 
-  /** What a scanner needs. {@code getEncoded()} is the form that browsers import as "spki". */
+  /** Signs what its waiting rooms say of who has joined. */
+  public static SigningKey ofLines(HoldTokens workspace) {
+    return of(workspace, "lines");
+  }
+
+  private static SigningKey of(HoldTokens workspace, String purpose) {
+    byte[] first = workspace.derive(purpose + " 1");
+    byte[] secret = Arrays.copyOf(first, SECRET_BYTES);
+    byte[] second = workspace.derive(purpose + " 2");
+    System.arraycopy(second, 0, secret, first.length, SECRET_BYTES - first.length);
+    BigInteger most = CURVE.getOrder().subtract(BigInteger.ONE);
+    return new SigningKey(secret, new BigInteger(1, secret).mod(most).add(BigInteger.ONE));
+  }
+
+  /** What a check needs. {@code getEncoded()} is the form that browsers import as "spki". */
   public PublicKey publicKey() {
     return publicKey;
   }
 
   /** Signs: r, then s, 32 bytes each. The same message gets the same signature. */
-  byte[] sign(byte[] message) {
+  public byte[] sign(byte[] message) {
     try {
       Signature signature = Signature.getInstance(ALGORITHM);
       signature.initSign(privateKey, new MessageRandom(secret, message));
@@ -69,7 +77,7 @@ public final class TicketKey {
   }
 
   /** Whether a signature was made with the private key of a public one. */
-  static boolean isSigned(PublicKey key, byte[] message, byte[] signature) {
+  public static boolean isSigned(PublicKey key, byte[] message, byte[] signature) {
     try {
       Signature check = Signature.getInstance(ALGORITHM);
       check.initVerify(key);

@@ -1,0 +1,218 @@
+package io.seatkeeper.server.api.room;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.server.api.ask.KnownEvent;
+import io.seatkeeper.server.api.ask.Sender;
+import io.seatkeeper.server.api.shows.ProfileBook;
+import io.seatkeeper.server.json.ByteText;
+import io.seatkeeper.server.mail.Letter;
+import io.seatkeeper.server.mail.LetterText;
+import io.seatkeeper.server.mail.MailChoice;
+import io.seatkeeper.server.mail.MailServer;
+import io.seatkeeper.server.mail.MailSettings;
+import io.seatkeeper.server.page.MailWords;
+import io.seatkeeper.server.page.PageTexts;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.webhook.Courier;
+import io.vertx.core.json.JsonObject;
+import java.net.URLEncoder;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.UUID;
+import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends those who register for a line their link, while they wait: nothing is kept of them but, for
+ * some minutes, that they got it.
+ */
+final class LinkSender implements AutoCloseable {
+
+  /** Less than a browser waits for the answer. */
+  private static final Duration PATIENCE = Duration.ofSeconds(12);
+
+  /** Nobody can flood somebody else's inbox or phone. */
+  private static final long PAUSE_NANOS = Duration.ofMinutes(10).toNanos();
+
+  private static final int MOST_REMEMBERED = 100_000;
+  private static final int MOST_WAITING = 64;
+
+  private final MailChoice choice;
+  private final Courier courier;
+  private final LineKeys keys;
+  private final PageTexts texts;
+  private final ProfileBook profiles;
+  private final Semaphore waiting = new Semaphore(MOST_WAITING);
+  private final SequencedMap<String, Long> sentNanos = new LinkedHashMap<>();
+  private @Nullable MailSettings settings;
+  private @Nullable MailServer server;
+
+  LinkSender(
+      MailChoice choice, Courier courier, LineKeys keys, PageTexts texts, ProfileBook profiles) {
+    this.choice = choice;
+    this.courier = courier;
+    this.keys = keys;
+    this.texts = texts;
+    this.profiles = profiles;
+  }
+
+  /**
+   * What a link leads to.
+   *
+   * @param origin where buyers open the pages
+   * @param shop where they go on to; empty for the node's own page
+   */
+  record Link(KnownEvent event, String origin, String shop, String language) {
+
+    String with(byte[] secret) {
+      String query = shop.isEmpty() ? "" : "?shop=" + URLEncoder.encode(shop, UTF_8);
+      return origin + "/e/" + event.key() + query + "#registration=" + ByteText.of(secret);
+    }
+
+    String eventName() {
+      String name =
+          event
+              .shard()
+              .read(
+                  view -> view.event(event.number()) instanceof EventView seen ? seen.name() : "");
+      return name.isEmpty() ? event.key() : name;
+    }
+  }
+
+  /** Where buyers open the pages. Never what a request says: that would send links anywhere. */
+  String requirePages() {
+    if (choice.pages().isEmpty()) {
+      throw Problem.of(
+              ProblemCode.REGISTRATION_NOT_OFFERED,
+              "A link needs the address of your pages. Name it in the box office's settings, or as"
+                  + " mail.pages in the configuration.")
+          .thrown();
+    }
+    return choice.pages();
+  }
+
+  /** Refuses what needs a mail server, where there is none. */
+  MailSettings requireMail() {
+    MailSettings now = choice.settings();
+    if (now == null) {
+      throw Problem.of(
+              ProblemCode.MAIL_NOT_POSSIBLE, "There is no mail server yet. Name one first.")
+          .thrown();
+    }
+    return now;
+  }
+
+  void mail(Link link, String to, byte[] secret) throws InterruptedException {
+    MailSettings now = requireMail();
+    MailWords words = new MailWords(texts, link.language());
+    String name = link.eventName();
+    LetterText text =
+        new LetterText()
+            .from(profiles.letterhead(link.event().workspace()))
+            .paragraph(words.greeting(""))
+            .paragraph(words.line(name))
+            .link(words.lineOpen(), link.with(secret))
+            .paragraph(words.lineNot());
+    String id = UUID.randomUUID() + now.from().substring(now.from().lastIndexOf('@'));
+    Letter letter =
+        new Letter(
+            id, to, words.lineSubject(name), text, words.language(), null, "", null, List.of());
+    once(
+        secret,
+        () -> {
+          MailServer.Delivery delivery = serverFor(now).send(letter, PATIENCE).delivery();
+          if (delivery == MailServer.Delivery.REFUSED) {
+            throw noAddress();
+          }
+          return delivery == MailServer.Delivery.SENT;
+        });
+  }
+
+  void text(Link link, String phone, byte[] secret, String url) throws InterruptedException {
+    String address = link.with(secret);
+    String said =
+        new MailWords(texts, link.language()).lineSubject(link.eventName()) + " " + address;
+    byte[] body =
+        new JsonObject()
+            .put("event", link.event().key())
+            .put("phone", phone)
+            .put("url", address)
+            .put("text", said)
+            .toBuffer()
+            .getBytes();
+    once(
+        secret,
+        () ->
+            courier
+                .send(url, keys.ofTexts(link.event()), "sms_" + UUID.randomUUID(), body)
+                .isDelivered());
+  }
+
+  static RuntimeException noAddress() {
+    return Problem.of(
+            ProblemCode.VALUE_INVALID, "No mail reaches this address. Check how it is written.")
+        .at("/mail")
+        .thrown();
+  }
+
+  /** Who has got the link lately is answered like everybody else, and gets nothing. */
+  private void once(byte[] secret, Sender.Attempt<Boolean> send) throws InterruptedException {
+    String person = ByteText.of(secret);
+    if (!waiting.tryAcquire()) {
+      throw Problems.overloaded(2).thrown();
+    }
+    boolean sent = !begin(person);
+    try {
+      sent = sent || send.make();
+    } finally {
+      waiting.release();
+      if (!sent) {
+        forget(person);
+      }
+    }
+    if (!sent) {
+      throw Problem.of(
+              ProblemCode.UNAVAILABLE, "The link could not be sent. Try again in a minute.")
+          .retryAfter(60)
+          .thrown();
+    }
+  }
+
+  private synchronized boolean begin(String person) {
+    long now = System.nanoTime();
+    while (!sentNanos.isEmpty()
+        && (sentNanos.size() >= MOST_REMEMBERED
+            || now - sentNanos.firstEntry().getValue() > PAUSE_NANOS)) {
+      sentNanos.pollFirstEntry();
+    }
+    return sentNanos.putIfAbsent(person, now) == null;
+  }
+
+  private synchronized void forget(String person) {
+    sentNanos.remove(person);
+  }
+
+  /** These mails have connections of their own: tickets do not wait behind them. */
+  private synchronized MailServer serverFor(MailSettings now) {
+    if (server == null || !now.equals(settings)) {
+      close();
+      server = new MailServer(now);
+      settings = now;
+    }
+    return server;
+  }
+
+  @Override
+  public synchronized void close() {
+    if (server != null) {
+      server.close();
+      server = null;
+    }
+  }
+}

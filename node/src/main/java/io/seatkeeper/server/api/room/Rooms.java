@@ -1,0 +1,35 @@
+package io.seatkeeper.server.api.room;
+
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.RoomView;
+import io.seatkeeper.server.api.ask.KnownEvent;
+import io.seatkeeper.server.problem.Problem;
+import java.util.function.Function;
+
+/** Reads the waiting rooms of events. */
+final class Rooms {
+
+  private Rooms() {}
+
+  /**
+   * What is found in an event's waiting room; may block.
+   *
+   * @throws ProblemException when it has none
+   */
+  static <T> T read(KnownEvent event, Function<RoomView, T> found) {
+    T seen =
+        event
+            .shard()
+            .read(
+                view ->
+                    view.event(event.number()) instanceof EventView about
+                            && about.room() instanceof RoomView room
+                        ? found.apply(room)
+                        : null);
+    if (seen == null) {
+      throw Problem.of(Rejection.ROOM_NOT_OPEN, event.key()).thrown();
+    }
+    return seen;
+  }
+}

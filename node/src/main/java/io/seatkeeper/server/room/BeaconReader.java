@@ -1,0 +1,56 @@
+package io.seatkeeper.server.room;
+
+import io.seatkeeper.server.webhook.Courier;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonObject;
+import java.util.HexFormat;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Asks beacons for their rounds, and believes only what their keys have signed. */
+public final class BeaconReader {
+
+  private static final Logger LOG = LoggerFactory.getLogger(BeaconReader.class);
+  private static final long AGAIN_MILLIS = 1000;
+  private static final int TRIES_A_WARNING = 10;
+
+  private final Courier courier;
+
+  public BeaconReader(Courier courier) {
+    this.courier = courier;
+  }
+
+  /** Waits for a round; null when it is not wanted any more. */
+  byte @Nullable [] await(Beacon beacon, long round, BooleanSupplier wanted)
+      throws InterruptedException {
+    int tries = 0;
+    while (wanted.getAsBoolean()) {
+      long earlyMillis = beacon.wallMillisOf(round) - System.currentTimeMillis();
+      if (earlyMillis <= 0) {
+        byte[] value = signatureIn(courier.fetch(beacon.url() + "/public/" + round));
+        if (beacon.hasSaid(round, value)) {
+          return value;
+        }
+        if (++tries % TRIES_A_WARNING == 0) {
+          LOG.warn(
+              "Waiting rooms: a draw waits for round {} of the beacon {}. Let this node reach it,"
+                  + " or turn the beacon off",
+              round,
+              beacon.url());
+        }
+      }
+      Thread.sleep(earlyMillis > 0 ? Math.min(earlyMillis, AGAIN_MILLIS) : AGAIN_MILLIS);
+    }
+    return null;
+  }
+
+  private static byte[] signatureIn(String answer) {
+    try {
+      return HexFormat.of().parseHex(String.valueOf(new JsonObject(answer).getValue("signature")));
+    } catch (DecodeException | IllegalArgumentException _) {
+      return new byte[0];
+    }
+  }
+}

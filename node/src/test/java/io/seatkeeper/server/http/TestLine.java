@@ -1,0 +1,131 @@
+package io.seatkeeper.server.http;
+
+import static io.seatkeeper.server.http.TestShop.sound;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.seatkeeper.core.room.DrawHashes;
+import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.json.ByteText;
+import io.seatkeeper.testsupport.Until;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/** An event with a waiting room that has no puzzle, for organisers and for those who wait. */
+record TestLine(TestServer server, String event) {
+
+  private static final AtomicLong PEOPLE = new AtomicLong();
+
+  /** A place as a page keeps it. */
+  record Kept(String secret, Response place) {}
+
+  /**
+   * One that is not announced yet, on a node that has had an event.
+   *
+   * @param more fields of the room, each after a comma, with ' for "
+   */
+  static TestLine draft(TestServer server, String event, String more) {
+    sound(
+        server.post(
+            "/v1/events",
+            "{\"key\":\"" + event + "\",\"name\":\"Gala\",\"chart\":\"house\",\"draft\":true}"));
+    TestLine line = new TestLine(server, event);
+    sound(line.put("/waiting-room", "{'on':true,'puzzleBits':0" + more + "}"));
+    return line;
+  }
+
+  /** One that is on sale. */
+  static TestLine open(TestServer server, String event, String more) {
+    TestLine line = draft(server, event, more);
+    line.turn("on-sale");
+    return line;
+  }
+
+  private Response send(String method, String rest, @Nullable String key, String body) {
+    return server.send(
+        method, "/v1/events/" + event + rest, key, body.replace('\'', '"'), TestServer.freshKey());
+  }
+
+  Response put(String rest, String body) {
+    return send("PUT", rest, server.secretKey(), body);
+  }
+
+  Response post(String rest, String body) {
+    return send("POST", rest, server.secretKey(), body);
+  }
+
+  /** Asks without a key. */
+  Response ask(String rest, String body) {
+    return send("POST", rest, null, body);
+  }
+
+  Response turn(String state) {
+    return sound(put("/sale/state", "{'state':'" + state + "'}"));
+  }
+
+  Response opensIn(long millis) {
+    return sound(put("/sale/schedule", "{'onSaleAt':'" + Instant.now().plusMillis(millis) + "'}"));
+  }
+
+  JsonObject read(String rest) {
+    return new JsonObject(sound(server.get("/v1/events/" + event + rest)).body());
+  }
+
+  /** The line's document, once it says so. */
+  JsonObject await(String field, Object value) {
+    Until.holds("the line has " + value, () -> value.equals(read("/line").getValue(field)));
+    return read("/line");
+  }
+
+  static String secret() {
+    return ByteText.of("%016d".formatted(PEOPLE.incrementAndGet()).getBytes(UTF_8));
+  }
+
+  Kept join() {
+    return join(secret(), "");
+  }
+
+  Kept join(String secret, String more) {
+    byte[] slip = new DrawHashes().slip(event, Base64.getUrlDecoder().decode(secret));
+    return new Kept(secret, ask("/line", "{'slip':'" + ByteText.of(slip) + "'" + more + "}"));
+  }
+
+  Kept joinRegistered(String registration) {
+    return new Kept(registration, ask("/line", "{'registration':'" + registration + "'}"));
+  }
+
+  Response tryEntry(Kept kept) {
+    Response place = sound(kept.place());
+    return send(
+        "POST",
+        "/line/entries",
+        server.publicKey(),
+        "{'secret':'%s','batch':%d,'leaf':%d,'path':'%s'}"
+            .formatted(
+                kept.secret(), place.number("batch"), place.number("leaf"), place.json("path")));
+  }
+
+  /** Comes in once that is possible; the hold token. */
+  String enter(Kept kept) {
+    Until.holds(
+        "it is somebody's turn", Duration.ofSeconds(60), () -> tryEntry(kept).status() == 201);
+    return tryEntry(kept).json("holdToken").toString();
+  }
+
+  Response hold(String token, String label) {
+    return send(
+        "POST",
+        "/holds",
+        server.publicKey(),
+        "{'holdToken':'" + token + "','objects':['" + label + "']}");
+  }
+
+  /** How long a token lives; 0 when it does not. */
+  long leftMillis(String token) {
+    Response known = server.get("/v1/hold-tokens/" + token);
+    return known.status() == 200 ? known.number("remainingMillis") : 0;
+  }
+}

@@ -1,0 +1,116 @@
+package io.seatkeeper.systemtests;
+
+import io.seatkeeper.server.json.ByteText;
+import io.seatkeeper.testbed.night.PagePace;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.PoolOptions;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * People who do over HTTP what the line's page does: load its files, look, join, and look again and
+ * again. Half of them have it in a hidden tab. They share connections, as behind a CDN's edge.
+ */
+final class CachedCrowd implements AutoCloseable {
+
+  private static final long TICK_MILLIS = 20;
+
+  private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
+  private final HttpClient reading;
+  private final HttpClient joining;
+  private final String line;
+  private final List<String> files;
+  private final SplittableRandom random = new SplittableRandom(1);
+  final AtomicInteger pages = new AtomicInteger();
+  final AtomicInteger looks = new AtomicInteger();
+  final AtomicInteger joined = new AtomicInteger();
+  final Map<String, Integer> failures = new ConcurrentHashMap<>();
+
+  /**
+   * A crowd before a cache.
+   *
+   * @param files the page and all that it loads
+   */
+  CachedCrowd(int port, String event, List<String> files) {
+    HttpClientOptions options =
+        new HttpClientOptions().setDefaultHost("127.0.0.1").setDefaultPort(port);
+    this.reading = vertx.createHttpClient(options, new PoolOptions().setHttp1MaxSize(64));
+    this.joining = vertx.createHttpClient(options, new PoolOptions().setHttp1MaxSize(1000));
+    this.line = "/v1/events/" + event + "/line";
+    this.files = files;
+  }
+
+  /** Has so many come, evenly over a time. */
+  void come(int people, Duration within) {
+    long startNanos = System.nanoTime();
+    AtomicInteger came = new AtomicInteger();
+    vertx.setPeriodic(
+        TICK_MILLIS,
+        _ -> {
+          long due = Math.min(people, people * (System.nanoTime() - startNanos) / within.toNanos());
+          while (came.get() < due) {
+            visit(came.getAndIncrement());
+          }
+        });
+  }
+
+  private void visit(int person) {
+    Future<?> loaded = Future.succeededFuture();
+    for (String file : files) {
+      loaded = loaded.compose(_ -> ask(reading, HttpMethod.GET, file, "", pages));
+    }
+    String slip = ByteText.of(ByteBuffer.allocate(32).putInt(person).array());
+    loaded
+        .compose(_ -> look(person))
+        .compose(_ -> ask(joining, HttpMethod.POST, line, "{\"slip\":\"" + slip + "\"}", joined));
+  }
+
+  private Future<?> look(int person) {
+    long millis =
+        (PagePace.SELDOM_MILLIS + random.nextLong(PagePace.SPREAD_MILLIS))
+            * (person % 2 == 0 ? 1 : PagePace.HIDDEN);
+    return ask(reading, HttpMethod.GET, line, "", looks)
+        .onComplete(_ -> vertx.setTimer(millis, _ -> look(person)));
+  }
+
+  private Future<?> ask(
+      HttpClient client, HttpMethod method, String path, String body, AtomicInteger done) {
+    return client
+        .request(method, path)
+        .compose(
+            request -> {
+              request.putHeader("accept-encoding", "gzip").putHeader("accept-language", "en");
+              return (body.isEmpty()
+                      ? request.send()
+                      : request
+                          .putHeader("content-type", "application/json")
+                          .send(Buffer.buffer(body)))
+                  .compose(answer -> answer.end().map(answer.statusCode()));
+            })
+        .onFailure(failure -> failures.merge(method + " " + failure, 1, Integer::sum))
+        .onSuccess(
+            status -> {
+              if (status / 100 == 2) {
+                done.incrementAndGet();
+              } else {
+                failures.merge(method + " " + status, 1, Integer::sum);
+              }
+            });
+  }
+
+  @Override
+  public void close() {
+    vertx.close().await();
+  }
+}

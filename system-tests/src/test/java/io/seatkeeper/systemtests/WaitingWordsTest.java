@@ -1,0 +1,233 @@
+package io.seatkeeper.systemtests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.systemtests.PageHouse.Show;
+import io.seatkeeper.systemtests.PageVisitor.Look;
+import io.seatkeeper.testsupport.Accessibility;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The line's page says what is so, and nobody loses a place by a slip of the finger or by being
+ * away.
+ */
+@Tag("slow")
+class WaitingWordsTest {
+
+  private static final String PLACE = "dt:text-is('Your place') + dd";
+
+  @TempDir private static Path folder;
+
+  @AutoClose private static PageHouse pages;
+
+  @BeforeAll
+  static void start() throws IOException {
+    pages = new PageHouse(folder.resolve("house"));
+  }
+
+  private static Show standing() {
+    Show show = pages.show("'purchaseLimit':20").withRoom("");
+    show.pauseLine(true);
+    return show;
+  }
+
+  private static PageVisitor open(Show show) {
+    PageVisitor visitor = show.newcomer(Look.PHONE);
+    visitor.page().navigate(show.url());
+    return visitor;
+  }
+
+  private static void look(PageVisitor visitor, String state) {
+    Accessibility.assertWell(visitor.page(), state);
+    visitor.picture(state);
+  }
+
+  private static void hold(PageVisitor buyer) {
+    buyer.find("seat-page").waitFor();
+    buyer.awaitMap("map?.ready && map.isFree(map.chart.indexOf('S-A-1'))");
+    buyer.askMap("map.select('S-A-1')");
+    buyer.click("#hold");
+    buyer.awaitHeard("Held for you");
+  }
+
+  @Test
+  void shouldGiveAPlaceBackThatWasLeft() {
+    Show show = standing();
+    try (PageVisitor buyer = open(show)) {
+      buyer.find(PLACE).waitFor();
+      show.post("/line", "{'buyer':'behind'}");
+      buyer.click("#leave");
+      buyer.click("#leave-now");
+      buyer.page().reload();
+      buyer.awaitText("You have left the line");
+
+      buyer.click("#go");
+
+      assertThat(buyer.find(PLACE).textContent()).isEqualTo("1");
+    }
+  }
+
+  @Test
+  void shouldSayWhenAPhoneMustBeAwake() {
+    Show show = pages.draft();
+    show.put("/waiting-room", "{'on':true}");
+    Instant evening =
+        LocalDate.now(ZoneOffset.UTC).plusDays(3).atTime(10, 0).toInstant(ZoneOffset.UTC);
+    show.put("/sale/schedule", "{'onSaleAt':'" + evening + "'}");
+    try (PageVisitor buyer = open(show)) {
+      buyer.awaitText("your device must be awake");
+
+      assertThat(buyer.find("#text").textContent())
+          .containsPattern("between .* 9:00.AM and .* 9:57.AM");
+      look(buyer, "line-early-phone");
+    }
+  }
+
+  @Test
+  void shouldKeepTheTurnOfWhoHasLeftAPageAlone() {
+    Show show = standing();
+    try (PageVisitor buyer = open(show)) {
+      buyer.find(PLACE).waitFor();
+      buyer.page().evaluate("() => { const { now } = Date; Date.now = () => now() + 600_000; }");
+
+      show.pauseLine(false);
+
+      buyer.awaitText("Your turn waits for you.");
+      buyer.picture("line-called-phone");
+      assertThat(show.get("/waiting-room")).contains("\"came\":0");
+      buyer.page().mouse().move(100, 100);
+      buyer.find("#inside").waitFor();
+      buyer.picture("line-inside-phone");
+    }
+  }
+
+  @Test
+  void shouldKeepSeatsAndTheirClockThroughAPause() {
+    Show show = pages.show("'purchaseLimit':20").withRoom(",'insideMillis':15000");
+    try (PageVisitor buyer = open(show)) {
+      hold(buyer);
+      show.put("/sale/state", "{'state':'paused'}");
+      buyer
+          .page()
+          .waitForFunction(
+              "() => document.querySelector('seat-page').shop.inside.stoppedMillis !== null");
+      Object paused = buyer.page().evaluate("() => performance.now()");
+      buyer.page().waitForFunction("paused => performance.now() - paused > 1100", paused);
+      String left = buyer.find("#countdown").textContent();
+
+      buyer.page().waitForFunction("paused => performance.now() - paused > 16_000", paused);
+
+      assertThat(buyer.find("#countdown").textContent()).isEqualTo(left);
+      show.put("/sale/state", "{'state':'on-sale'}");
+      buyer.click("#checkout");
+      buyer.click("#pay");
+      buyer.awaitHeard("Booked. Enjoy the show!");
+    }
+  }
+
+  @Test
+  void shouldCountOnWithTheTimeThatTheOrganiserAdds() {
+    Show show = pages.show("'purchaseLimit':20").withRoom(",'insideMillis':10000");
+    try (PageVisitor buyer = open(show)) {
+      hold(buyer);
+
+      show.post("/waiting-room/extensions", "{'millis':300000}");
+
+      buyer.find("#countdown:text-matches('^[45]:')").waitFor();
+    }
+  }
+
+  @Test
+  void shouldKnowWhoComesBackAfterAPurchase() {
+    Show show = pages.show("'purchaseLimit':20").withRoom(",'insideMillis':10000");
+    try (PageVisitor buyer = open(show)) {
+      hold(buyer);
+      buyer.click("#checkout");
+      buyer.click("#pay");
+      buyer.awaitHeard("Booked. Enjoy the show!");
+      buyer.page().waitForFunction("() => performance.now() > 14_000");
+
+      buyer.page().reload();
+
+      buyer.awaitText("You have ordered");
+      buyer.click("#tickets");
+      buyer.find(".ticket").waitFor();
+    }
+  }
+
+  @Test
+  void shouldPromiseNothingToTheFirstInLineOnceAllIsSold() {
+    Show show = standing();
+    try (PageVisitor buyer = open(show)) {
+      buyer.find(PLACE).waitFor();
+      String all = "'" + String.join("','", SmallHall.seats()) + "'";
+
+      show.post("/bookings", "{'objects':[" + all + ",{'label':'Floor','quantity':50}]}");
+
+      buyer.awaitText("Every seat is sold.");
+      assertThat(buyer.find("dt:text-is('Time to wait') + dd").textContent())
+          .isEqualTo("Not known yet");
+    }
+  }
+
+  @Test
+  void shouldShowTheOrganisersWordsAsTheyAreAndThatTheShowIsOff() {
+    Show show = standing();
+    try (PageVisitor buyer = open(show)) {
+      show.put(
+          "/waiting-room/message", "{'text':'Cards <b>fail</b> just now. You keep your place.'}");
+      buyer.awaitText("Cards <b>fail</b> just now.");
+      look(buyer, "line-message-phone");
+
+      show.put("/calling-off", "{'note':'The singer is ill.'}");
+
+      buyer.awaitText("The show is called off");
+      assertThat(buyer.find("main").innerText())
+          .contains("The singer is ill.")
+          .doesNotContain("left", "Your place is kept");
+      look(buyer, "line-called-off-phone");
+    }
+  }
+
+  @Test
+  void shouldLetInWhoRegistersWithACodeAlsoByALinkOnAnotherDevice() {
+    Show show = standing();
+    show.put("/waiting-room/registration", "{'code':true}");
+    String code =
+        new JsonObject(show.post("/waiting-room/codes", "{'count':1}"))
+            .getJsonArray("codes")
+            .getString(0);
+    try (PageVisitor buyer = open(show);
+        PageVisitor other = show.newcomer(Look.DARK)) {
+      buyer.find("#by-code").fill("2222-2222-2222");
+      buyer.type("Enter");
+      buyer.awaitText("This line has no such code.");
+      look(buyer, "line-register-phone");
+
+      buyer.find("#by-code").fill(code);
+      buyer.type("Enter");
+
+      buyer.find(PLACE).waitFor();
+      String registration =
+          new JsonObject(show.post("/line/registrations", "{'code':'" + code + "'}"))
+              .getString("registration");
+      other.page().navigate(show.url() + "#registration=" + registration);
+      other.find(PLACE).waitFor();
+      assertThat(other.page().url()).isEqualTo(show.url());
+      show.pauseLine(false);
+      hold(other);
+      buyer.find("seat-page").waitFor();
+      assertThat(show.get("/waiting-room")).contains("\"came\":1");
+    }
+  }
+}

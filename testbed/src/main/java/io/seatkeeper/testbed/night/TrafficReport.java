@@ -1,0 +1,90 @@
+package io.seatkeeper.testbed.night;
+
+import io.vertx.core.json.JsonObject;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What those who waited asked for, and which machine would have been the first to break.
+ *
+ * @param gaveUp who closed the page before being called
+ */
+record TrafficReport(List<Traffic.Second> seconds, long gaveUp, Machines machines, int nodes) {
+
+  /** The most in one second. */
+  long most(ToDoubleFunction<Traffic.Second> what) {
+    return Math.round(seconds.stream().mapToDouble(what).max().orElse(0));
+  }
+
+  private long all(ToDoubleFunction<Traffic.Second> what) {
+    return Math.round(seconds.stream().mapToDouble(what).sum());
+  }
+
+  /** Null where all hold. */
+  Machines.@Nullable Load firstToBreak(boolean cdn) {
+    return machines.loads(seconds, nodes, cdn).stream()
+        .filter(load -> load.overSeconds() >= 0)
+        .min(Comparator.comparingInt(Machines.Load::overSeconds))
+        .orElse(null);
+  }
+
+  String text() {
+    return String.format(
+        Locale.ROOT,
+        """
+        %,d looks and %,d pages, each page with a TLS handshake; %,d people gave up waiting
+        at most in a second: %,d looks, %,d pages, %,d joins, %,d payments, %.1f Gbit
+        without a CDN: %s
+        behind a CDN: %s
+        """,
+        all(Traffic.Second::looks),
+        all(Traffic.Second::pages),
+        gaveUp,
+        most(Traffic.Second::looks),
+        most(Traffic.Second::pages),
+        most(Traffic.Second::joins),
+        most(Traffic.Second::payments),
+        most(Machines::bytes) * 8 / 1e9,
+        verdict(false),
+        verdict(true));
+  }
+
+  private String verdict(boolean cdn) {
+    String shares =
+        machines.loads(seconds, nodes, cdn).stream()
+            .map(load -> String.format(Locale.ROOT, "%s %,.0f %%", load.what(), 100 * load.share()))
+            .collect(Collectors.joining(", "));
+    Machines.Load first = firstToBreak(cdn);
+    if (first == null) {
+      return shares + "\n  nothing breaks";
+    }
+    long seconds = first.overSeconds() - NightHouse.OPENS_BEFORE_MILLIS / 1000;
+    return String.format(
+        Locale.ROOT,
+        "%s\n  first to break: %s, %d:%02d minutes %s the doors open",
+        shares,
+        first.what(),
+        Math.abs(seconds) / 60,
+        Math.abs(seconds) % 60,
+        seconds < 0 ? "before" : "after");
+  }
+
+  JsonObject json() {
+    return new JsonObject()
+        .put("looks", all(Traffic.Second::looks))
+        .put("pages", all(Traffic.Second::pages))
+        .put("gaveUp", gaveUp)
+        .put("mostLooks", most(Traffic.Second::looks))
+        .put("mostPages", most(Traffic.Second::pages))
+        .put("mostJoins", most(Traffic.Second::joins))
+        .put("mostPayments", most(Traffic.Second::payments))
+        .put("breaksFirst", firstToBreak(false) instanceof Machines.Load load ? load.what() : null)
+        .put(
+            "breaksFirstBehindCdn",
+            firstToBreak(true) instanceof Machines.Load load ? load.what() : null);
+  }
+}
