@@ -89,7 +89,7 @@ function awake(opensMillis, drawMillis) {
   const from = Math.round((Date.now() + opensMillis) / step) * step;
   const until = from + Math.floor((openMillis - Math.min(MINUTE_MILLIS, openMillis / 2)) / step) * step;
   const say = (/** @type {number} */ at) => timeAt(at, Intl.DateTimeFormat().resolvedOptions().timeZone, {
-    hour: 'numeric',
+    hour: '2-digit',
     minute: '2-digit',
     ...(exact ? { second: '2-digit' } : {}),
     ...(new Date(at).toDateString() === new Date().toDateString() ? {} : { weekday: 'short', day: 'numeric', month: 'short' }),

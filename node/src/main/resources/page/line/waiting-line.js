@@ -304,7 +304,7 @@ class LinePage {
     }
     keepEntry(holdToken);
     const page = await this.goIn();
-    page.say(text('yourTurnFor', { count: Math.max(1, Math.floor(remainingMillis / MINUTE_MILLIS)) }), 'good');
+    page.say(text('yourTurnFor', { count: Math.max(1, Math.round(remainingMillis / MINUTE_MILLIS)) }), 'good');
   }
 
   /**

@@ -34,11 +34,11 @@ export function roomWords(room, line, sale) {
   if (sale?.state === 'closed') {
     return { word: text('room.over'), sign: '■', tone: 'quiet', says: text('room.overMeans') };
   }
-  if (room.paused) {
-    return { word: text('room.paused'), sign: '❚❚', tone: 'warn', says: `${text('room.pausedMeans')} ${heldUp(room, false)}` };
-  }
   if (sale?.state === 'paused' || sale?.stopped) {
     return { word: text('room.salePaused'), sign: '❚❚', tone: 'warn', says: `${text('room.salePausedMeans')} ${heldUp(room, true)}` };
+  }
+  if (room.paused) {
+    return { word: text('room.paused'), sign: '❚❚', tone: 'warn', says: `${text('room.pausedMeans')} ${heldUp(room, false)}` };
   }
   return lineWords(line, room);
 }

@@ -141,6 +141,8 @@ class BoxOfficeRoomTest {
       clerk.click("#tell-all");
       clerk.find("#tell-none").waitFor();
       clerk.awaitText("At this pace the last in line is called in about");
+      clerk.find("#call-more").scrollIntoViewIfNeeded();
+      clerk.show("office-room-hand");
       clerk.click("#pause");
 
       clerk
@@ -149,7 +151,6 @@ class BoxOfficeRoomTest {
                   + " inside stand still.')")
           .waitFor();
       assertThat(room().getString("message")).isEqualTo("Cards fail just now.");
-      clerk.show("office-room-hand");
       clerk.assertContent();
     }
   }

@@ -183,7 +183,7 @@ class WaitingEveningTest {
     fan.askMap("map.select('" + seat + "')");
     fan.click("#hold");
     fan.awaitHeard("Held for you");
-    fan.click("#checkout");
+    fan.click("#book");
     fan.awaitHeard("Booked. Enjoy the show!");
     fan.close();
   }

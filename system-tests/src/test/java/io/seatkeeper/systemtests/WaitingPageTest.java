@@ -288,7 +288,7 @@ class WaitingPageTest {
       Accessibility.assertWell(buyer.page(), "a line with its link");
       tabTo(buyer, "#leave");
       buyer.type("Enter");
-      buyer.awaitFocus("#stay");
+      buyer.find("#stay:focus").waitFor();
       buyer.type("Tab", "Enter");
       buyer.awaitText("You have left the line");
       Accessibility.assertWell(buyer.page(), "a line that was left");

@@ -88,7 +88,7 @@ class WaitingWordsTest {
       buyer.awaitText("your device must be awake");
 
       assertThat(buyer.find("#text").textContent())
-          .containsPattern("between .* 9:00.AM and .* 9:57.AM");
+          .containsPattern("between .* 09:00 and .* 09:57");
       look(buyer, "line-early-phone");
     }
   }
@@ -155,7 +155,8 @@ class WaitingWordsTest {
       buyer.click("#checkout");
       buyer.click("#pay");
       buyer.awaitHeard("Booked. Enjoy the show!");
-      buyer.page().waitForFunction("() => performance.now() > 14_000");
+      Object inside = buyer.page().evaluate("() => performance.now()");
+      buyer.page().waitForFunction("inside => performance.now() - inside > 10_000", inside);
 
       buyer.page().reload();
 
