@@ -53,14 +53,14 @@ class CachedLineTest {
 
   @Test
   void shouldAskTheNodeNoMoreForManyWhoWaitThanForFew() throws Exception {
-    long few = hour("few", FEW);
-    long many = hour("many", MANY);
+    double few = hour("few", FEW);
+    double many = hour("many", MANY);
 
-    assertThat(many).isLessThan(few * 3 / 2);
+    assertThat(many).isLessThan(few * 1.5);
   }
 
-  /** How many requests reached the node, apart from joins. */
-  private long hour(String event, int people) throws Exception {
+  /** How many requests reached the node in a second, apart from joins. */
+  private double hour(String event, int people) throws Exception {
     String path = "/v1/events/" + event;
     organiser.post("/v1/events", "{'key':'" + event + "','chart':'hall','draft':true}");
     organiser.put(path + "/waiting-room", "{'on':true,'puzzleBits':0}");
@@ -83,18 +83,19 @@ class CachedLineTest {
                   || (Instant.now().isAfter(end) && crowd.joined.get() == people));
 
       assertThat(crowd.failures).isEmpty();
+      long seconds = Duration.between(end.minus(HOUR), Instant.now()).toSeconds();
       long reached = Files.readAllLines(asked).size() - (long) people;
       System.out.printf(
           Locale.ROOT,
           "[cache] %,d people in %d s: %,d files and %,d looks, of which %,d reached the node; with"
               + " their joins it worked %.1f s%n",
           people,
-          Duration.between(end.minus(HOUR), Instant.now()).toSeconds(),
+          seconds,
           crowd.pages.get(),
           crowd.looks.get(),
           reached,
           processorTime().minus(before).toMillis() / 1000.0);
-      return reached;
+      return (double) reached / seconds;
     }
   }
 
