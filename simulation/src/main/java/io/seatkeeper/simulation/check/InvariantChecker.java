@@ -184,18 +184,18 @@ public final class InvariantChecker {
   }
 
   private void followRoom(Request request, Applied applied, ShardView view) {
-    if (applied.outcome() instanceof Outcome.Entered entered
-        && view.token(entered.token()) instanceof TokenView token
-        && !token.ended()) {
-      deadlines.learn(token);
-      purchases.learn(token.token(), token.buyer());
+    TokenView entered =
+        applied.outcome() instanceof Outcome.Entered in ? view.token(in.token()) : null;
+    if (entered != null && !entered.ended()) {
+      deadlines.learn(entered);
+      purchases.learn(entered.token(), entered.buyer());
     }
     if (request.command() instanceof RoomCommand.AddTime(int number, long millis)
-        && applied.outcome() instanceof Outcome.Done
-        && view.event(number) instanceof EventView event
-        && event.room() instanceof RoomView room) {
+        && applied.outcome() instanceof Outcome.Done) {
+      RoomView room = Objects.requireNonNull(Objects.requireNonNull(view.event(number)).room());
       for (int entry = 0; entry < room.entries(); entry++) {
-        if (view.token(room.entry(entry).token()) instanceof TokenView token) {
+        TokenView token = view.token(room.entry(entry).token());
+        if (token != null) {
           deadlines.addTime(token, millis, faults);
         }
       }

@@ -123,8 +123,9 @@ final class OneGroupWorld {
   }
 
   private boolean hasIdleInside(int number) {
-    return model.event(number) instanceof EventView event
-        && event.room() instanceof RoomView room
+    EventView event = model.event(number);
+    RoomView room = event == null ? null : event.room();
+    return room != null
         && IntStream.range(0, room.entries()).anyMatch(entry -> isIdle(room.entry(entry).token()));
   }
 

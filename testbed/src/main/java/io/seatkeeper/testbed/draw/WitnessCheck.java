@@ -85,19 +85,17 @@ final class WitnessCheck {
     long seenAtMillis = millis(close, "seenAtMillis");
     PublicDraw.Draw draw =
         shown.draws().stream().filter(each -> each.line().equals(line)).findFirst().orElse(null);
+    PublicDraw.Mixed mixed = draw == null ? null : draw.mixed();
     if (draw == null) {
       verdict.wrong("witness", "The witness saw a draw close with another hash: " + line);
     } else if (!Objects.equals(
-            close.getString("beaconKey"),
-            draw.mixed() == null ? null : draw.mixed().beacon().publicKey())
-        || !Objects.equals(
-            close.getLong("round"), draw.mixed() == null ? null : draw.mixed().round())) {
+            close.getString("beaconKey"), mixed == null ? null : mixed.beacon().publicKey())
+        || !Objects.equals(close.getLong("round"), mixed == null ? null : mixed.round())) {
       verdict.wrong(
           "witness", "The witness saw the draw close with another beacon, or another round of it.");
     } else if (!close.getBoolean("watched", false)) {
       verdict.note("witness", "The witness came after the draw had closed.");
-    } else if (draw.mixed() instanceof PublicDraw.Mixed mixed
-        && seenAtMillis >= mixed.beacon().wallMillisOf(mixed.round())) {
+    } else if (mixed != null && seenAtMillis >= mixed.beacon().wallMillisOf(mixed.round())) {
       verdict.weak(
           "witness",
           "The witness saw the line's hash only after the beacon had spoken, by the witness's"
@@ -107,7 +105,7 @@ final class WitnessCheck {
           "witness",
           "The witness saw the line's hash at "
               + Instant.ofEpochMilli(seenAtMillis)
-              + (draw.mixed() == null ? "." : ", before the beacon spoke."));
+              + (mixed == null ? "." : ", before the beacon spoke."));
     }
   }
 }

@@ -73,6 +73,10 @@ record TrafficReport(List<Traffic.Second> seconds, long gaveUp, Machines machine
         seconds < 0 ? "before" : "after");
   }
 
+  private static @Nullable String nameOf(Machines.@Nullable Load load) {
+    return load == null ? null : load.what();
+  }
+
   JsonObject json() {
     return new JsonObject()
         .put("looks", all(Traffic.Second::looks))
@@ -82,9 +86,7 @@ record TrafficReport(List<Traffic.Second> seconds, long gaveUp, Machines machine
         .put("mostPages", most(Traffic.Second::pages))
         .put("mostJoins", most(Traffic.Second::joins))
         .put("mostPayments", most(Traffic.Second::payments))
-        .put("breaksFirst", firstToBreak(false) instanceof Machines.Load load ? load.what() : null)
-        .put(
-            "breaksFirstBehindCdn",
-            firstToBreak(true) instanceof Machines.Load load ? load.what() : null);
+        .put("breaksFirst", nameOf(firstToBreak(false)))
+        .put("breaksFirstBehindCdn", nameOf(firstToBreak(true)));
   }
 }

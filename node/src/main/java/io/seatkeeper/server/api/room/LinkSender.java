@@ -76,12 +76,13 @@ final class LinkSender implements AutoCloseable {
     }
 
     String eventName() {
-      String name =
-          event
-              .shard()
-              .read(
-                  view -> view.event(event.number()) instanceof EventView seen ? seen.name() : "");
-      return name.isEmpty() ? event.key() : name;
+      return event
+          .shard()
+          .read(
+              view -> {
+                EventView seen = view.event(event.number());
+                return seen == null || seen.name().isEmpty() ? event.key() : seen.name();
+              });
     }
   }
 

@@ -22,11 +22,11 @@ final class Rooms {
         event
             .shard()
             .read(
-                view ->
-                    view.event(event.number()) instanceof EventView about
-                            && about.room() instanceof RoomView room
-                        ? found.apply(room)
-                        : null);
+                view -> {
+                  EventView about = view.event(event.number());
+                  RoomView room = about == null ? null : about.room();
+                  return room == null ? null : found.apply(room);
+                });
     if (seen == null) {
       throw Problem.of(Rejection.ROOM_NOT_OPEN, event.key()).thrown();
     }

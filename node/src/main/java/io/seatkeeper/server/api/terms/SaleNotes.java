@@ -38,7 +38,8 @@ public final class SaleNotes {
         && event.counts().held() > 0) {
       notes.add("Holds stay until their deadline, and open orders can be paid.");
     }
-    if (event.room() instanceof RoomView room && room.plan().on()) {
+    RoomView room = event.room();
+    if (room != null && room.plan().on()) {
       noteRoom(room, sale, command instanceof ScheduleSale, now, notes);
     }
     return notes;
