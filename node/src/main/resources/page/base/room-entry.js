@@ -6,8 +6,8 @@ import { PageMemory } from './page-memory.js';
 
 const memory = new PageMemory('sessionStorage');
 
-/** The token that this page has got. */
-let own = '';
+/** The token that this page has got. In an object: the bundles cannot assign to each other's variables. */
+const own = { token: '' };
 
 /** @param {string} event */
 const nameOf = (event) => `seatkeeper:entry:${event}`;
@@ -17,7 +17,7 @@ const nameOf = (event) => `seatkeeper:entry:${event}`;
  * @param {string} holdToken
  */
 export function keepEntry(holdToken) {
-  own = holdToken;
+  own.token = holdToken;
 }
 
 /**
@@ -45,7 +45,7 @@ export function broughtEntry(event) {
  * @param {string} event
  */
 export function entryToken(event) {
-  return own || broughtEntry(event);
+  return own.token || broughtEntry(event);
 }
 
 /**
