@@ -32,9 +32,6 @@ public final class DrawEndpoints {
   private static final String LIMIT = "limit";
   static final String NEXT = "Send it as after for more; left out at the end.";
 
-  private static final String MILESTONES = "64 hashes on the way to the seed, which is the last.";
-  private static final String CLOSED = "When the draw closed, since 1970.";
-
   private final EventDirectory events;
   private final LineKeys keys;
 
