@@ -1,5 +1,6 @@
 package io.seatkeeper.systemtests;
 
+import io.vertx.core.Promise;
 import io.seatkeeper.server.json.ByteText;
 import io.seatkeeper.testbed.night.PagePace;
 import io.vertx.core.Future;
@@ -30,6 +31,7 @@ final class CachedCrowd implements AutoCloseable {
   private final HttpClient reading;
   private final HttpClient joining;
   private final String line;
+  private volatile boolean isClosed;
   private final List<String> files;
   private final SplittableRandom random = new SplittableRandom(1);
   final AtomicInteger pages = new AtomicInteger();
@@ -86,6 +88,9 @@ final class CachedCrowd implements AutoCloseable {
 
   private Future<?> ask(
       HttpClient client, HttpMethod method, String path, String body, AtomicInteger done) {
+    if (isClosed) {
+      return Promise.promise().future();
+    }
     return client
         .request(method, path)
         .compose(
@@ -111,6 +116,7 @@ final class CachedCrowd implements AutoCloseable {
 
   @Override
   public void close() {
+    isClosed = true;
     vertx.close().await();
   }
 }

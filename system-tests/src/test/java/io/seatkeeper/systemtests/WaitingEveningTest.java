@@ -37,7 +37,7 @@ class WaitingEveningTest {
   private static final int NEWCOMERS = 8;
   private static final int FIRST_IN = 5;
   private static final int INSIDE_SECONDS = 60;
-  private static final Duration PATIENCE = Duration.ofSeconds(120);
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   @TempDir private Path folder;
 

@@ -66,6 +66,7 @@ public final class Balancer implements AutoCloseable {
         proxy_cache_path cache keys_zone=pages:1m;
         proxy_cache pages;
         proxy_cache_lock on;
+        proxy_cache_use_stale updating;
         log_format path $request_uri;
         access_log %s path if=$upstream_addr;
         """
