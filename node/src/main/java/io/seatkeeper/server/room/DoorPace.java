@@ -18,6 +18,10 @@ final class DoorPace {
 
   private static final int LEAST_INSIDE = 20;
   private static final double MORE = 1.05;
+
+  /** Slow answers show only seconds after a call: the last steps before them must be small. */
+  private static final int MOST_MORE = 200;
+
   private static final double FEWER = 0.7;
 
   /** Who was called longer ago has come, or will come late. */
@@ -112,7 +116,7 @@ final class DoorPace {
     if (!quick) {
       most = Math.max(LEAST_INSIDE, Math.max(figures.choosing() / 2.0, most * FEWER));
     } else if (wereInside * 2 >= most) {
-      most *= MORE;
+      most = Math.min(most * MORE, most + MOST_MORE);
     }
     lastChoosing = figures.choosing();
     lastCame = figures.came();

@@ -31,6 +31,8 @@ public final class DrawEndpoints {
   private static final long MOST_ENTRIES = 1000;
   private static final String LIMIT = "limit";
   static final String NEXT = "Send it as after for more; left out at the end.";
+  static final String MILESTONES = "64 hashes on the way to the seed, which is the last.";
+  static final String CLOSED = "When the draw closed, since 1970.";
 
   private final EventDirectory events;
   private final LineKeys keys;
