@@ -1,9 +1,9 @@
 package io.seatkeeper.systemtests;
 
-import io.vertx.core.Promise;
 import io.seatkeeper.server.json.ByteText;
 import io.seatkeeper.testbed.night.PagePace;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;

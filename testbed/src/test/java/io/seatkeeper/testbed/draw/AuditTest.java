@@ -93,8 +93,7 @@ class AuditTest {
    * @param found what our command says of it
    * @param byScript whether a script without a library for beacons can find it
    */
-  record Alteration(
-      String name, Consumer<JsonObject> change, String found, boolean byScript) {
+  record Alteration(String name, Consumer<JsonObject> change, String found, boolean byScript) {
 
     Alteration(String name, Consumer<JsonObject> change, String found) {
       this(name, change, found, true);
