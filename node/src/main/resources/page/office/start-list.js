@@ -141,9 +141,10 @@ export class StartList extends OfficePart {
   /** @param {Question} question */
   renderQuestion({ code, option, choices }) {
     const asked = text(`ask.${code}`);
+    const all = code === 'VENUE' ? text('allVenues') : text('allSheets');
     return option === COLUMNS ? html`<p id="asked">${asked}</p>` : html`<label>${asked}
       <select id=${option} @change=${(/** @type {any} */ event) => this.answer(option, event.target.value)}>
-        ${choices.map(({ value, example }) => html`<option value=${value} ?selected=${value === this.answers[option]}>${example || (value === '*' ? text('allSheets') : value)}</option>`)}</select></label>`;
+        ${choices.map(({ value, example }) => html`<option value=${value} ?selected=${value === this.answers[option]}>${example || (value === '*' ? all : value)}</option>`)}</select></label>`;
   }
 
   /** @param {ListSample} list */

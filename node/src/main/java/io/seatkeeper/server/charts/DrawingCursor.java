@@ -212,6 +212,10 @@ final class DrawingCursor {
     };
   }
 
+  boolean isTrue() {
+    return parser.currentToken() == JsonToken.VALUE_TRUE;
+  }
+
   /** Whether it stands on null. */
   boolean isNull() {
     return parser.currentToken() == JsonToken.VALUE_NULL;

@@ -11,6 +11,7 @@ import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.engine.SeatEngine;
+import io.seatkeeper.server.cells.OtherFile;
 import io.seatkeeper.server.charts.ImportResult.Imported;
 import io.seatkeeper.server.charts.ImportResult.Refused;
 import io.seatkeeper.server.json.Bounds;
@@ -112,7 +113,19 @@ public final class DrawingImporter {
           ? new Refused(faults.list(), null)
           : new Imported(venue, faults.notes(), null);
     } catch (IOException e) {
-      return new Refused(List.of(faultOf(e)), null);
+      Fault fault = faultOf(e);
+      String other = fault.code() == Fault.Code.BAD_JSON ? otherKind(source) : null;
+      return new Refused(
+          List.of(other == null ? fault : new Fault("", "", fault.code(), other)), null);
+    }
+  }
+
+  /** What a file that is no JSON is instead; null when that is not known. */
+  private static @Nullable String otherKind(Source source) {
+    try (InputStream file = source.open()) {
+      return OtherFile.told(file.readNBytes(OtherFile.TELLING_BYTES));
+    } catch (IOException _) {
+      return null;
     }
   }
 

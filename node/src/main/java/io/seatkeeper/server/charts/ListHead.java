@@ -1,9 +1,15 @@
 package io.seatkeeper.server.charts;
 
-import io.seatkeeper.server.charts.ListColumns.Column;
+import io.seatkeeper.server.cells.CellPlan;
+import io.seatkeeper.server.cells.ListColumns;
+import io.seatkeeper.server.cells.ListColumns.Column;
+import io.seatkeeper.server.cells.ListGuess;
+import io.seatkeeper.server.cells.PlacePhrase;
+import io.seatkeeper.server.cells.SheetLine;
 import io.seatkeeper.server.charts.ListQuestion.Choice;
 import io.seatkeeper.server.charts.ListQuestion.Code;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -44,16 +50,7 @@ record ListHead(int header, ListColumns columns, boolean isChosen) {
     }
     ListColumns columns = found < 0 ? null : ListColumns.of(lines.get(found));
     if (columns == null) {
-      faults.add(
-          lines.isEmpty() ? "" : "line " + lines.getFirst().number(),
-          "",
-          Fault.Code.MISSING_FIELD,
-          "No line says what the columns are. Write headers such as Section, Row and Seat above the"
-              + " seats.");
-      if (!lines.isEmpty()) {
-        faults.ask(withoutHeaders(lines, header));
-      }
-      return null;
+      return unnamed(lines, header, faults);
     }
     ListDoubts doubts = new ListDoubts(lines.get(found), lines.subList(found + 1, lines.size()));
     ListDoubts.Doubt doubt = doubts.in(columns);
@@ -74,6 +71,41 @@ record ListHead(int header, ListColumns columns, boolean isChosen) {
       faults.note(doubt.message() + " " + doubt.guess());
     }
     return new ListHead(found, columns, false);
+  }
+
+  /** A list without known headers is clear if a column says section, row and seat in words. */
+  private static @Nullable ListHead unnamed(List<SheetLine> lines, int header, Faults faults) {
+    List<SheetLine> first = lines.stream().skip(header + 1L).limit(WITHIN).toList();
+    for (int column = 0; !first.isEmpty() && column < first.getFirst().width(); column++) {
+      int at = column;
+      if (first.stream().allMatch(line -> PlacePhrase.of(line.cell(at)) != null)) {
+        ListColumns named =
+            header < 0 ? ListColumns.chosen(List.of()) : ListColumns.named(lines.get(header));
+        return new ListHead(header, named.with(Column.SEAT, List.of(at)), true);
+      }
+    }
+    Set<String> marks = CellPlan.marks(lines);
+    if (!marks.isEmpty()) {
+      faults.add(
+          "",
+          "",
+          Fault.Code.MISSING_FIELD,
+          "This is a plan whose cells say only "
+              + String.join(" or ", marks)
+              + ", and not what that means. Write each seat's number into its cell, and leave the"
+              + " other cells empty.");
+      return null;
+    }
+    faults.add(
+        lines.isEmpty() ? "" : "line " + lines.getFirst().number(),
+        "",
+        Fault.Code.MISSING_FIELD,
+        "No line says what the columns are. Write headers such as Section, Row and Seat above the"
+            + " seats.");
+    if (!lines.isEmpty()) {
+      faults.ask(withoutHeaders(lines, header));
+    }
+    return null;
   }
 
   private static ListQuestion withoutHeaders(List<SheetLine> lines, int header) {

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.charts;
 
+import io.seatkeeper.core.chart.Outline;
 import io.seatkeeper.server.charts.Drawing.Area;
 import io.seatkeeper.server.charts.Drawing.DrawnCategory;
 import io.seatkeeper.server.charts.Drawing.Floor;
@@ -10,10 +11,13 @@ import io.seatkeeper.server.charts.Drawing.Seat;
 import io.seatkeeper.server.charts.Drawing.Shape;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Draws the house of a seat list: where the list says, else as {@link ListLayout} does. */
 final class ListHouse {
@@ -23,18 +27,21 @@ final class ListHouse {
 
   private final Map<String, Section> sections;
   private final Map<String, String> categories;
-  private final boolean placed;
+  private final @Nullable Position stage;
+
+  /** Null where the list says where everything stands. */
+  private final @Nullable RowOrders orders;
 
   /** A part of the house. */
   static final class Section {
-    final Map<String, List<Seat>> rows = new TreeMap<>(ListLayout.AS_COUNTED);
+    final Map<String, ListRow> rows = new TreeMap<>(ListLayout.AS_COUNTED);
     final List<Area> areas = new ArrayList<>();
 
     /** Areas that are called as the section is. */
     final List<Area> whole = new ArrayList<>();
 
-    int width() {
-      return rows.values().stream().mapToInt(List::size).max().orElse(1);
+    ListRow row(String name) {
+      return rows.computeIfAbsent(name, _ -> new ListRow());
     }
 
     /** In rows; an area is as deep as two. */
@@ -43,17 +50,33 @@ final class ListHouse {
     }
   }
 
+  private ListHouse(
+      Map<String, Section> sections,
+      Map<String, String> categories,
+      @Nullable RowOrders orders,
+      @Nullable Position stage) {
+    this.sections = sections;
+    this.categories = categories;
+    this.orders = orders;
+    this.stage = stage;
+  }
+
   /**
-   * A house.
+   * A house whose list says where everything stands.
    *
    * @param sections by name, as the list has them
    * @param categories what buyers read, by key
-   * @param placed whether the list says where everything stands
+   * @param stage null where the list has none
    */
-  ListHouse(Map<String, Section> sections, Map<String, String> categories, boolean placed) {
-    this.sections = sections;
-    this.categories = categories;
-    this.placed = placed;
+  static ListHouse placed(
+      Map<String, Section> sections, Map<String, String> categories, @Nullable Position stage) {
+    return new ListHouse(sections, categories, null, stage);
+  }
+
+  /** A house of which only the names are known. */
+  static ListHouse laid(
+      Map<String, Section> sections, Map<String, String> categories, RowOrders orders) {
+    return new ListHouse(sections, categories, orders, new Position(0, -3.0 * ListLayout.PITCH));
   }
 
   Drawing drawing(String title) {
@@ -65,17 +88,25 @@ final class ListHouse {
     Map<String, Position> corners =
         ListLayout.place(
             sections.entrySet().stream()
-                .map(each -> new ListLayout.Block(each.getKey(), each.getValue()))
+                .map(
+                    each ->
+                        new ListLayout.Block(
+                            each.getKey(), width(each.getValue()), each.getValue().height()))
                 .toList());
+    boolean placed = orders == null;
     UnaryOperator<Position> scale = placed ? scale() : at -> at;
     List<Part> parts = new ArrayList<>();
     sections.forEach(
         (name, section) -> {
           Position corner = placed ? Position.ORIGIN : corners.getOrDefault(name, Position.ORIGIN);
-          int width = section.width();
+          int width = width(section);
           List<Row> rows = new ArrayList<>();
           section.rows.forEach(
-              (row, seats) -> rows.add(row(width, rows.size(), row, seats, scale)));
+              (row, seats) ->
+                  rows.add(
+                      orders == null
+                          ? placedRow(row, seats, scale)
+                          : laidRow(width, rows.size(), row, orders.of(seats))));
           List<Area> areas = areas(section, width, section.areas, 0, scale);
           parts.add(
               new Part("", name, "", name, "", "", "", corner, rows, List.of(), List.of(), areas));
@@ -86,8 +117,8 @@ final class ListHouse {
                     "", name, "", "", "", "", "", corner, List.of(), List.of(), List.of(), whole));
           }
         });
-    Position stage = placed ? null : new Position(0, -3.0 * ListLayout.PITCH);
-    return new Drawing(title, drawn, List.of(), List.of(new Floor("", stage, parts, List.of())));
+    Position focus = stage == null ? null : scale.apply(stage);
+    return new Drawing(title, drawn, List.of(), List.of(new Floor("", focus, parts, List.of())));
   }
 
   /**
@@ -96,8 +127,8 @@ final class ListHouse {
   private UnaryOperator<Position> scale() {
     List<Double> gaps = new ArrayList<>();
     for (Section section : sections.values()) {
-      for (List<Seat> row : section.rows.values()) {
-        List<Seat> seats = fromTheLeft(row);
+      for (ListRow row : section.rows.values()) {
+        List<Seat> seats = along(row).stream().map(row.seats::get).toList();
         for (int seat = 1; seat < seats.size(); seat++) {
           Position one = seats.get(seat - 1).at();
           Position next = seats.get(seat).at();
@@ -111,22 +142,57 @@ final class ListHouse {
     return at -> new Position(at.x() * factor, at.y() * factor);
   }
 
-  private static List<Seat> fromTheLeft(List<Seat> row) {
-    return row.stream().sorted(Comparator.comparingDouble(seat -> seat.at().x())).toList();
+  /**
+   * The seats from one end to the other, by their places in the list; rows may run down the map.
+   */
+  private static List<Integer> along(ListRow row) {
+    DoubleSummaryStatistics across =
+        row.seats.stream().mapToDouble(seat -> seat.at().x()).summaryStatistics();
+    DoubleSummaryStatistics down =
+        row.seats.stream().mapToDouble(seat -> seat.at().y()).summaryStatistics();
+    boolean runsDown = down.getMax() - down.getMin() > across.getMax() - across.getMin();
+    return IntStream.range(0, row.seats.size())
+        .boxed()
+        .sorted(
+            Comparator.comparingDouble(
+                at -> runsDown ? row.seats.get(at).at().y() : row.seats.get(at).at().x()))
+        .toList();
   }
 
-  private Row row(
-      int width, int number, String name, List<Seat> list, UnaryOperator<Position> scale) {
+  private static Row placedRow(String name, ListRow row, UnaryOperator<Position> scale) {
+    List<Integer> order = along(row);
+    List<Seat> seats =
+        order.stream().map(row.seats::get).map(seat -> seat.at(scale.apply(seat.at()))).toList();
+    List<Integer> aisles =
+        new ArrayList<>(
+            Aisles.find(
+                seats.stream()
+                    .map(
+                        seat ->
+                            new Outline.Point(
+                                ObjectPlacer.tenths(seat.at().x()),
+                                ObjectPlacer.tenths(seat.at().y())))
+                    .toList()));
+    IntStream.range(1, order.size())
+        .filter(at -> row.hasAisleAfter(Math.min(order.get(at - 1), order.get(at))))
+        .forEach(aisles::add);
+    return new Row("", name, "", Position.ORIGIN, seats, aisles);
+  }
+
+  private static Row laidRow(int width, int number, String name, ListRow.Laid row) {
+    double left = (width - row.width()) / 2.0;
     List<Seat> seats = new ArrayList<>();
-    if (placed) {
-      fromTheLeft(list).forEach(seat -> seats.add(seat.at(scale.apply(seat.at()))));
-    } else {
-      double left = (width - list.size()) / 2.0;
-      list.stream()
-          .sorted((one, other) -> ListLayout.AS_COUNTED.compare(one.label(), other.label()))
-          .forEach(seat -> seats.add(seat.at(at(left + seats.size(), number))));
-    }
-    return new Row("", name, "", Position.ORIGIN, seats);
+    row.seats()
+        .forEach(seat -> seats.add(seat.at(at(left + row.places().get(seats.size()), number))));
+    return new Row("", name, "", Position.ORIGIN, seats, row.aisles());
+  }
+
+  /** Of the longest row, in seats. */
+  private int width(Section section) {
+    RowOrders known = orders;
+    return known == null
+        ? 1
+        : section.rows.values().stream().mapToInt(row -> known.of(row).width()).max().orElse(1);
   }
 
   /** Areas behind the rows of a section, and behind so many others. */
@@ -135,7 +201,8 @@ final class ListHouse {
     List<Area> drawn = new ArrayList<>();
     for (Area area : areas) {
       int row = section.rows.size() + 2 * (others + drawn.size()) + 1;
-      Position at = placed ? scale.apply(area.shape().center()) : at((width - 1) / 2.0, row);
+      Position at =
+          orders == null ? scale.apply(area.shape().center()) : at((width - 1) / 2.0, row);
       drawn.add(
           new Area(
               area.place(),

@@ -43,11 +43,7 @@ final class ListLayout {
    * @param width of its longest row, in places
    * @param height in rows
    */
-  record Block(String name, int width, int height) {
-    Block(String name, ListHouse.Section section) {
-      this(name, section.width(), section.height());
-    }
-  }
+  record Block(String name, int width, int height) {}
 
   private static int compare(String one, String other) {
     if (isPlainNumber(one) && isPlainNumber(other)) {

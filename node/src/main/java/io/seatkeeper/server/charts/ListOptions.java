@@ -1,9 +1,10 @@
 package io.seatkeeper.server.charts;
 
-import io.seatkeeper.server.charts.ListColumns.Column;
+import io.seatkeeper.server.cells.ListColumns.Column;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How a seat list is to be read, as far as somebody has said it.
@@ -15,17 +16,46 @@ import java.util.stream.Stream;
  *     nobody needs; none for what the headers say
  * @param asks whether a list that can be read in several ways is refused with a question. Otherwise
  *     the most likely way is taken, and told
+ * @param order in which the seats of each row stand; null for what the list tells
+ * @param venue the one that is meant in a list of several, or {@link #ALL_VENUES}; empty for none
  */
-public record ListOptions(String encoding, String sheet, List<String> columns, boolean asks) {
+public record ListOptions(
+    String encoding,
+    String sheet,
+    List<String> columns,
+    boolean asks,
+    @Nullable Order order,
+    String venue) {
   /** A list that speaks for itself. */
   public static final ListOptions NONE = new ListOptions("", "", List.of(), false);
 
   /** All sheets together, each one a section of its name. */
   public static final String ALL_SHEETS = "*";
 
+  /** All venues of a list as one house. */
+  public static final String ALL_VENUES = "*";
+
   /** The words for what a column can have. */
   public static final List<String> COLUMNS =
       Stream.of(Column.values()).map(column -> column.name().toLowerCase(Locale.ROOT)).toList();
+
+  /** In which order the seats of a row stand. */
+  public enum Order {
+    LISTED,
+    COUNTED,
+    /** Odd numbers to the left from the middle, even ones to the right. */
+    SIDES;
+
+    /** What the option calls it. */
+    public String word() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /** Leaves the order and the venue to the list. */
+  public ListOptions(String encoding, String sheet, List<String> columns, boolean asks) {
+    this(encoding, sheet, columns, asks, null, "");
+  }
 
   /** Keeps its own list. */
   public ListOptions {

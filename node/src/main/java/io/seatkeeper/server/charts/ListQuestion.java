@@ -38,7 +38,11 @@ public record ListQuestion(
     /** A number may be the name of one seat, or how many there are. */
     NAME_OR_COUNT,
     /** Numbers may be prices or the names of categories. */
-    PRICE_OR_CATEGORY
+    PRICE_OR_CATEGORY,
+    /** The seats of a row may stand in several orders. */
+    ORDER,
+    /** The list has several venues. */
+    VENUE
   }
 
   /**

@@ -1,6 +1,8 @@
 package io.seatkeeper.server.charts;
 
 import io.avaje.jsonb.Json;
+import io.seatkeeper.server.cells.ListColumns;
+import io.seatkeeper.server.cells.SheetLine;
 import io.seatkeeper.server.json.Answered;
 import io.seatkeeper.server.json.Says;
 import java.util.List;

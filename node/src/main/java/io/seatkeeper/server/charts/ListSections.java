@@ -1,6 +1,8 @@
 package io.seatkeeper.server.charts;
 
-import io.seatkeeper.server.charts.ListColumns.Column;
+import io.seatkeeper.server.cells.ListColumns;
+import io.seatkeeper.server.cells.ListColumns.Column;
+import io.seatkeeper.server.cells.SheetLine;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;

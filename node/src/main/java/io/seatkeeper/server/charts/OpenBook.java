@@ -2,6 +2,7 @@ package io.seatkeeper.server.charts;
 
 import com.fasterxml.aalto.UncheckedStreamException;
 import com.fasterxml.aalto.stax.InputFactoryImpl;
+import io.seatkeeper.server.cells.SheetLine;
 import io.seatkeeper.server.charts.TableBook.NamedSheet;
 import java.io.IOException;
 import java.io.InputStream;

@@ -9,13 +9,22 @@ import io.seatkeeper.server.charts.Drawing.Scenery;
 import io.seatkeeper.server.charts.Drawing.Seat;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Reads a pretix seating plan. Its zones are sections here; its seats are called by zone, row and
  * number, as pretix tells them to people; its areas are decoration.
  */
 final class PretixReader {
+  /** What pretix and its editor write for themselves. */
+  private static final Set<String> OF_THE_EDITOR =
+      Set.of("size", "uuid", "radius", "row_number_position", "start_direction");
+
+  private static final int FIELDS_TOLD = 30;
+
+  private final Set<String> unread = new LinkedHashSet<>();
   private final DrawingCursor cursor;
   private final Faults faults;
   private String name = "";
@@ -39,13 +48,22 @@ final class PretixReader {
               cursor.array(() -> categories.add(category()));
             }
             case "zones" -> cursor.array(this::zone);
-            default -> {}
+            default -> leaveOut(field);
           }
         });
     require(!name.isEmpty(), "", "name");
     require(hasCategories, "", "categories");
+    if (!unread.isEmpty()) {
+      faults.note("These fields of the plan were not read: " + String.join(", ", unread) + ".");
+    }
     Floor floor = new Floor("zones", null, parts, scenery);
     return new Drawing(name, categories, List.of(), List.of(floor));
+  }
+
+  private void leaveOut(String field) {
+    if (!cursor.isNull() && !OF_THE_EDITOR.contains(field) && unread.size() < FIELDS_TOLD) {
+      unread.add(ListNotes.cut(field));
+    }
   }
 
   private DrawnCategory category() throws IOException {
@@ -84,7 +102,7 @@ final class PretixReader {
               cursor.array(() -> rows.add(row()));
             }
             case "areas" -> cursor.array(() -> areas.add(area()));
-            default -> {}
+            default -> leaveOut(field);
           }
         });
     require(read.at.isDrawable(), place, "position");
@@ -120,7 +138,7 @@ final class PretixReader {
               read.hasSeats = true;
               cursor.array(() -> seats.add(seat(place, seats.size())));
             }
-            default -> {}
+            default -> leaveOut(field);
           }
         });
     require(read.hasNumber, place, "row_number");
@@ -147,6 +165,7 @@ final class PretixReader {
     var read =
         new Object() {
           String guid = "";
+          boolean accessible;
           String number = "";
           boolean hasNumber;
           String category = "";
@@ -161,12 +180,23 @@ final class PretixReader {
               read.number = cursor.text();
             }
             case "category" -> read.category = cursor.text();
+            // No field of pretix, but houses add it.
+            case "wheelchair", "accessible" -> read.accessible |= cursor.isTrue();
             case "position" -> read.at = cursor.position();
-            default -> {}
+            default -> leaveOut(field);
           }
         });
     Seat seat =
-        new Seat(within, order, read.guid, read.number, "", read.category, read.at, false, false);
+        new Seat(
+            within,
+            order,
+            read.guid,
+            read.number,
+            "",
+            read.category,
+            read.at,
+            read.accessible,
+            false);
     if (!read.hasNumber) {
       require(false, seat.place(), "seat_number");
     }

@@ -2,6 +2,10 @@ package io.seatkeeper.server.charts;
 
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.engine.SeatEngine;
+import io.seatkeeper.server.cells.CodePage;
+import io.seatkeeper.server.cells.ListColumns;
+import io.seatkeeper.server.cells.OtherFile;
+import io.seatkeeper.server.cells.SheetLine;
 import io.seatkeeper.server.charts.ImportResult.Imported;
 import io.seatkeeper.server.charts.ImportResult.Refused;
 import java.io.IOException;
@@ -23,11 +27,26 @@ public final class SeatListImporter {
     return CodePage.isKnown(name);
   }
 
-  /** Reads a list. */
+  /** Reads a list, with all its marks. */
   public static ImportResult read(DrawingImporter.Source source, ListOptions options) {
+    return read(source, options, SeatEngine.NEWEST_BEHAVIOUR);
+  }
+
+  /**
+   * Reads a list.
+   *
+   * @param behaviour the behaviour version that every shard has
+   */
+  public static ImportResult read(
+      DrawingImporter.Source source, ListOptions options, int behaviour) {
     Faults faults = new Faults();
     try (BoundedStream stream = new BoundedStream(source.open(), MOST_BYTES)) {
-      Drawn drawn = draw(lines(stream.readAllBytes(), options, faults), options, faults);
+      Drawn drawn =
+          draw(
+              lines(stream.readAllBytes(), options, faults),
+              options,
+              faults,
+              new KeptMarks(behaviour));
       Venue venue = drawn == null || !faults.isEmpty() ? null : drawn.assembler.assemble();
       return drawn == null || venue == null || !faults.isEmpty()
           ? new Refused(faults.list(), faults.question())
@@ -42,10 +61,11 @@ public final class SeatListImporter {
               + " MiB that it may have, or "
               + (DrawingImporter.MOST_BYTES >> 20)
               + " MiB unpacked with its pictures: keep only the seats in it.");
-    } catch (IOException e) {
+    } catch (IOException _) {
       return refused(
           Fault.Code.UNKNOWN_FORMAT,
-          "The list cannot be read. Save it again as .xlsx or CSV. (" + e.getMessage() + ")");
+          "This file is damaged, has a password, or is no workbook. Open it in a spreadsheet, and"
+              + " save it again as .xlsx or CSV.");
     }
   }
 
@@ -53,17 +73,22 @@ public final class SeatListImporter {
   private record Drawn(VenueAssembler assembler, ListSample sample) {}
 
   /** Null, with a fault, where it is not clear what the list says. */
-  private static @Nullable Drawn draw(List<SheetLine> lines, ListOptions options, Faults faults)
+  private static @Nullable Drawn draw(
+      List<SheetLine> all, ListOptions options, Faults faults, KeptMarks kept)
       throws LineIntake.TooMuchException {
+    if (faults.isEmpty() && options.columns().isEmpty() && PlanReader.isPlan(all)) {
+      return new Drawn(
+          new VenueAssembler(PlanReader.read(all, faults), faults, kept),
+          ListSample.of(all, 0, ListColumns.chosen(List.of())));
+    }
+    List<SheetLine> lines = faults.isEmpty() ? VenueChoice.lines(all, options, faults) : all;
     ListHead head = faults.isEmpty() ? ListHead.of(lines, options, faults) : null;
-    return head == null
-        ? null
-        : new Drawn(
-            new VenueAssembler(
-                new SeatListReader(lines, head, faults).read(),
-                faults,
-                new KeptMarks(SeatEngine.OLDEST_BEHAVIOUR)),
-            ListSample.of(lines, head.header(), head.columns()));
+    if (head == null) {
+      return null;
+    }
+    ListSample sample = ListSample.of(lines, head.header(), head.columns());
+    Drawing drawing = new SeatListReader(lines, head, faults).read(options, sample);
+    return new Drawn(new VenueAssembler(drawing, faults, kept), sample);
   }
 
   private static Refused refused(Fault.Code code, String message) {
@@ -72,6 +97,11 @@ public final class SeatListImporter {
 
   private static List<SheetLine> lines(byte[] bytes, ListOptions options, Faults faults)
       throws IOException {
+    String other = OtherFile.told(bytes);
+    if (other != null) {
+      faults.add("", "", Fault.Code.UNKNOWN_FORMAT, other);
+      return List.of();
+    }
     if (TableBook.isOld(bytes)) {
       faults.add(
           "",

@@ -1,24 +1,38 @@
 package io.seatkeeper.server.charts;
 
+import io.seatkeeper.server.cells.CellDate;
+import io.seatkeeper.server.cells.CellPrice;
+import io.seatkeeper.server.cells.ListColumns;
+import io.seatkeeper.server.cells.ListColumns.Column;
+import io.seatkeeper.server.cells.SeatNames;
+import io.seatkeeper.server.cells.SheetLine;
 import io.seatkeeper.server.charts.Drawing.Area;
 import io.seatkeeper.server.charts.Drawing.Position;
 import io.seatkeeper.server.charts.Drawing.Seat;
 import io.seatkeeper.server.charts.Drawing.Shape;
-import io.seatkeeper.server.charts.ListColumns.Column;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Makes a drawing of the lines of a seat list. */
 final class SeatListReader {
-  private static final int LINES_TOLD = 5;
-  private static final String ONLY_CATEGORY = "Seats";
-  private static final Set<String> NO = Set.of("", "0", "no", "nein", "non", "false", "n", "-");
+  static final String ONLY_CATEGORY = "Seats";
+  private static final Set<String> NO =
+      Set.of("", "0", "no", "nein", "non", "false", "falsch", "faux", "falso", "n", "-");
+  private static final Pattern BETWEEN = Pattern.compile("[^\\p{L}\\p{N}]+");
+
+  /** Where ranges stand, of which spreadsheets make dates. */
+  private static final Set<Column> NUMBERED =
+      Set.of(Column.ROW, Column.SEAT, Column.FROM, Column.TO, Column.COUNT, Column.AISLE);
 
   /** As in {@code #REF!}, {@code #N/A} or {@code #NAME?}. */
   private static final Pattern FAILED = Pattern.compile("#[\\p{Lu}/0]{2,12}[!?]?");
@@ -44,10 +58,16 @@ final class SeatListReader {
   /** What buyers read, by key. */
   private final Map<String, String> categories = new LinkedHashMap<>();
 
-  /** Categories as they are written first, by their small letters: Gold and gold are one. */
+  /** Categories as they are written first, by small letters or amount: Gold and gold are one. */
   private final Map<String, String> spellings = new HashMap<>();
 
-  private final List<String> leftOut = new ArrayList<>();
+  private final ListNotes notes = new ListNotes();
+
+  /** The block that each row has reached, where a second column for sections is not read. */
+  private final Map<ListRow, String> blocks = new HashMap<>();
+
+  private int blockColumn = -1;
+  private @Nullable ListRow lastRow;
   private final ListSections names;
   private SheetLine headers = NOTHING;
   private boolean placed;
@@ -65,32 +85,50 @@ final class SeatListReader {
    *
    * @throws LineIntake.TooMuchException when there are more places than a house has
    */
-  Drawing read() throws LineIntake.TooMuchException {
+  Drawing read(ListOptions options, ListSample sample) throws LineIntake.TooMuchException {
     ListColumns columns = head.columns();
-    headers = head.header() < 0 ? NOTHING : lines.get(head.header());
+    below(head.header() < 0 ? NOTHING : lines.get(head.header()), columns);
     placed = columns.has(Column.X) && columns.has(Column.Y);
     SheetLine above = NOTHING;
     for (SheetLine line : lines.subList(head.header() + 1, lines.size())) {
       ListColumns named = line.isEmpty() ? null : ListColumns.of(line);
       if (named != null && !line.cells().equals(headers.cells()) && !head.isChosen()) {
         columns = named;
-        headers = line;
+        below(line, columns);
         above = NOTHING;
       } else if (named == null && !line.isEmpty()) {
         above = take(columns, line, above);
       }
     }
     names.note(faults);
-    names.unused().forEach(this::leaveOut);
-    noteLeftOut();
+    names.unused().forEach(notes::leaveOut);
+    notes.tell(faults);
     if (!columns.has(Column.CATEGORY) && categories.size() > 1) {
       faults.note(
           "The list has no categories: each "
               + (columns.has(Column.PRICE) ? "price" : "section")
               + " is one.");
     }
-    return new ListHouse(sections, categories, placed)
-        .drawing(title(lines.subList(0, Math.max(0, head.header()))));
+    String title = title(lines.subList(0, Math.max(0, head.header())));
+    if (placed) {
+      return ListHouse.placed(sections, categories, null).drawing(title);
+    }
+    RowOrders orders = new RowOrders(sections, options.order());
+    orders.tell(faults, options.asks() && faults.isEmpty(), sample);
+    return ListHouse.laid(sections, categories, orders).drawing(title);
+  }
+
+  private void below(SheetLine line, ListColumns columns) {
+    headers = line;
+    notes.below(line, columns);
+    List<String> words = columns.words(line.width());
+    blockColumn =
+        IntStream.range(0, line.width())
+            .filter(
+                at ->
+                    words.get(at).isEmpty() && ListColumns.called(line.cell(at)) == Column.SECTION)
+            .findFirst()
+            .orElse(-1);
   }
 
   private static String place(SheetLine line) {
@@ -115,15 +153,20 @@ final class SeatListReader {
       throws LineIntake.TooMuchException {
     String seat = seatsOf(columns, line);
     String capacity = columns.cell(line, Column.CAPACITY);
+    if (lastRow != null && SeatNames.isAisle(seat)) {
+      lastRow.aisle();
+      return above;
+    }
     if (!NAMED.matcher(seat + capacity).find()
         || NOTHING_THERE.contains(seat.toLowerCase(Locale.ROOT))
         || isTotal(line)) {
       if (names.take(line, columns)) {
         return NOTHING;
       }
-      leaveOut(line);
+      notes.leaveOut(line);
       return above;
     }
+    notes.look(line);
     List<String> cells = new ArrayList<>(line.cells());
     columns.inherit(cells, above, Column.SECTION);
     if (columns
@@ -148,10 +191,6 @@ final class SeatListReader {
     return whole;
   }
 
-  private void leaveOut(SheetLine line) {
-    leftOut.add(line.number() + " (" + String.join(" ", line.cells()).strip() + ")");
-  }
-
   static boolean isTotal(SheetLine line) {
     for (String cell : line.cells()) {
       if (!cell.isEmpty()) {
@@ -171,7 +210,7 @@ final class SeatListReader {
     boolean isSpoiled = false;
     for (Column column : columns.all()) {
       String cell = columns.cell(line, column);
-      if (cell.equals(TableBook.DATE)) {
+      if (cell.equals(TableBook.DATE) || (NUMBERED.contains(column) && CellDate.isOne(cell))) {
         faults.add(
             place(line),
             "",
@@ -232,60 +271,93 @@ final class SeatListReader {
           place(line),
           seat,
           Fault.Code.BAD_LABEL,
-          "Write a line for each of the seats " + seat + ".");
+          "Write a line for each of the seats "
+              + ListNotes.cut(seat)
+              + (placed ? "." : ", or write them as in 1-10, 12-20."));
       return;
     }
+    notes.read(line, seat, seats);
+    String section = names.section(line, columns);
+    section = section.isEmpty() ? seats.section() : section;
     String row = seats.row().isEmpty() ? columns.cell(line, Column.ROW) : seats.row();
-    for (String each : seats.names().size() > 1 ? SeatNames.rows(row, line) : List.of(row)) {
+    for (String each : seats.names().size() > 1 ? SeatNames.rows(row) : List.of(row)) {
       count(line, seats.names().size());
-      seats.names().forEach(name -> add(columns, line, each, name));
+      add(columns, line, seats, section, section(section).row(each));
     }
   }
 
-  private void add(ListColumns columns, SheetLine line, String row, String number) {
-    List<Seat> seats = section(columns, line).rows.computeIfAbsent(row, _ -> new ArrayList<>());
-    seats.add(
-        new Seat(
-            Seat.OF_LIST,
-            line.number(),
-            "",
-            number,
-            "",
-            category(columns, line),
-            placed
-                ? new Position(
-                    coordinate(columns, line, Column.X), coordinate(columns, line, Column.Y))
-                : Position.UNKNOWN,
-            !NO.contains(columns.cell(line, Column.ACCESSIBLE).toLowerCase(Locale.ROOT)),
-            false));
+  private void add(
+      ListColumns columns, SheetLine line, SeatNames seats, String section, ListRow row) {
+    String category = category(columns, line, section);
+    String aisles = columns.cell(line, Column.AISLE);
+    Set<String> after =
+        seats.names().size() == 1 || aisles.isEmpty()
+            ? Set.of()
+            : BETWEEN.splitAsStream(aisles).collect(Collectors.toSet());
+    String block = line.cell(blockColumn);
+    if (!block.isEmpty()
+        && !block.equals(Objects.requireNonNullElse(blocks.put(row, block), block))) {
+      row.aisle();
+    }
+    row.namesSides |= seats.namesSides();
+    for (int at = 0; at < seats.names().size(); at++) {
+      String name = seats.names().get(at);
+      row.seats.add(seat(columns, line, name, category));
+      notes.count(row.seats.getLast());
+      if (after.contains(name) || seats.aisles().contains(at)) {
+        row.aisle();
+      }
+    }
+    // Where it names no seat of the line, it says yes or no of the last.
+    if (says(columns, line, Column.AISLE) && seats.names().stream().noneMatch(after::contains)) {
+      row.aisle();
+    }
+    lastRow = row;
+  }
+
+  private Seat seat(ListColumns columns, SheetLine line, String name, String category) {
+    return new Seat(
+        Seat.OF_LIST,
+        line.number(),
+        "",
+        name,
+        "",
+        category,
+        position(columns, line),
+        says(columns, line, Column.ACCESSIBLE),
+        says(columns, line, Column.COMPANION),
+        says(columns, line, Column.RESTRICTED),
+        Drawing.Given.NOTHING);
+  }
+
+  private static boolean says(ListColumns columns, SheetLine line, Column column) {
+    return columns.has(column) && !NO.contains(columns.cell(line, column).toLowerCase(Locale.ROOT));
+  }
+
+  private Position position(ListColumns columns, SheetLine line) {
+    return placed
+        ? new Position(number(columns.cell(line, Column.X)), number(columns.cell(line, Column.Y)))
+        : Position.UNKNOWN;
   }
 
   private void area(ListColumns columns, SheetLine line, String capacity) {
     String row = columns.cell(line, Column.ROW);
     String section = names.section(line, columns);
-    Position at =
-        placed
-            ? new Position(coordinate(columns, line, Column.X), coordinate(columns, line, Column.Y))
-            : Position.UNKNOWN;
-    ListHouse.Section content = section(columns, line);
+    ListHouse.Section content = section(section);
     (row.isEmpty() ? content.whole : content.areas)
         .add(
             new Area(
                 place(line),
                 row.isEmpty() ? section : row,
                 "",
-                category(columns, line),
+                category(columns, line, section),
                 false,
                 number(capacity),
-                new Shape(at, List.of())));
+                new Shape(position(columns, line), List.of())));
   }
 
-  private ListHouse.Section section(ListColumns columns, SheetLine line) {
-    return sections.computeIfAbsent(names.section(line, columns), _ -> new ListHouse.Section());
-  }
-
-  private static double coordinate(ListColumns columns, SheetLine line, Column column) {
-    return number(columns.cell(line, column));
+  private ListHouse.Section section(String name) {
+    return sections.computeIfAbsent(name, _ -> new ListHouse.Section());
   }
 
   private static double number(String text) {
@@ -297,17 +369,18 @@ final class SeatListReader {
   }
 
   /** Without categories each price is one, and without prices each section. */
-  private String category(ListColumns columns, SheetLine line) {
-    String category = "";
-    for (Column column : List.of(Column.CATEGORY, Column.PRICE)) {
-      category = category.isEmpty() ? columns.cell(line, column) : category;
-    }
-    category = category.isEmpty() ? names.section(line, columns) : category;
+  private String category(ListColumns columns, SheetLine line, String section) {
+    String category = columns.cell(line, Column.CATEGORY);
+    boolean isPrice = category.isEmpty() && !columns.cell(line, Column.PRICE).isEmpty();
+    category = isPrice ? columns.cell(line, Column.PRICE) : category;
+    category = category.isEmpty() ? section : category;
     String written = category.isEmpty() ? ONLY_CATEGORY : category;
     String key =
         categories.containsKey(written)
             ? written
-            : spellings.computeIfAbsent(written.toLowerCase(Locale.ROOT), _ -> written);
+            : spellings.computeIfAbsent(
+                isPrice ? CellPrice.amount(written) : written.toLowerCase(Locale.ROOT),
+                _ -> written);
     if (!categories.containsKey(key)) {
       boolean isBare =
           columns.cell(line, Column.CATEGORY).equals(key) && BARE.matcher(key).matches();
@@ -320,17 +393,5 @@ final class SeatListReader {
   private String headerOf(ListColumns columns) {
     String header = headers.cell(columns.at(Column.CATEGORY));
     return header.isEmpty() ? "Category" : header;
-  }
-
-  private void noteLeftOut() {
-    if (!leftOut.isEmpty()) {
-      faults.note(
-          "Left out, because no seat is in them: line "
-              + String.join(", line ", leftOut.subList(0, Math.min(LINES_TOLD, leftOut.size())))
-              + (leftOut.size() > LINES_TOLD
-                  ? " and " + (leftOut.size() - LINES_TOLD) + " more"
-                  : "")
-              + ".");
-    }
   }
 }

@@ -1,6 +1,8 @@
 package io.seatkeeper.server.charts;
 
-import io.seatkeeper.server.charts.ListColumns.Column;
+import io.seatkeeper.server.cells.ListColumns;
+import io.seatkeeper.server.cells.ListColumns.Column;
+import io.seatkeeper.server.cells.SheetLine;
 import io.seatkeeper.server.charts.ListQuestion.Choice;
 import io.seatkeeper.server.charts.ListQuestion.Code;
 import io.seatkeeper.server.charts.TableBook.NamedSheet;
@@ -16,10 +18,15 @@ final class SheetChoice {
   /** Its lines; none, with a fault, when there is no such sheet, or several. */
   static List<SheetLine> lines(List<NamedSheet> sheets, ListOptions options, Faults faults)
       throws LineIntake.TooMuchException {
-    List<NamedSheet> lists =
+    List<NamedSheet> headed =
         sheets.stream().filter(sheet -> ListHead.find(sheet.lines()) >= 0).toList();
+    // A plan beside a list is only its picture.
+    List<NamedSheet> lists =
+        headed.isEmpty()
+            ? sheets.stream().filter(sheet -> PlanReader.isPlan(sheet.lines())).toList()
+            : headed;
     if (options.sheet().equals(ListOptions.ALL_SHEETS)) {
-      return together(lists.isEmpty() ? sheets : lists);
+      return together(headed.isEmpty() ? sheets : headed);
     }
     if (!options.sheet().isEmpty()) {
       return sheets.stream()
@@ -44,13 +51,23 @@ final class SheetChoice {
           lists.size()
               + " sheets of the workbook have seats. Put all seats into one, or save one sheet a"
               + " house.");
-      faults.ask(question(lists));
+      faults.ask(headed.isEmpty() ? whichPlan(lists) : question(lists));
     }
     return lists.stream()
         .findFirst()
         .or(() -> sheets.stream().max(Comparator.comparingInt(sheet -> sheet.lines().size())))
         .map(NamedSheet::lines)
         .orElse(List.of());
+  }
+
+  private static ListQuestion whichPlan(List<NamedSheet> plans) {
+    return new ListQuestion(
+        Code.SHEET,
+        "sheet",
+        plans.getFirst().name(),
+        List.of(),
+        plans.stream().map(sheet -> new Choice(sheet.name(), "")).toList(),
+        ListSample.of(plans.getFirst().lines(), 0, ListColumns.chosen(List.of())));
   }
 
   private static ListQuestion question(List<NamedSheet> lists) throws LineIntake.TooMuchException {

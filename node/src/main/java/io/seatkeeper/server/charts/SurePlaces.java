@@ -1,6 +1,9 @@
 package io.seatkeeper.server.charts;
 
-import io.seatkeeper.server.charts.ListColumns.Column;
+import io.seatkeeper.server.cells.ListColumns;
+import io.seatkeeper.server.cells.ListColumns.Column;
+import io.seatkeeper.server.cells.SeatNames;
+import io.seatkeeper.server.cells.SheetLine;
 import org.jspecify.annotations.Nullable;
 
 /**

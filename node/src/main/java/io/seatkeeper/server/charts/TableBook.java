@@ -1,5 +1,6 @@
 package io.seatkeeper.server.charts;
 
+import io.seatkeeper.server.cells.SheetLine;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -41,6 +42,9 @@ final class TableBook {
   /** The file in Excel's workbooks that has the texts of all cells. */
   private static final String TEXTS = "sharedStrings.xml";
 
+  /** No workbook is shorter, and the library does not look at less. */
+  private static final int TELLING_BYTES = 8;
+
   private static final String XML = ".xml";
 
   private TableBook() {}
@@ -49,12 +53,12 @@ final class TableBook {
   record NamedSheet(String name, List<SheetLine> lines) {}
 
   static boolean isOne(byte[] bytes) {
-    return ReadableWorkbook.isOOXMLZipHeader(bytes);
+    return bytes.length >= TELLING_BYTES && ReadableWorkbook.isOOXMLZipHeader(bytes);
   }
 
   /** Whether it is a workbook of before 2007, or one with a password. */
   static boolean isOld(byte[] bytes) {
-    return ReadableWorkbook.isOLE2Header(bytes);
+    return bytes.length >= TELLING_BYTES && ReadableWorkbook.isOLE2Header(bytes);
   }
 
   /**

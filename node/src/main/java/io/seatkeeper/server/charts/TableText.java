@@ -3,6 +3,10 @@ package io.seatkeeper.server.charts;
 import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.CsvRecord;
+import io.seatkeeper.server.cells.CodePage;
+import io.seatkeeper.server.cells.ListColumns;
+import io.seatkeeper.server.cells.SeatNames;
+import io.seatkeeper.server.cells.SheetLine;
 import io.seatkeeper.server.charts.ListQuestion.Choice;
 import io.seatkeeper.server.charts.ListQuestion.Code;
 import java.io.IOException;
@@ -59,7 +63,7 @@ final class TableText {
   static List<SheetLine> lines(byte[] bytes, ListOptions options, Faults faults)
       throws IOException {
     Charset charset =
-        options.encoding().isEmpty() ? shown(bytes) : Charset.forName(options.encoding());
+        options.encoding().isEmpty() ? shown(bytes) : CodePage.named(options.encoding());
     if (charset == null && hasZero(bytes)) {
       faults.add(
           "",
@@ -298,12 +302,23 @@ final class TableText {
     return text.regionMatches(true, 0, TOLD, 0, TOLD.length()) && text.length() > TOLD.length();
   }
 
-  /** What divides the most lines into as many cells as the line before has. */
+  private static boolean isHeader(String line, char separator) {
+    String beginning = line.substring(0, Math.min(line.length(), PIECE_CHARACTERS));
+    List<String> cells = List.of(beginning.split(Pattern.quote(String.valueOf(separator)), -1));
+    return ListColumns.of(new SheetLine(0, cells)) != null;
+  }
+
+  /** What divides headers, or else the most lines into as many cells as the line before has. */
   private static char separator(String text) {
     if (isTold(text)) {
       return text.charAt(TOLD.length());
     }
     List<String> lines = text.lines().filter(line -> !line.isBlank()).limit(TELLING_LINES).toList();
+    for (char separator : SEPARATORS) {
+      if (lines.stream().anyMatch(line -> isHeader(line, separator))) {
+        return separator;
+      }
+    }
     char best = SEPARATORS[0];
     long most = 0;
     for (char separator : SEPARATORS) {
@@ -312,7 +327,7 @@ final class TableText {
       for (String line : lines) {
         long cells = line.chars().filter(letter -> letter == separator).count();
         alike += cells > 0 && (before < 0 || cells == before) ? 1 + cells : 0;
-        before = cells;
+        before = cells > 0 ? cells : before;
       }
       if (alike > most) {
         most = alike;

@@ -138,7 +138,7 @@ class ListsOfPeopleTest {
             "odd and even sides",
             "Place;Rang\n1-5 (impair);A\n2-6 (pair);A\n",
             UTF_8,
-            "A 1 2 3 4 5 6"),
+            "A 5 3 1 2 4 6"),
         arguments(
             "odd and even sides that are sections",
             "Section;Row;Seat\nOdd side;A;1-5\nEven side;A;2-6\n",

@@ -63,6 +63,17 @@ class PretixPlanTest {
   }
 
   @Test
+  void shouldKeepAWheelchairMarkAndNameOtherFieldsThatAHouseHasAdded() {
+    String seat =
+        seat("g", "1", 0).replace("{'seat_guid'", "{'wheelchair':true,'sponsor':'X','seat_guid'");
+
+    ImportResult.Imported imported = Drawings.imported(PLAN.formatted(row("A", seat)));
+
+    assertThat(imported.venue().object(0).accessible()).isTrue();
+    assertThat(imported.notes()).contains("These fields of the plan were not read: sponsor.");
+  }
+
+  @Test
   void shouldTakeSeatsOfSeveralRowsThatShareAGuid() {
     Venue venue =
         venue(PLAN.formatted(row("A", seat("g", "1", 0)) + "," + row("AA", seat("g", "1", 0))));

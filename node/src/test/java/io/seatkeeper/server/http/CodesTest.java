@@ -111,6 +111,18 @@ class CodesTest {
   }
 
   @Test
+  void shouldNotLetOneMembersNumberReplaceAnothers() {
+    TestShop shop = shop("numbers");
+    sound(put(shop, "/codes/M-1-23", "{\"percent\":10}"));
+
+    Response other = put(shop, "/codes/M-12-3", "{\"percent\":20}");
+
+    assertThat(other.status()).isEqualTo(400);
+    assertThat(other.json("detail").toString()).contains("M-1-23");
+    sound(put(shop, "/codes/m%201%2023", "{\"percent\":30}"));
+  }
+
+  @Test
   void shouldCostWhatTheBuyerWasTold() {
     TestShop shop = shop("told");
     sound(put(shop, "/codes/SUMMER", "{\"percent\":15,\"opens\":[\"member\"]}"));

@@ -79,6 +79,17 @@ class TypedRequestsTest {
     assertThat(booked.body()).contains("\"Row\u00a05-1\"", "\"Su\u0308d-1\"");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"Loge\\tleft\\t1", "loge left 1", "Loge left1", "Loge - left - 1"})
+  void shouldFindAPlaceWhoseWordsWerePasted(String pasted) {
+    String body = "{\"lines\":[\"" + pasted + "\"]}";
+
+    Response found =
+        server.send("POST", "/v1/events/copied/labels", server.secretKey(), body, Map.of());
+
+    assertThat(found.list("labels")).containsExactly("Loge, left-1");
+  }
+
   @Test
   void shouldFindThePlacesOfAPastedList() {
     Response found =

@@ -3,6 +3,10 @@ package io.seatkeeper.server.api.ask;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.server.text.TypedText;
 import java.util.Arrays;
+import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,13 +14,11 @@ import org.jspecify.annotations.Nullable;
  * the only one that reads the same.
  */
 public final class HouseLabels {
-  private final Venue venue;
+  private static final Pattern WORD = Pattern.compile("\\d+|[^\\d ,;\"-]+");
 
-  /**
-   * For each object the hash of its folded label, above the object's index; sorted. Made when a
-   * label is first looked for that is not there as it stands.
-   */
-  private volatile long @Nullable [] folded;
+  private final Venue venue;
+  private final Index alike = new Index(TypedText::fold);
+  private final Index inWords = new Index(HouseLabels::words);
 
   HouseLabels(Venue venue) {
     this.venue = venue;
@@ -25,38 +27,67 @@ public final class HouseLabels {
   /** The index of the object that is meant, or -1. In a large house the first may take a while. */
   public int indexOf(String typed) {
     int exact = venue.indexOf(typed);
-    return exact >= 0 ? exact : alike(TypedText.fold(typed));
+    return exact >= 0 ? exact : alike.find(typed);
   }
 
-  private int alike(String wanted) {
-    long[] index = index();
-    int found = -1;
-    int at = Arrays.binarySearch(index, entry(wanted, 0));
-    for (at = at < 0 ? -at - 1 : at;
-        at < index.length && (int) (index[at] >> Integer.SIZE) == wanted.hashCode();
-        at++) {
-      int object = (int) index[at];
-      if (TypedText.fold(venue.object(object).label()).equals(wanted)) {
-        if (found >= 0) {
-          return -1;
+  /** The same, whatever stands between section, row and seat: "Stalls A1", or cells of a table. */
+  public int indexOfPasted(String pasted) {
+    int found = indexOf(pasted);
+    return found >= 0 ? found : inWords.find(pasted);
+  }
+
+  private static String words(String label) {
+    return WORD.matcher(TypedText.fold(label))
+        .results()
+        .map(MatchResult::group)
+        .collect(Collectors.joining(" "));
+  }
+
+  /** Finds the only object whose label has a form. */
+  private final class Index {
+    private final UnaryOperator<String> form;
+
+    /**
+     * For each object the hash of its label's form, above the object's index; sorted. Made when it
+     * is first needed.
+     */
+    private volatile long @Nullable [] entries;
+
+    Index(UnaryOperator<String> form) {
+      this.form = form;
+    }
+
+    int find(String typed) {
+      String wanted = form.apply(typed);
+      long[] index = entries();
+      int found = -1;
+      int at = Arrays.binarySearch(index, entry(wanted, 0));
+      for (at = at < 0 ? -at - 1 : at;
+          at < index.length && (int) (index[at] >> Integer.SIZE) == wanted.hashCode();
+          at++) {
+        int object = (int) index[at];
+        if (form.apply(venue.object(object).label()).equals(wanted)) {
+          if (found >= 0) {
+            return -1;
+          }
+          found = object;
         }
-        found = object;
       }
+      return found;
     }
-    return found;
-  }
 
-  private long[] index() {
-    long[] known = folded;
-    if (known == null) {
-      known = new long[venue.spotCount()];
-      for (int spot = 0; spot < known.length; spot++) {
-        known[spot] = entry(TypedText.fold(venue.drawn(spot).label()), venue.objectAt(spot));
+    private long[] entries() {
+      long[] known = entries;
+      if (known == null) {
+        known = new long[venue.spotCount()];
+        for (int spot = 0; spot < known.length; spot++) {
+          known[spot] = entry(form.apply(venue.drawn(spot).label()), venue.objectAt(spot));
+        }
+        Arrays.sort(known);
+        entries = known;
       }
-      Arrays.sort(known);
-      folded = known;
+      return known;
     }
-    return known;
   }
 
   private static long entry(String label, int object) {

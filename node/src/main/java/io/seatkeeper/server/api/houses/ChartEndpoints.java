@@ -200,7 +200,8 @@ public final class ChartEndpoints {
     exchange.body().requireAtMost(DrawingImporter.MOST_BYTES);
     return imported(
         exchange.hasTable()
-            ? SeatListImporter.read(exchange.body()::open, ListQuery.read(exchange, asks))
+            ? SeatListImporter.read(
+                exchange.body()::open, ListQuery.read(exchange, asks), behaviour())
             : DrawingImporter.read(exchange.body()::open, behaviour()));
   }
 

@@ -33,6 +33,7 @@ import io.seatkeeper.server.payment.Providers;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.text.TypedText;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -42,6 +43,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** The codes of an event: made, changed, ended, listed with their uses, handed out as tables. */
@@ -54,6 +56,7 @@ public final class CodeEndpoints {
   private static final String LIST = "/v1/events/{event}/code-lists/{list}";
   private static final JsonBody<CodeTerms> TERMS = JsonBody.of(CodeTerms.class);
   private static final JsonBody<NewCodeList> NEW_LIST = JsonBody.of(NewCodeList.class);
+  private static final Pattern NUMBER = Pattern.compile("\\d+");
   private static final Pattern LIST_KEY = Pattern.compile("[A-Za-z0-9_-]{1,64}");
 
   private final EventDirectory events;
@@ -125,12 +128,32 @@ public final class CodeEndpoints {
                   .map(KeptCode::code)
                   .findFirst()
                   .orElse(text);
+          requireSameNumbers(first, text);
           KeptCodes codes = kept.with(new KeptCode(first, plain, terms, false));
           if (codes.codes().size() > MOST_CODES) {
             throw full("An event has " + MOST_CODES + " codes at most. For more, make a list.");
           }
           return codes;
         });
+  }
+
+  /** Buyers may leave dashes out, so the members M-1-23 and M-12-3 would have one code. */
+  private static void requireSameNumbers(String first, String text) {
+    boolean hasParts = text.length() > KeptCodes.plain(text).length();
+    if (hasParts && !numbers(first).equals(numbers(text))) {
+      throw Problem.of(
+              ProblemCode.VALUE_INVALID,
+              "The event has the code "
+                  + first
+                  + ", which is the same without blanks and dashes."
+                  + " To change it, write it so. For another code, add a letter or zeros.")
+          .about("code")
+          .thrown();
+    }
+  }
+
+  private static List<String> numbers(String code) {
+    return NUMBER.matcher(TypedText.fold(code)).results().map(MatchResult::group).toList();
   }
 
   private Answer end(Exchange exchange) throws InterruptedException {

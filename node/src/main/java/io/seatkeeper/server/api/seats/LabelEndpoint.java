@@ -51,7 +51,7 @@ public final class LabelEndpoint {
     if (text.isBlank()) {
       return List.of();
     }
-    int object = event.labels().indexOf(text.strip());
+    int object = event.labels().indexOfPasted(text.strip());
     if (object >= 0) {
       found.add(event.venue().object(object).label());
       return List.of();

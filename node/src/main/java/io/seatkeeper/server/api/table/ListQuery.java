@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** What a request says of the seat list that it brings. */
 public final class ListQuery {
@@ -17,13 +18,15 @@ public final class ListQuery {
   private static final String SHEET = "sheet";
   private static final String COLUMNS = "columns";
   private static final String ASK = "ask";
+  private static final String ORDER = "order";
+  private static final String VENUE = "venue";
   private static final int MOST_COLUMNS = 200;
 
   private ListQuery() {}
 
   /** Its parameters. */
   public static String[] names() {
-    return new String[] {ENCODING, SHEET, COLUMNS, ASK};
+    return new String[] {ENCODING, SHEET, COLUMNS, ASK, ORDER, VENUE};
   }
 
   /**
@@ -34,7 +37,7 @@ public final class ListQuery {
   public static ListOptions read(Exchange exchange, boolean asks) {
     String encoding = given(exchange, ENCODING);
     if (!encoding.isEmpty() && !SeatListImporter.isEncoding(encoding)) {
-      throw invalid(ENCODING, "Name an encoding such as windows-1252, windows-1250 or utf-8.");
+      throw invalid(ENCODING, "Name an encoding such as windows-1252, shift_jis or utf-8.");
     }
     String ask = given(exchange, ASK);
     if (!Set.of("", "true", "false").contains(ask)) {
@@ -44,7 +47,19 @@ public final class ListQuery {
         encoding,
         given(exchange, SHEET),
         columns(exchange),
-        ask.isEmpty() ? asks : ask.equals("true"));
+        ask.isEmpty() ? asks : ask.equals("true"),
+        order(exchange),
+        given(exchange, VENUE));
+  }
+
+  private static ListOptions.@Nullable Order order(Exchange exchange) {
+    String given = given(exchange, ORDER);
+    return given.isEmpty()
+        ? null
+        : Stream.of(ListOptions.Order.values())
+            .filter(order -> order.word().equalsIgnoreCase(given))
+            .findFirst()
+            .orElseThrow(() -> invalid(ORDER, "Say order=listed, order=counted or order=sides."));
   }
 
   private static List<String> columns(Exchange exchange) {

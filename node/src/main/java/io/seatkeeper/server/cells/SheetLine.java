@@ -1,4 +1,4 @@
-package io.seatkeeper.server.charts;
+package io.seatkeeper.server.cells;
 
 import java.util.List;
 
@@ -8,22 +8,22 @@ import java.util.List;
  * @param number as a spreadsheet or an editor counts it, from 1
  * @param cells trimmed; empty ones at the end may be missing
  */
-record SheetLine(int number, List<String> cells) {
-  SheetLine {
+public record SheetLine(int number, List<String> cells) {
+  public SheetLine {
     cells = List.copyOf(cells);
   }
 
   /** What stands in a column; empty for nothing, and for a column below 0. */
-  String cell(int column) {
+  public String cell(int column) {
     return column < 0 || column >= cells.size() ? "" : cells.get(column);
   }
 
-  boolean isEmpty() {
+  public boolean isEmpty() {
     return width() == 0;
   }
 
   /** How many columns it has, down to the last one with a text. */
-  int width() {
+  public int width() {
     int width = cells.size();
     while (width > 0 && cells.get(width - 1).isEmpty()) {
       width--;
@@ -32,7 +32,7 @@ record SheetLine(int number, List<String> cells) {
   }
 
   /** How many of its cells have a text. */
-  long filled() {
+  public long filled() {
     long filled = 0;
     for (String cell : cells) {
       filled += cell.isEmpty() ? 0 : 1;

@@ -1,6 +1,6 @@
-package io.seatkeeper.server.charts;
+package io.seatkeeper.server.cells;
 
-import io.seatkeeper.server.charts.ListColumns.Column;
+import io.seatkeeper.server.cells.ListColumns.Column;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Proposes what the columns of a list without headers are, by what stands in them. */
-final class ListGuess {
+public final class ListGuess {
   private static final int TELLING_LINES = 400;
 
   /** A row's name is a letter or a number, seldom more. */
@@ -87,7 +87,7 @@ final class ListGuess {
   }
 
   /** Adds to the columns that are known. */
-  static ListColumns of(List<SheetLine> lines, ListColumns known) {
+  public static ListColumns of(List<SheetLine> lines, ListColumns known) {
     List<SheetLine> telling = lines.stream().limit(TELLING_LINES).toList();
     int width = telling.stream().mapToInt(SheetLine::width).max().orElse(0);
     List<String> words = known.words(width);

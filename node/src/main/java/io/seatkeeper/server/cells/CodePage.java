@@ -1,10 +1,11 @@
-package io.seatkeeper.server.charts;
+package io.seatkeeper.server.cells;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
+import java.nio.charset.IllegalCharsetNameException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -19,10 +20,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Finds the encodings of one byte a character in which a list makes sense: those whose words have
- * the letters of one language.
+ * Finds the encodings besides UTF-8 in which a list makes sense: those whose words have the letters
+ * of one language.
  */
-final class CodePage {
+public final class CodePage {
   /** What Excel saves CSV as, where it does not save UTF-8. */
   private static final String USUAL = "windows-1252";
 
@@ -72,9 +73,25 @@ final class CodePage {
   }
 
   /** Whether somebody may name it. */
-  static boolean isKnown(String name) {
-    return all().stream().anyMatch(each -> each.name().equalsIgnoreCase(name))
-        || Set.of("utf-8", "utf-16le", "utf-16be").contains(name.toLowerCase(Locale.ROOT));
+  public static boolean isKnown(String name) {
+    try {
+      return Charset.isSupported(name);
+    } catch (IllegalCharsetNameException _) {
+      return false;
+    }
+  }
+
+  /**
+   * A known encoding. Windows has added characters to some, and still calls them by their names.
+   */
+  public static Charset named(String name) {
+    Charset named = Charset.forName(name);
+    return switch (named.name()) {
+      case "Shift_JIS" -> Charset.forName("windows-31j");
+      case "EUC-KR", "x-IBM949" -> Charset.forName("x-windows-949");
+      case "GB2312" -> Charset.forName("GBK");
+      default -> named;
+    };
   }
 
   /**
@@ -82,9 +99,9 @@ final class CodePage {
    * the same, the first. The usual one stands alone where it makes western words, and where none
    * makes sense.
    */
-  static Map<Charset, String> likely(byte[] bytes) {
+  public static Map<Charset, String> likely(byte[] bytes) {
     List<byte[]> telling = telling(bytes);
-    Map<Charset, String> likely = new LinkedHashMap<>();
+    Map<Charset, String> likely = AsianPage.likely(bytes, 2);
     Set<String> read = new LinkedHashSet<>();
     for (Charset each : all()) {
       CodePage page = of(telling, each);
@@ -95,16 +112,19 @@ final class CodePage {
         likely.put(each, page.shown());
       }
     }
+    if (likely.isEmpty()) {
+      likely.putAll(AsianPage.likely(bytes, 1));
+    }
     Charset usual = Charset.forName(USUAL);
     return likely.isEmpty() ? Map.of(usual, "") : likely;
   }
 
   /** The line of the first letter that is not in UTF-8, where nearly all are; -1 for none. */
-  static int strayByte(byte[] bytes) {
+  public static int strayByte(byte[] bytes) {
     String text = new String(bytes, UTF_8);
     long strange = text.chars().filter(letter -> letter > 0x7F).count();
     long stray = text.chars().filter(letter -> letter == '\uFFFD').count();
-    return 2 * stray < strange
+    return 2 * stray < strange && AsianPage.likely(bytes, 2).isEmpty()
         ? 1
             + (int)
                 text.chars().limit(text.indexOf('\uFFFD')).filter(letter -> letter == '\n').count()

@@ -1,6 +1,5 @@
-package io.seatkeeper.server.charts;
+package io.seatkeeper.server.cells;
 
-import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -9,52 +8,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Which column of a seat list has what, by its headers in English, German, French and so on. */
-final class ListColumns {
-  /** No header is longer. */
-  private static final int LONGEST_HEADER = 40;
-
-  private static final Pattern ACCENTS = Pattern.compile("\\p{M}+");
-  private static final Pattern BETWEEN = Pattern.compile("[^\\p{L}\\p{N}]+");
-
-  /** Words that say nothing beside another one, as in "No. of the seat" or "Preis in EUR". */
-  private static final Set<String> BESIDE =
-      Set.of(
-          "nr",
-          "no",
-          "n",
-          "num",
-          "numero",
-          "number",
-          "nummer",
-          "name",
-          "nom",
-          "nombre",
-          "nome",
-          "label",
-          "bezeichnung",
-          "of",
-          "the",
-          "de",
-          "du",
-          "la",
-          "le",
-          "des",
-          "del",
-          "di",
-          "della",
-          "in",
-          "en",
-          "eur",
-          "euro",
-          "chf",
-          "usd",
-          "gbp");
-
+public final class ListColumns {
   /**
    * What headers mean that may mean something else, as far as no other column has that: a running
    * number is no seat, and Rang is a row in French, but a part of the house in German.
@@ -87,14 +45,16 @@ final class ListColumns {
   private final Map<Column, List<Integer>> columns;
 
   /** What a column can have. */
-  enum Column {
+  public enum Column {
     SECTION(
-        "section sections block area sector stand stands level tier part zone"
+        "section sections sec sect seatsection seatingsection seatblock parthouse block area"
+            + " sector stand stands level tier part zone"
             + " bereich sektor tribune rangbereich saalbereich platzgruppe ebene"
             + " bloc secteur espace niveau sector zona seccion grada bloque"
             + " settore sezione zone blocco tribuna emplacement setor vak sekcja sekce strefa"),
     ROW(
-        "row rows rowname rownumber reihe reihen reihennummer sitzreihe rangee fila filas file"
+        "row rows rowname rownumber seatrow rowletter"
+            + " reihe reihen reihennummer sitzreihe rangee fila filas file"
             + " fileira rij rzad rada rad rekke række"),
     SEAT(
         "seat seats seatnumber seatno sitz sitzplatz sitznummer sitznr stuhl platz platznr"
@@ -107,20 +67,33 @@ final class ListColumns {
             + " categoriadiprezzo categorieprix categorieprezzo categoriaprecio categoriaprezzo"),
     PRICE("price preis eur euro prix tarif precio prezzo tariffa preco prijs cena pris"),
     /** How many seats a row has, where it has one line. */
-    COUNT("seatcount anzahlsitze anzahlplatze anzahlsitzplatze sitzanzahl platzanzahl"),
+    COUNT(
+        "seatcount seatsperrow seatsrow"
+            + " anzahlsitze anzahlplatze anzahlsitzplatze sitzanzahl platzanzahl"),
     /** The first and the last seat of a row, where it has one line. */
     FROM(
         "from von vonplatz platzvon vonsitz sitzvon fromseat seatfrom firstseat ersterplatz"
-            + " premiereplace desde primerasiento dalposto primoposto"),
+            + " startseat seatstart premiereplace desde primerasiento dalposto primoposto"),
     TO(
         "to bis bisplatz platzbis bissitz sitzbis toseat seatto lastseat letzterplatz"
-            + " derniereplace hasta ultimoasiento alposto ultimoposto"),
+            + " endseat seatend derniereplace hasta ultimoasiento alposto ultimoposto"),
     CAPACITY("capacity places standing kapazitat stehplatze capacite aforo capienza"),
     ACCESSIBLE(
         "accessible wheelchair rollstuhl rollstuhlplatz barrierefrei pmr fauteuilroulant"
             + " accesible sillaruedas sillas silladeruedas accessibile sediaarotelle"),
     X("x xpos posx xposition left"),
-    Y("y ypos posy yposition top");
+    Y("y ypos posy yposition top"),
+    COMPANION(
+        "companion companionseat begleitung begleitplatz begleiter begleitperson"
+            + " accompagnateur accompagnant acompanante accompagnatore"),
+    RESTRICTED(
+        "restricted restrictedview obstructed obstructedview limitedview sichteinschrankung"
+            + " eingeschranktesicht sichtbehinderung visibilitereduite visibilidadreducida"
+            + " visibilitaridotta"),
+    /** Whether an aisle comes after a seat, or after which seats of a row. */
+    AISLE(
+        "aisleafter aisleafterseat gapafter gangnach gangnachplatz alleeapres couloirapres"
+            + " pasillodespues pasillotras corridoiodopo");
 
     private final String words;
 
@@ -134,7 +107,7 @@ final class ListColumns {
   }
 
   /** The columns that a line names; null when it is no header of a seat list. */
-  static @Nullable ListColumns of(SheetLine line) {
+  public static @Nullable ListColumns of(SheetLine line) {
     if (hasNumber(line)) {
       return null;
     }
@@ -154,7 +127,7 @@ final class ListColumns {
   }
 
   /** The columns that a line names, whether it is a header or not. */
-  static ListColumns named(SheetLine line) {
+  public static ListColumns named(SheetLine line) {
     Map<Column, List<Integer>> found = new EnumMap<>(Column.class);
     for (int column = 0; column < line.cells().size(); column++) {
       Column called = called(line.cell(column));
@@ -172,8 +145,8 @@ final class ListColumns {
     return new ListColumns(found);
   }
 
-  /** The columns by the words of {@link ListOptions#COLUMNS}. */
-  static ListColumns chosen(List<String> words) {
+  /** The columns by the words of the option {@code columns}. */
+  public static ListColumns chosen(List<String> words) {
     Map<Column, List<Integer>> found = new EnumMap<>(Column.class);
     for (int column = 0; column < words.size(); column++) {
       if (!words.get(column).isEmpty()) {
@@ -187,8 +160,8 @@ final class ListColumns {
   }
 
   /** What a header certainly means; null for nothing. */
-  static @Nullable Column called(String header) {
-    String word = plain(header);
+  public static @Nullable Column called(String header) {
+    String word = HeaderWords.plain(header);
     for (Column each : Column.values()) {
       if (!word.isEmpty() && each.words.contains(" " + word + " ")) {
         return each;
@@ -198,56 +171,30 @@ final class ListColumns {
   }
 
   /** What a header may mean where no other does, the most likely first. */
-  static List<Column> maybe(String header) {
-    return UNSURE.getOrDefault(plain(header), List.of());
-  }
-
-  /** A header without accents, signs, and words that say nothing. */
-  private static String plain(String header) {
-    if (header.length() > LONGEST_HEADER || hasDigit(header)) {
-      return "";
-    }
-    String split = Normalizer.normalize(header, Normalizer.Form.NFKD).toLowerCase(Locale.ROOT);
-    List<String> words =
-        BETWEEN
-            .splitAsStream(ACCENTS.matcher(split).replaceAll(""))
-            .filter(word -> !word.isEmpty())
-            .toList();
-    String telling =
-        words.stream().filter(word -> !BESIDE.contains(word)).collect(Collectors.joining());
-    return telling.isEmpty() ? String.join("", words) : telling;
-  }
-
-  /** None of the words has one, and most seats do. */
-  private static boolean hasDigit(String header) {
-    for (int at = 0; at < header.length(); at++) {
-      if (isDigit(header.charAt(at))) {
-        return true;
-      }
-    }
-    return false;
+  public static List<Column> maybe(String header) {
+    return UNSURE.getOrDefault(HeaderWords.plain(header), List.of());
   }
 
   private static boolean isDigit(char letter) {
     return letter >= '0' && letter <= '9';
   }
 
-  boolean has(Column column) {
+  public boolean has(Column column) {
     return columns.containsKey(column);
   }
 
   /** Whether something says which seats there are. */
-  boolean hasSeats() {
+  public boolean hasSeats() {
     return has(Column.SEAT) || has(Column.COUNT) || (has(Column.FROM) && has(Column.TO));
   }
 
   /** Where a column stands first; -1 for nowhere. */
-  int at(Column column) {
+  public int at(Column column) {
     return columns.getOrDefault(column, List.of(-1)).getFirst();
   }
 
   /** What a line has there; empty for nothing. */
-  String cell(SheetLine line, Column column) {
+  public String cell(SheetLine line, Column column) {
     List<Integer> at = columns.getOrDefault(column, List.of());
     if (at.isEmpty()) {
       return "";
@@ -261,7 +208,7 @@ final class ListColumns {
   }
 
   /** Gives a line the text of the one above where it has none. */
-  void inherit(List<String> cells, SheetLine above, Column column) {
+  public void inherit(List<String> cells, SheetLine above, Column column) {
     for (int at : columns.getOrDefault(column, List.of())) {
       while (cells.size() <= at) {
         cells.add("");
@@ -272,12 +219,12 @@ final class ListColumns {
     }
   }
 
-  List<Column> all() {
+  public List<Column> all() {
     return List.copyOf(columns.keySet());
   }
 
-  /** What each column has, in the words of {@link ListOptions#COLUMNS}. */
-  List<String> words(int width) {
+  /** What each column has, in the words of the option {@code columns}. */
+  public List<String> words(int width) {
     List<String> words = new ArrayList<>(Collections.nCopies(width, ""));
     columns.forEach(
         (column, places) -> {
@@ -292,7 +239,7 @@ final class ListColumns {
   }
 
   /** The same with another meaning of some columns; null for none. */
-  ListColumns with(@Nullable Column column, List<Integer> places) {
+  public ListColumns with(@Nullable Column column, List<Integer> places) {
     Map<Column, List<Integer>> changed = new EnumMap<>(Column.class);
     columns.forEach(
         (each, at) -> {

@@ -1,0 +1,35 @@
+package io.seatkeeper.server.cells;
+
+import java.math.BigDecimal;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Tells prices by their amount: €45, "45,00 €" and EUR 45.00 are one. */
+public final class CellPrice {
+  private static final String MONEY =
+      "(?:\\p{Sc}|\\p{Lu}{3}|(?i:euros?|fr\\.?|kr\\.?|zł|kč|円|元|원))?";
+
+  /** Groups of three digits are thousands, whatever stands between them. */
+  private static final Pattern PRICE =
+      Pattern.compile(
+          MONEY
+              + " ?(\\d{1,3}(?:[.,' ]\\d{3}){1,3}|\\d{1,12})(?:[.,](\\d\\d?)|[.,][-–]{1,2})? ?"
+              + MONEY);
+
+  private static final Pattern NO_DIGIT = Pattern.compile("\\D");
+
+  private CellPrice() {}
+
+  /** The amount in one spelling; a text that is no price in small letters. */
+  public static String amount(String cell) {
+    Matcher price = PRICE.matcher(cell);
+    if (!price.matches()) {
+      return cell.toLowerCase(Locale.ROOT);
+    }
+    String whole = NO_DIGIT.matcher(price.group(1)).replaceAll("");
+    String parts = Objects.requireNonNullElse(price.group(2), "0");
+    return new BigDecimal(whole + "." + parts).stripTrailingZeros().toPlainString();
+  }
+}

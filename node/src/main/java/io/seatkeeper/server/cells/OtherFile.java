@@ -1,0 +1,62 @@
+package io.seatkeeper.server.cells;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Names files that people bring instead of a list or a drawing, and says what to do with them. */
+public final class OtherFile {
+  /** So many bytes tell the kind. */
+  public static final int TELLING_BYTES = 2_048;
+
+  private static final String TRACE =
+      " In the box office, draw a house and choose it as the picture to trace; or bring the seats"
+          + " as a list in .xlsx or CSV.";
+  private static final String SAVE = " Open it in a spreadsheet, and save it as .xlsx or CSV.";
+
+  private record Kind(Pattern beginning, String told) {
+    Kind(String beginning, String told) {
+      this(Pattern.compile(beginning, Pattern.DOTALL | Pattern.CASE_INSENSITIVE), told);
+    }
+  }
+
+  /** Markup, perhaps behind a byte order mark. */
+  private static final String MARKUP = "(?:\\xEF\\xBB\\xBF)?\\s*(?=<).*?";
+
+  private static final List<Kind> KINDS =
+      List.of(
+          new Kind("%PDF-", "This is a PDF, whose seats cannot be read." + TRACE),
+          new Kind(
+              "\\x89PNG|\\xFF\\xD8\\xFF", "This is a picture, whose seats cannot be read." + TRACE),
+          new Kind(
+              "GIF8[79]a|RIFF....WEBP|....ftyp(?:hei|avif)",
+              "This is a picture, whose seats cannot be read. Save it as PNG or JPEG." + TRACE),
+          new Kind(
+              MARKUP + "<(?:html|table|!doctype html)",
+              "This is a web page (HTML), as some programs export it in place of a workbook."
+                  + SAVE),
+          new Kind(
+              MARKUP + "<(?:svg|!doctype svg)",
+              "This is a picture (SVG), whose seats cannot be read. Save it as PNG or PDF."
+                  + TRACE),
+          new Kind(MARKUP + "<\\?xml", "This is an XML file." + SAVE),
+          new Kind(
+              "\\{\\\\rtf",
+              "This is a text document. Copy its table into a spreadsheet, and save that as"
+                  + " .xlsx."));
+
+  private OtherFile() {}
+
+  /** What to tell who has brought a file with this beginning; null for none of these kinds. */
+  public static @Nullable String told(byte[] bytes) {
+    String beginning =
+        new String(bytes, 0, Math.min(bytes.length, TELLING_BYTES), StandardCharsets.ISO_8859_1);
+    for (Kind kind : KINDS) {
+      if (kind.beginning().matcher(beginning).lookingAt()) {
+        return kind.told();
+      }
+    }
+    return null;
+  }
+}

@@ -1,0 +1,139 @@
+package io.seatkeeper.server.cells;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** The numbers of a row's seats as a list has them, and what their order tells. */
+public final class SeatOrder {
+  private static final int NO_NUMBER = -1;
+  private static final int LONGEST_NUMBER = 6;
+
+  /** Beyond this, numbers begin anew with a block, as in 110 and 201. */
+  private static final int MOST_MISSING = 30;
+
+  private static final int BETWEEN_BLOCKS = 2;
+
+  /** How a row is listed. */
+  public enum Kind {
+    /** Up or down, as in 1 2 3 4. */
+    IN_LINE,
+    /** The same, but it ends in odd or even numbers alone, as two unequal sides do when sorted. */
+    IN_LINE_OR_SIDES,
+    /** One side towards the other, as in 5 3 1 2 4 6. */
+    ACROSS_SIDES,
+    /** Each side by itself, as in 1 3 5 2 4 6. */
+    SIDE_AFTER_SIDE,
+    /** As a program sorts texts, as in 1 10 2, or without numbers. */
+    AS_TEXT,
+    NONE
+  }
+
+  private final List<String> names;
+  private final int[] numbers;
+  private final int[] numbered;
+  private final int[] sorted;
+
+  /** A row whose seats have these names. */
+  public SeatOrder(List<String> names) {
+    this.names = names;
+    String middle = names.isEmpty() ? "" : names.get(names.size() / 2);
+    String letters = middle.substring(0, endOf(middle, 0, false));
+    this.numbers = names.stream().mapToInt(name -> number(name, letters)).toArray();
+    this.numbered = Arrays.stream(numbers).filter(number -> number != NO_NUMBER).toArray();
+    this.sorted = Arrays.stream(numbered).sorted().toArray();
+  }
+
+  /** The number behind the letters that the seats of the row begin with. */
+  private static int number(String name, String letters) {
+    int from = letters.length();
+    int end = name.startsWith(letters) ? endOf(name, from, true) : from;
+    return end == from || end - from > LONGEST_NUMBER
+        ? NO_NUMBER
+        : Integer.parseInt(name, from, end, 10);
+  }
+
+  private static int endOf(String name, int from, boolean digits) {
+    int end = from;
+    while (end < name.length() && Character.isDigit(name.charAt(end)) == digits) {
+      end++;
+    }
+    return end;
+  }
+
+  /** How it is listed. */
+  public Kind kind() {
+    int count = numbered.length;
+    if (2 * count <= numbers.length) {
+      return Kind.AS_TEXT;
+    }
+    if (runs(0, count, 1) || runs(0, count, -1)) {
+      return endsOnOneSide() ? Kind.IN_LINE_OR_SIDES : Kind.IN_LINE;
+    }
+    int side = 1;
+    while (side < count && numbered[side] % 2 == numbered[0] % 2) {
+      side++;
+    }
+    if (side < count && isOneSide(side, count)) {
+      for (int way = -1; way <= 1; way += 2) {
+        if (runs(0, side, way) && runs(side, count, -way)) {
+          return Kind.ACROSS_SIDES;
+        }
+      }
+      if ((runs(0, side, 1) && runs(side, count, 1))
+          || (runs(0, side, -1) && runs(side, count, -1))) {
+        return Kind.SIDE_AFTER_SIDE;
+      }
+    }
+    return names.equals(names.stream().sorted().toList()) ? Kind.AS_TEXT : Kind.NONE;
+  }
+
+  private boolean runs(int from, int to, int way) {
+    return IntStream.range(from + 1, to)
+        .allMatch(at -> way * (numbered[at] - numbered[at - 1]) >= 0);
+  }
+
+  private boolean isOneSide(int from, int to) {
+    return IntStream.range(from, to).allMatch(at -> numbered[at] % 2 == numbered[from] % 2);
+  }
+
+  private boolean endsOnOneSide() {
+    int last = sorted.length - 1;
+    return last > 2
+        && !isOneSide()
+        && sorted[last] - sorted[last - 1] == 2
+        && sorted[last - 1] - sorted[last - 2] == 2;
+  }
+
+  /** Whether all its numbers are odd, or all even. */
+  public boolean isOneSide() {
+    return isOneSide(0, numbered.length);
+  }
+
+  /** Whether a seat, counted from 0, has an odd number. */
+  public boolean isOdd(int seat) {
+    return numbers[seat] % 2 == 1;
+  }
+
+  /**
+   * How many seats would stand between two, if the row had all numbers.
+   *
+   * @param hasSides whether neighbours are two numbers apart
+   */
+  public int missing(int seat, int other, boolean hasSides) {
+    int low = Math.min(numbers[seat], numbers[other]);
+    int high = Math.max(numbers[seat], numbers[other]);
+    int step = hasSides ? 2 : 1;
+    if (low == NO_NUMBER || (high - low) % step != 0) {
+      return 0;
+    }
+    if (high - low > step * MOST_MISSING) {
+      return BETWEEN_BLOCKS;
+    }
+    int missing = 0;
+    for (int number = low + step; number < high; number += step) {
+      missing += Arrays.binarySearch(sorted, number) < 0 ? 1 : 0;
+    }
+    return missing;
+  }
+}

@@ -1,0 +1,172 @@
+package io.seatkeeper.server.charts;
+
+import io.seatkeeper.server.cells.ListColumns;
+import io.seatkeeper.server.cells.ListColumns.Column;
+import io.seatkeeper.server.cells.SeatNames;
+import io.seatkeeper.server.cells.SheetLine;
+import io.seatkeeper.server.charts.Drawing.Seat;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** Says what of a seat list was left out or guessed, and what became of its marks. */
+final class ListNotes {
+  private static final int LINES_TOLD = 5;
+  private static final int COLUMNS_TOLD = 30;
+  private static final int LONGEST_TOLD = 80;
+
+  /** What lists say of seats that are not for sale. */
+  private static final Set<String> TAKEN =
+      Set.of(
+          ("sold booked reserved blocked hidden unavailable killed verkauft reserviert gesperrt"
+                  + " belegt vendu réservé bloqué vendido reservado bloqueado venduto riservato"
+                  + " bloccato")
+              .split(" ", -1));
+
+  private static final Set<Column> MARKS =
+      Set.of(Column.ACCESSIBLE, Column.COMPANION, Column.RESTRICTED);
+
+  /** Beyond so many different texts a column has remarks, and no marks. */
+  private static final int MOST_MARKS = 50;
+
+  private final Some leftOut = new Some();
+  private final Some guessed = new Some();
+  private final Some strange = new Some();
+
+  /** By the column's name, how many lines have each text. */
+  private final Map<String, Map<String, Integer>> unread = new LinkedHashMap<>();
+
+  private SheetLine headers = new SheetLine(0, List.of());
+  private List<String> words = List.of();
+  private final Map<Integer, Map<String, Integer>> unreadHere = new HashMap<>();
+  private int accessible;
+  private int companions;
+  private int restricted;
+
+  /** The first of some things, and how many there are. */
+  static final class Some {
+    private final List<String> first = new ArrayList<>();
+    private int count;
+
+    void add(Supplier<String> thing) {
+      if (count++ < LINES_TOLD) {
+        first.add(thing.get());
+      }
+    }
+
+    void note(Faults faults, String what) {
+      if (count > 0) {
+        String more = count > LINES_TOLD ? " and " + (count - LINES_TOLD) + " more" : "";
+        faults.note(what + ": " + String.join(", ", first) + more + ".");
+      }
+    }
+  }
+
+  static String cut(String text) {
+    return text.length() > LONGEST_TOLD ? text.substring(0, LONGEST_TOLD) + "…" : text;
+  }
+
+  private static String named(SheetLine line, String text) {
+    return "line " + line.number() + " (" + cut(text) + ")";
+  }
+
+  /** Takes the headers of the next lines. */
+  void below(SheetLine headers, ListColumns columns) {
+    this.headers = headers;
+    this.words = columns.words(0);
+    unreadHere.clear();
+  }
+
+  void leaveOut(SheetLine line) {
+    leftOut.add(() -> named(line, String.join(" ", line.cells()).strip()));
+  }
+
+  /** Looks at the cells of a line with seats that nobody reads. */
+  void look(SheetLine line) {
+    for (int column = 0; column < line.cells().size(); column++) {
+      if (!line.cell(column).isEmpty() && (column >= words.size() || words.get(column).isEmpty())) {
+        Map<String, Integer> texts = unreadHere.computeIfAbsent(column, this::textsOf);
+        if (texts.size() < MOST_MARKS || texts.containsKey(line.cell(column))) {
+          texts.merge(line.cell(column), 1, Integer::sum);
+        }
+      }
+    }
+  }
+
+  private Map<String, Integer> textsOf(int column) {
+    String header = headers.cell(column);
+    String name = "Column " + (column + 1) + (header.isEmpty() ? "" : " (" + cut(header) + ")");
+    return unread.computeIfAbsent(name, _ -> new LinkedHashMap<>());
+  }
+
+  /** Looks at what was made of a cell. */
+  void read(SheetLine line, String cell, SeatNames seats) {
+    if (seats.isStrange()) {
+      strange.add(() -> named(line, cell));
+    } else if (seats.names().size() > 1 && cell.chars().anyMatch(Character::isLetter)) {
+      guessed.add(() -> named(line, cell) + " as " + seats.names().size() + " seats");
+    }
+  }
+
+  void count(Seat seat) {
+    accessible += seat.accessible() ? 1 : 0;
+    companions += seat.companion() ? 1 : 0;
+    restricted += seat.restrictedView() ? 1 : 0;
+  }
+
+  void tell(Faults faults) {
+    leftOut.note(faults, "Left out, because no seat is in them");
+    guessed.note(faults, "Seats in words were read");
+    strange.note(faults, "Each of these was taken for the name of one seat");
+    unread.entrySet().stream()
+        .limit(COLUMNS_TOLD)
+        .forEach(
+            column ->
+                faults.note(
+                    column.getKey()
+                        + " was not read."
+                        + marks(column.getKey(), column.getValue())));
+    if (unread.size() > COLUMNS_TOLD) {
+      faults.note("Further columns that were not read: " + (unread.size() - COLUMNS_TOLD) + ".");
+    }
+    marked(faults, "Places for wheelchairs", accessible);
+    marked(faults, "Seats for companions", companions);
+    marked(faults, "Seats with a restricted view", restricted);
+  }
+
+  private static void marked(Faults faults, String what, int count) {
+    if (count > 0) {
+      faults.note(what + ": " + count + ".");
+    }
+  }
+
+  /** What became of the marks in a column that nobody reads. */
+  private static String marks(String name, Map<String, Integer> texts) {
+    StringBuilder said = new StringBuilder();
+    String small = name.toLowerCase(Locale.ROOT);
+    boolean hasTaken = TAKEN.stream().anyMatch(word -> small.endsWith("(" + word + ")"));
+    for (Map.Entry<String, Integer> text : texts.entrySet()) {
+      Column called = ListColumns.called(text.getKey());
+      boolean isMark = called != null && MARKS.contains(called);
+      boolean isTaken = TAKEN.contains(text.getKey().toLowerCase(Locale.ROOT));
+      hasTaken |= isTaken;
+      if (isMark || isTaken) {
+        said.append(" It says \"")
+            .append(text.getKey())
+            .append("\" in ")
+            .append(text.getValue())
+            .append(text.getValue() == 1 ? " line" : " lines")
+            .append(isMark ? ": to mark these seats, give that a column of its own." : ".");
+      }
+    }
+    return hasTaken
+        ? said
+            + " Such seats are for sale like all others, until you block or book them for a show."
+        : said.toString();
+  }
+}

@@ -1,0 +1,30 @@
+package io.seatkeeper.server.charts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+
+/** However a hall is written down, it comes back: every seat, row and neighbour. */
+class RandomHallsTest {
+  private static final int HALLS = 100;
+
+  @Test
+  void shouldComeBackFromEveryStyleOfListAndPlan() {
+    for (long seed = 1; seed <= HALLS; seed++) {
+      SplittableRandom random = new SplittableRandom(seed);
+      RandomHall hall = new RandomHall(random);
+      for (Map.Entry<String, byte[]> file : hall.files(random).entrySet()) {
+        ImportResult result = Lists.read(file.getValue(), ListOptions.NONE);
+
+        assertThat(result)
+            .as("seed %d, %s", seed, file.getKey())
+            .isInstanceOf(ImportResult.Imported.class);
+        assertThat(Lists.runs(((ImportResult.Imported) result).venue()))
+            .as("seed %d, %s", seed, file.getKey())
+            .containsExactlyInAnyOrderElementsOf(hall.runs());
+      }
+    }
+  }
+}
