@@ -83,6 +83,43 @@ class ListQuestionTest {
   }
 
   @Test
+  void shouldAskForTheVenueAndThenForTheOrderOfSeats() {
+    String list =
+        """
+        Venue;Row;Seats;Sponsor
+        Studio;A;1-4;
+        Opera;A;1 3 5 7 2 4 6 8;Bakery
+        Opera;B;1 3 5 7 9 2 4 6 8 10;
+        """;
+    clerk.logIn().go("new");
+    clerk.upload("houses.csv", list.getBytes(UTF_8));
+    clerk.awaitText("The list has several venues");
+
+    clerk.find("#venue").selectOption("Opera");
+    clerk.awaitText("In which order do the seats of a row stand?");
+    clerk.awaitText("Column 4 (Sponsor) was not read.");
+    clerk.show("a venue and an order");
+    clerk.click("#use-list");
+    clerk.find("#name").waitFor();
+
+    assertThat(drawing("houses")).containsSubsequence("\"7\"", "\"1\"", "\"2\"", "\"8\"");
+    clerk.assertContent(422);
+  }
+
+  @Test
+  void shouldShowTheHallOfAPlanInCells() {
+    try (BoxOfficeClerk other = new BoxOfficeClerk(browser, Look.PHONE, house)) {
+      other.logIn().go("new");
+      other.upload("plan.csv", ",,STAGE\nA,1,2,3,,4,5,6\nB,1,2,3,4,5,6,7\n".getBytes(UTF_8));
+
+      other.awaitText("The sheet was read as a plan");
+      other.awaitText("13 places");
+      other.show("a plan in cells");
+      other.assertContent();
+    }
+  }
+
+  @Test
   void shouldShowHowWordsAreSpelled() {
     try (BoxOfficeClerk other = new BoxOfficeClerk(browser, Look.PHONE, house)) {
       other.logIn().go("new");
