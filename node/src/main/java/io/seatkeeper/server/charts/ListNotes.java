@@ -44,6 +44,7 @@ final class ListNotes {
   private SheetLine headers = new SheetLine(0, List.of());
   private List<String> words = List.of();
   private final Map<Integer, Map<String, Integer>> unreadHere = new HashMap<>();
+  private int venues = -1;
   private int accessible;
   private int companions;
   private int restricted;
@@ -75,8 +76,13 @@ final class ListNotes {
     return "line " + line.number() + " (" + cut(text) + ")";
   }
 
-  /** Takes the headers of the next lines. */
-  void below(SheetLine headers, ListColumns columns) {
+  /**
+   * Takes the headers of the next lines.
+   *
+   * @param venues the column by which the lines were chosen; -1 for none
+   */
+  void below(SheetLine headers, ListColumns columns, int venues) {
+    this.venues = venues;
     this.headers = headers;
     this.words = columns.words(0);
     unreadHere.clear();
@@ -89,7 +95,9 @@ final class ListNotes {
   /** Looks at the cells of a line with seats that nobody reads. */
   void look(SheetLine line) {
     for (int column = 0; column < line.cells().size(); column++) {
-      if (!line.cell(column).isEmpty() && (column >= words.size() || words.get(column).isEmpty())) {
+      if (column != venues
+          && !line.cell(column).isEmpty()
+          && (column >= words.size() || words.get(column).isEmpty())) {
         Map<String, Integer> texts = unreadHere.computeIfAbsent(column, this::textsOf);
         if (texts.size() < MOST_MARKS || texts.containsKey(line.cell(column))) {
           texts.merge(line.cell(column), 1, Integer::sum);

@@ -87,14 +87,14 @@ final class SeatListReader {
    */
   Drawing read(ListOptions options, ListSample sample) throws LineIntake.TooMuchException {
     ListColumns columns = head.columns();
-    below(head.header() < 0 ? NOTHING : lines.get(head.header()), columns);
+    below(head.header() < 0 ? NOTHING : lines.get(head.header()), columns, options);
     placed = columns.has(Column.X) && columns.has(Column.Y);
     SheetLine above = NOTHING;
     for (SheetLine line : lines.subList(head.header() + 1, lines.size())) {
       ListColumns named = line.isEmpty() ? null : ListColumns.of(line);
       if (named != null && !line.cells().equals(headers.cells()) && !head.isChosen()) {
         columns = named;
-        below(line, columns);
+        below(line, columns, options);
         above = NOTHING;
       } else if (named == null && !line.isEmpty()) {
         above = take(columns, line, above);
@@ -118,9 +118,9 @@ final class SeatListReader {
     return ListHouse.laid(sections, categories, orders).drawing(title);
   }
 
-  private void below(SheetLine line, ListColumns columns) {
+  private void below(SheetLine line, ListColumns columns, ListOptions options) {
     headers = line;
-    notes.below(line, columns);
+    notes.below(line, columns, options.venue().isEmpty() ? -1 : VenueChoice.column(line));
     List<String> words = columns.words(line.width());
     blockColumn =
         IntStream.range(0, line.width())

@@ -72,7 +72,8 @@ final class VenueChoice {
     return lines;
   }
 
-  private static int column(SheetLine headers) {
+  /** Where the venues stand; -1 for nowhere. */
+  static int column(SheetLine headers) {
     return IntStream.range(0, headers.width())
         .filter(column -> HEADERS.contains(HeaderWords.plain(headers.cell(column))))
         .findFirst()

@@ -156,8 +156,10 @@ class ListNotesTest {
   void shouldTakeOneOfSeveralVenues() {
     ListOptions options = new ListOptions("", "", List.of(), true, null, "8");
 
-    assertThat(Lists.neighbours(Lists.imported(VENUES.getBytes(UTF_8), options)))
-        .isEqualTo("A 1 | B 1");
+    Imported imported = Lists.imported(VENUES.getBytes(UTF_8), options);
+
+    assertThat(Lists.neighbours(imported)).isEqualTo("A 1 | B 1");
+    assertThat(imported.notes()).isEmpty();
   }
 
   @ParameterizedTest
