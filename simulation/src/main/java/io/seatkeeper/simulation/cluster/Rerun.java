@@ -34,8 +34,13 @@ final class Rerun {
   private Rerun(List<LoggedStep> steps) {
     TreeSet<String> names = new TreeSet<>();
     steps.forEach(step -> names.add(step.shard()));
+    // The model knows one shard: a move would fail there by itself, and explain nothing.
+    boolean isAlone =
+        names.size() == 1
+            && steps.stream()
+                .noneMatch(step -> step.step().request().command() instanceof Command.GroupCommand);
     for (String name : names) {
-      NaiveShard model = names.size() == 1 ? new NaiveShard() : null;
+      NaiveShard model = isAlone ? new NaiveShard() : null;
       Witness witness = new Witness(name, chronicle, model);
       Side side =
           new Side(
