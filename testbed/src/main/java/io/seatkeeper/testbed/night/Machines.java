@@ -36,7 +36,7 @@ record Machines(int looks, int joins, int handshakes, int gigabits, int payments
   record Load(String what, double share, int overSeconds) {}
 
   /** What a night needs of each machine. A CDN answers all but joins, on connections that stay. */
-  List<Load> loads(List<Traffic.Second> seconds, int nodes, boolean cdn) {
+  List<Load> loads(List<PageTraffic.Second> seconds, int nodes, boolean cdn) {
     double own = cdn ? 0 : 1;
     return List.of(
         load(
@@ -56,12 +56,12 @@ record Machines(int looks, int joins, int handshakes, int gigabits, int payments
   }
 
   /** What looks and pages send in a second. */
-  static double bytes(Traffic.Second second) {
+  static double bytes(PageTraffic.Second second) {
     return second.looks() * LOOK_BYTES + second.pages() * (PAGE_BYTES + HANDSHAKE_BYTES);
   }
 
   private static Load load(
-      String what, List<Traffic.Second> seconds, ToDoubleFunction<Traffic.Second> share) {
+      String what, List<PageTraffic.Second> seconds, ToDoubleFunction<PageTraffic.Second> share) {
     int over =
         IntStream.range(0, seconds.size())
             .filter(at -> share.applyAsDouble(seconds.get(at)) > 1)

@@ -40,7 +40,7 @@ final class Night {
   private final Service service;
   private final Visitors visitors;
   private final Arrivals arrivals;
-  private final Traffic traffic = new Traffic();
+  private final PageTraffic traffic = new PageTraffic();
   private final List<String> faults = new ArrayList<>();
   private Doors doors = new Doors();
   private long awayMillis;

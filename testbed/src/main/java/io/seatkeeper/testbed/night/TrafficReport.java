@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param gaveUp who closed the page before being called
  */
-record TrafficReport(List<Traffic.Second> seconds, long gaveUp, Machines machines, int nodes) {
+record TrafficReport(List<PageTraffic.Second> seconds, long gaveUp, Machines machines, int nodes) {
 
   /** The most in one second. */
-  long most(ToDoubleFunction<Traffic.Second> what) {
+  long most(ToDoubleFunction<PageTraffic.Second> what) {
     return Math.round(seconds.stream().mapToDouble(what).max().orElse(0));
   }
 
-  private long all(ToDoubleFunction<Traffic.Second> what) {
+  private long all(ToDoubleFunction<PageTraffic.Second> what) {
     return Math.round(seconds.stream().mapToDouble(what).sum());
   }
 
@@ -41,13 +41,13 @@ record TrafficReport(List<Traffic.Second> seconds, long gaveUp, Machines machine
         without a CDN: %s
         behind a CDN: %s
         """,
-        all(Traffic.Second::looks),
-        all(Traffic.Second::pages),
+        all(PageTraffic.Second::looks),
+        all(PageTraffic.Second::pages),
         gaveUp,
-        most(Traffic.Second::looks),
-        most(Traffic.Second::pages),
-        most(Traffic.Second::joins),
-        most(Traffic.Second::payments),
+        most(PageTraffic.Second::looks),
+        most(PageTraffic.Second::pages),
+        most(PageTraffic.Second::joins),
+        most(PageTraffic.Second::payments),
         most(Machines::bytes) * 8 / 1e9,
         verdict(false),
         verdict(true));
@@ -79,13 +79,13 @@ record TrafficReport(List<Traffic.Second> seconds, long gaveUp, Machines machine
 
   JsonObject json() {
     return new JsonObject()
-        .put("looks", all(Traffic.Second::looks))
-        .put("pages", all(Traffic.Second::pages))
+        .put("looks", all(PageTraffic.Second::looks))
+        .put("pages", all(PageTraffic.Second::pages))
         .put("gaveUp", gaveUp)
-        .put("mostLooks", most(Traffic.Second::looks))
-        .put("mostPages", most(Traffic.Second::pages))
-        .put("mostJoins", most(Traffic.Second::joins))
-        .put("mostPayments", most(Traffic.Second::payments))
+        .put("mostLooks", most(PageTraffic.Second::looks))
+        .put("mostPages", most(PageTraffic.Second::pages))
+        .put("mostJoins", most(PageTraffic.Second::joins))
+        .put("mostPayments", most(PageTraffic.Second::payments))
         .put("breaksFirst", nameOf(firstToBreak(false)))
         .put("breaksFirstBehindCdn", nameOf(firstToBreak(true)));
   }

@@ -25,7 +25,7 @@ class NightTest {
 
   @Test
   void shouldCountALookOfEachDeviceEveryTenOrTwentySeconds() {
-    Traffic traffic = new Traffic();
+    PageTraffic traffic = new PageTraffic();
 
     IntStream.range(0, 600).forEach(_ -> traffic.pass(80_000, 80_000, 0, false));
 
@@ -36,11 +36,11 @@ class NightTest {
 
   @Test
   void shouldNameTheMachineThatBreaksFirst() {
-    List<Traffic.Second> seconds =
+    List<PageTraffic.Second> seconds =
         List.of(
-            new Traffic.Second(0, 1000, 10, 0),
-            new Traffic.Second(0, 130_000, 10, 0),
-            new Traffic.Second(0, 0, 0, 26));
+            new PageTraffic.Second(0, 1000, 10, 0),
+            new PageTraffic.Second(0, 130_000, 10, 0),
+            new PageTraffic.Second(0, 0, 0, 26));
     TrafficReport report =
         new TrafficReport(seconds, 0, new Machines(200_000, 1000, 1000, 1, 25), 1);
 

@@ -7,7 +7,7 @@ import java.util.List;
  * What the pages of those who wait ask for, second by second. People are counted, not followed one
  * by one: those who look in one second come back spread over later ones, as the page has it.
  */
-final class Traffic {
+final class PageTraffic {
 
   /** Assumed, like the three below: a quarter also wait on a second device. */
   private static final double DEVICES = 1.25;
