@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 record Machines(int looks, int joins, int handshakes, int gigabits, int payments) {
 
   /** Looks and joins as {@code bench line} has measured them on two cores; the rest is assumed. */
-  static final Machines USUAL = new Machines(76_000, 36_000, 4000, 1, 25);
+  static final Machines USUAL = new Machines(65_000, 29_000, 4000, 1, 25);
 
   private static final int LOOK_BYTES = 1000;
   private static final int JOIN_BYTES = 1000;
