@@ -83,7 +83,8 @@ function beforeTheLine({ line, until }, doors) {
  * @param {number} drawMillis
  */
 function awake(opensMillis, drawMillis) {
-  const openMillis = drawMillis - opensMillis;
+  // Both are counted with fractions of a millisecond. The smallest of them would cost a whole minute below.
+  const openMillis = Math.round((drawMillis - opensMillis) / 1000) * 1000;
   const exact = openMillis < 10 * MINUTE_MILLIS;
   const step = exact ? 1000 : MINUTE_MILLIS;
   const from = Math.round((Date.now() + opensMillis) / step) * step;
