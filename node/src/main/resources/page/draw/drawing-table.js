@@ -225,7 +225,7 @@ export class DrawingTable extends OfficePart {
     const { kind, why } = this.keeping;
     const empty = state.things.length === 0 && !this.trace && state.tool === 'choose';
     return html`<h1 class="unseen">${state.house.name}</h1><div class="bar"><div class="title">
-        <input id="house-name" aria-label=${text('houseName')} .value=${state.house.name} maxlength="200" autocomplete="off"
+        <input id="house-name" aria-label=${text('houseName')} .value=${state.house.name} placeholder=${nameOf(this.chart)} maxlength="200" autocomplete="off"
           @change=${(/** @type {any} */ { target }) => this.rename(target)}>
         <span class="keeping ${kind}" id="keeping" role="status"><i aria-hidden="true">${SIGNS[kind]}</i>${text(`keeping.${kind}`, { why })}</span></div>
         <button class="plain icon" id="undo" aria-label=${text('undo')} title="${text('undo')} (Ctrl+Z)" ?disabled=${!state.history.canUndo} @click=${() => state.undo()}>${icon('undo')}</button>

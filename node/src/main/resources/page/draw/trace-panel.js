@@ -6,6 +6,7 @@ import { TablePart, numberField, table } from './table-part.js';
 import './trace-pages.js';
 import { MOST_MEGABYTES, NoPlan, PdfPlan, isPdf } from './trace-pdf.js';
 import { TracePicture } from './trace-picture.js';
+import { isSvg, pixelsOf } from './trace-svg.js';
 
 const METRE = 100;
 /** Pixels around a picture that was just laid, for its handle and the tip above. */
@@ -52,7 +53,19 @@ export class TracePanel extends TablePart {
       const picture = await TracePicture.kept(this.name);
       if (this.floor === floor) {
         this.show(picture);
+        this.takeBrought();
       }
+    }
+  }
+
+  /** Lays the picture that somebody has brought instead of a seat list. */
+  takeBrought() {
+    const desk = this.keeper?.desk;
+    if (desk?.toTrace?.chart === this.keeper?.chart) {
+      const { file } = desk.toTrace;
+      desk.toTrace = null;
+      // The floor knows its size after the next frame.
+      requestAnimationFrame(() => requestAnimationFrame(() => this.open(file)));
     }
   }
 
@@ -82,7 +95,12 @@ export class TracePanel extends TablePart {
     const field = /** @type {HTMLInputElement} */ (target);
     const [file] = field.files ?? [];
     field.value = '';
-    return file && this.attempt(file.name, () => (isPdf(file) ? this.openPlan(file) : this.lay(file)));
+    return file && this.open(file);
+  }
+
+  /** @param {File} file */
+  open(file) {
+    return this.attempt(file.name, async () => (isPdf(file) ? this.openPlan(file) : this.lay(isSvg(file) ? await pixelsOf(file) : file)));
   }
 
   /** @param {string} name of the file @param {() => Promise<void>} action */
@@ -177,7 +195,7 @@ export class TracePanel extends TablePart {
         : this.plan ? html`<trace-pages .plan=${this.plan} @page-chosen=${(/** @type {CustomEvent} */ { detail }) => this.attempt(this.fileName, () => this.layPage(detail))}></trace-pages>
           <button id="no-page" @click=${this.letPlanGo}>${text('otherFile')}</button>`
         : html`<p class="hint">${text('pictureHint')}</p>
-          <div><input type="file" id="picture" accept="image/png,image/jpeg,application/pdf" @change=${this.take}><label class="button" for="picture">${text('choosePicture')}</label></div>`}
+          <div><input type="file" id="picture" accept="image/png,image/jpeg,image/webp,image/svg+xml,application/pdf" @change=${this.take}><label class="button" for="picture">${text('choosePicture')}</label></div>`}
       ${this.refusal ? html`<p class="notice warn" role="alert">${this.refusal}</p>` : nothing}</section>`;
   }
 }

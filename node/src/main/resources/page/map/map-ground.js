@@ -130,6 +130,14 @@ export class Ground {
           pen.roundRect(x, y, width, height, corner);
         }
         pen.fill();
+        if (decoration.color && decoration !== this.stage) {
+          // Only a tint: its text must be readable in both themes.
+          pen.save();
+          pen.globalAlpha = 0.35;
+          pen.fillStyle = decoration.color;
+          pen.fill();
+          pen.restore();
+        }
       }
       if (decoration === this.stage && outline) {
         pen.strokeStyle = alpha(theme.light, theme.dark ? 0.5 : 0.4);

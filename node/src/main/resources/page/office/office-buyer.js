@@ -6,7 +6,7 @@ import { office } from './office-style.js';
 import { when } from './office-words.js';
 import { textsOf } from './texts.js';
 
-/** @typedef {{kind: string, state: string, at: string, reason: string}} Mail */
+/** @typedef {{kind: string, number: number, state: string, at: string, reason: string}} Mail */
 /** @typedef {{name: string, mail: string, language: string, keptUntil?: string, mails?: Mail[]}} Buyer */
 
 const text = textsOf('orders');
@@ -20,7 +20,8 @@ const WITH_REASON = new Map([['dropped', 'tooMany'], ['waiting', 'putOff']]);
  * @param {Mail} mail
  */
 function becameOf(mail) {
-  return { ...mail, became: (mail.reason && WITH_REASON.get(mail.state)) || mail.state };
+  // Only the tickets of a list that was brought without mails have no number.
+  return { ...mail, became: mail.number === 0 ? 'heldBack' : (mail.reason && WITH_REASON.get(mail.state)) || mail.state };
 }
 
 /** Who bought an order: to be corrected, or forgotten. */

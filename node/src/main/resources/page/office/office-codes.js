@@ -1,5 +1,7 @@
 // @ts-check
 import { css, html, nothing } from 'lit';
+import { keyed } from 'lit/directives/keyed.js';
+import './office-list-file.js';
 import './office-new-code.js';
 import { eventPath } from './office-desk.js';
 import { OfficePart } from './office-part.js';
@@ -8,13 +10,14 @@ import { money, number, when } from './office-words.js';
 import { textsOf } from './texts.js';
 
 const text = textsOf('sell');
+const listText = textsOf('lists');
 
 const EVERY_MILLIS = 10_000;
 
 /**
  * @typedef {{opens?: string[], percent?: number, amount?: number, ticketTypes?: string[], mostOrders?: number, mostTickets?: number, from?: string, until?: string}} Terms
  * @typedef {{code: string, terms: Terms, ended: boolean, orders: number, saved: number, url: string}} Code
- * @typedef {{list: string, name: string, codes: number, terms: Terms, ended: boolean, used: number, orders: number, saved: number}} CodeList
+ * @typedef {{list: string, name: string, codes: number, own: boolean, terms: Terms, ended: boolean, used: number, orders: number, saved: number}} CodeList
  * @typedef {{items: Code[], lists: CodeList[], currency: string, currencyDigits: number}} Codes
  */
 
@@ -26,6 +29,8 @@ export class OfficeCodes extends OfficePart {
     prices: { attribute: false },
     codes: { state: true },
     failure: { state: true },
+    replaced: { state: true },
+    brought: { state: true },
   };
 
   static styles = [office, css`
@@ -44,6 +49,10 @@ export class OfficeCodes extends OfficePart {
     this.codes = null;
     /** Why who is logged in sees no codes; empty when they may. */
     this.failure = '';
+    /** The list whose codes somebody is bringing anew. @type {CodeList | null} */
+    this.replaced = null;
+    /** @type {{codes: number} | null} */
+    this.brought = null;
   }
 
   connectedCallback() {
@@ -78,6 +87,15 @@ export class OfficeCodes extends OfficePart {
     return this.attempt(async () => {
       this.codes = await this.desk.put(eventPath(this.event, ...path), body);
       this.say(said);
+    });
+  }
+
+  replace() {
+    return this.attempt(async () => {
+      const { codes } = await /** @type {any} */ (this.renderRoot.querySelector('office-list-file')).send();
+      Object.assign(this, { replaced: null, brought: null });
+      this.say(listText('codesTaken', { count: codes }));
+      await this.load();
     });
   }
 
@@ -119,8 +137,19 @@ export class OfficeCodes extends OfficePart {
         <div class="scroll" tabindex="0" role="region" aria-label=${text('codes.title')}><table id="codes">
           <thead><tr><th>${text('codes.code')}</th><th>${text('codes.does')}</th><th class="number">${text('codes.uses')}</th><th class="number">${text('codes.saved')}</th><th></th></tr></thead>
           <tbody>${codes.items.map((code) => this.renderCode(code, price))} ${codes.lists.map((list) => this.renderList(list, price))}</tbody></table></div>`}</section>
+      ${this.replaced ? keyed(this.replaced.list, this.renderReplacement(this.replaced)) : nothing}
       <office-new-code .desk=${this.desk} .event=${this.event} .zone=${this.zone} .prices=${this.prices}
         @made=${(/** @type {CustomEvent<Codes>} */ { detail }) => (this.codes = detail)}></office-new-code></div>`;
+  }
+
+  /** @param {CodeList} about */
+  renderReplacement({ list, name }) {
+    return html`<section class="card stack"><h2>${listText('replaceOf', { name })}</h2><p class="hint">${listText('replaceHint')}</p>
+      <office-list-file .desk=${this.desk} method="PUT" .path=${eventPath(this.event, 'code-lists', list, 'codes')}
+        @list-checked=${(/** @type {CustomEvent} */ { detail }) => (this.brought = detail)}></office-list-file>
+      ${this.brought ? html`<p><b>${text('codes.count', { count: this.brought.codes })}</b></p>` : nothing}
+      <div class="line"><button class="go" id="replace" ?disabled=${this.busy || !this.brought} @click=${this.replace}>${listText('takeCodes')}</button>
+        <button class="plain" @click=${() => (this.replaced = null)}>${listText('keep')}</button></div></section>`;
   }
 
   /** @param {Code} code @param {(saved: number) => string} price */
@@ -137,7 +166,8 @@ export class OfficeCodes extends OfficePart {
   }
 
   /** @param {CodeList} about @param {(saved: number) => string} price */
-  renderList({ list, name, codes, terms, ended, used, saved }, price) {
+  renderList(about, price) {
+    const { list, name, codes, own, terms, ended, used, saved } = about;
     const file = (/** @type {string} */ ending) => `${eventPath(this.event, 'code-lists', list)}/codes.${ending}`;
     return html`<tr class=${ended ? 'gone' : ''}><td>${name}<small>${text('codes.count', { count: codes })}${ended ? ` · ${text('codes.ended')}` : ''}</small></td>
       <td>${this.says(terms)}</td>
@@ -145,9 +175,11 @@ export class OfficeCodes extends OfficePart {
       <td class="number">${price(saved)}</td>
       <td><div class="acts"><a class="button small" href=${file('xlsx')} download="${this.event}-${list}.xlsx" aria-label="${name}, XLSX">XLSX</a>
         <a class="button small" href=${file('csv')} download="${this.event}-${list}.csv" aria-label="${name}, CSV">CSV</a>
+        ${own ? html`<button class="plain small" aria-label=${listText('replaceOf', { name })}
+          @click=${() => Object.assign(this, { replaced: about, brought: null })}>${listText('replace')}</button>` : nothing}
         ${ended
           ? html`<button class="plain small" ?disabled=${this.busy}
-              @click=${() => this.renew(['code-lists', list], { name, codes, terms }, text('codes.validAgain', { code: name }))}>${text('codes.renew')}</button>`
+              @click=${() => this.renew(['code-lists', list], { name, codes: own ? 0 : codes, terms }, text('codes.validAgain', { code: name }))}>${text('codes.renew')}</button>`
           : html`<button class="plain small" aria-label=${text('codes.endOf', { code: name })} ?disabled=${this.busy}
               @click=${() => this.end(['code-lists', list], text('codes.hasEnded', { code: name }))}>${text('codes.end')}</button>`}</div></td></tr>`;
   }

@@ -89,7 +89,7 @@ export class OfficeCorrection extends OfficePart {
     const places = this.moving && prices && choice.chart ? [...choice.selected].map(([object, quantity]) => ({
       label: choice.chart.labels[object], category: choice.chart.categories[choice.chart.category[object]].key, quantity,
     })) : [];
-    const { taken, cost } = prices ? newPlaces(places, returned, prices, this.asBefore) : { taken: [], cost: 0 };
+    const { taken, cost } = prices ? newPlaces(places, returned, prices, this.asBefore || order.total === 0) : { taken: [], cost: 0 };
     const [kept, allowance] = [this.typed('#kept'), this.typed('#allowance')];
     return { returned, taken, kept, allowance, back: balance(order, returned, cost, kept, allowance) };
   }
@@ -164,7 +164,7 @@ export class OfficeCorrection extends OfficePart {
       <div class="house">${keyed(this.where, html`<seatkeeper-map event=${this.where} selectable .shop=${this.choice} @pick=${this.picked}
         @failed=${(/** @type {CustomEvent} */ { detail }) => this.say(detail.message, 'warn')}></seatkeeper-map>`)}</div>
       <label>${text('newPrice')} <select id="new-price" @change=${(/** @type {any} */ { target }) => (this.asBefore = target.value === 'before')}>
-        <option value="now">${text('priceNow')}</option><option value="before">${text('priceBefore')}</option></select></label>`;
+        ${this.order.total === 0 ? nothing : html`<option value="now">${text('priceNow')}</option>`}<option value="before">${text('priceBefore')}</option></select></label>`;
   }
 }
 

@@ -44,6 +44,8 @@ export class OfficeDesk {
     this.own = new OwnWrites();
     this.names = new OfficeNames(this);
     this.memory = new PageMemory('localStorage');
+    /** A picture on its way to the drawing table. @type {{chart: string, file: File} | null} */
+    this.toTrace = null;
   }
 
   /** Takes up the session that the browser still has; null for none. */
@@ -89,12 +91,12 @@ export class OfficeDesk {
   }
 
   /** A file: a long one goes compressed. It has more time than other wishes. */
-  async upload(path, file) {
+  async upload(path, file, method = 'POST') {
     const packs = file.size > SHORT_BYTES;
     const stream = packs ? file.stream().pipeThrough(new CompressionStream('gzip')) : file.stream();
     const body = new Uint8Array(await new Response(stream).arrayBuffer());
     const headers = { ...(packs && { 'content-encoding': 'gzip' }), ...(await isTable(file) && { 'content-type': 'text/csv' }) };
-    return this.ask('POST', path, body, randomKey(), { headers, patienceMillis: UPLOAD_MILLIS });
+    return this.ask(method, path, body, randomKey(), { headers, patienceMillis: UPLOAD_MILLIS });
   }
 
   put(path, body) {

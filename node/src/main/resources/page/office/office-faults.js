@@ -187,7 +187,7 @@ export class OfficeFaults extends LitElement {
     return html`<li><button aria-pressed=${this.chosen === at} @click=${() => this.choose(at)}>
       <span class="mark" aria-hidden="true">${at + 1}</span>
       <span>${fault.label ? html`<b>${fault.label}</b> ` : nothing}${wordsOf(fault)}</span>
-      <span class="code">${fault.place || text('wholeDrawing')}${this.boxes[at] ? nothing : ` · ${text('notPictured')}`}</span></button>
+      <span class="code">${fault.place || text('wholeDrawing')}${this.boxes[at] || !this.things ? nothing : ` · ${text('notPictured')}`}</span></button>
       ${line ? html`<pre>${line.before}<mark>${line.after.slice(0, 1) || ' '}</mark>${line.after.slice(1)}</pre>` : nothing}</li>`;
   }
 }

@@ -1,5 +1,6 @@
 // @ts-check
 import { css, html, nothing } from 'lit';
+import './office-list-file.js';
 import { eventPath } from './office-desk.js';
 import { OfficePart } from './office-part.js';
 import { office } from './office-style.js';
@@ -9,16 +10,18 @@ import { randomKey } from './shop-desk.js';
 import { textsOf } from './texts.js';
 
 const text = textsOf('sell');
+const listText = textsOf('lists');
 
 /** @typedef {{key: string, name: string, needsCode?: boolean}} TicketType */
 
-/** Where an organiser makes a code for many, or a list of codes for one order each. */
+/** Where an organiser makes a code for many or a list of codes for one order each, or brings codes that people have. */
 export class OfficeNewCode extends OfficePart {
   static properties = {
     event: {},
     zone: {},
     prices: { attribute: false },
-    many: { state: true },
+    kind: { state: true },
+    brought: { state: true },
     off: { state: true },
     fault: { state: true },
   };
@@ -35,11 +38,18 @@ export class OfficeNewCode extends OfficePart {
     this.zone = '';
     /** @type {any} */
     this.prices = null;
-    this.many = false;
+    /** @type {'one' | 'many' | 'own'} */
+    this.kind = 'one';
+    /** What the node has found in a spreadsheet. @type {{codes: number} | null} */
+    this.brought = null;
     this.off = '';
     this.fault = '';
     /** The list that is being made: who asks twice gets the same codes. */
     this.list = randomKey();
+  }
+
+  get many() {
+    return this.kind !== 'one';
   }
 
   /** @param {string} name */
@@ -80,19 +90,27 @@ export class OfficeNewCode extends OfficePart {
     const form = /** @type {HTMLFormElement} */ (event.target);
     const terms = this.terms();
     this.fault = Number.isNaN(terms.amount) ? text('codes.noAmount')
-      : !terms.opens && !this.off ? text('codes.doesNothing') : '';
+      : !terms.opens && !this.off ? text('codes.doesNothing')
+      : this.kind === 'own' && !this.brought ? listText('noFile') : '';
     if (this.fault) {
       return;
     }
     await this.attempt(async () => {
       const code = this.typed('code')?.toUpperCase() ?? '';
       const count = this.numbered('count') ?? 0;
-      const made = this.many
+      let made = this.many
         ? await this.desk.put(eventPath(this.event, 'code-lists', this.list), { name: this.typed('name'), codes: count, terms })
         : await this.desk.put(eventPath(this.event, 'codes', code), terms);
+      /** @type {import('./office-list-file.js').OfficeListFile | null} */
+      const file = this.renderRoot.querySelector('office-list-file');
+      const own = await file?.send();
+      if (own) {
+        made = await this.desk.get(eventPath(this.event, 'codes'));
+        await file?.take(null);
+      }
       this.list = randomKey();
       this.tell('made', made);
-      this.say(this.many ? text('codes.listMade', { count }) : text('codes.made', { code }));
+      this.say(own ? listText('codesTaken', { count: own.codes }) : this.many ? text('codes.listMade', { count }) : text('codes.made', { code }));
       form.reset();
       this.off = '';
     });
@@ -104,12 +122,15 @@ export class OfficeNewCode extends OfficePart {
     const hidden = types.filter(({ needsCode }) => needsCode);
     return html`<form class="card stack work" @submit=${this.make}><h2>${text('codes.new')}</h2>
       <fieldset><legend class="unseen">${text('codes.kind')}</legend>
-        <label class="check"><input type="radio" name="kind" id="one" ?checked=${!this.many} @change=${() => (this.many = false)}> ${text('codes.one')}</label>
-        <label class="check"><input type="radio" name="kind" id="many" ?checked=${this.many} @change=${() => (this.many = true)}> ${text('codes.many')}</label></fieldset>
+        ${this.renderKind('one', text('codes.one'))}${this.renderKind('many', text('codes.many'))}${this.renderKind('own', listText('ownCodes'))}</fieldset>
       <div class="fields">${this.many ? html`
         <label>${text('codes.name')} <small>${text('codes.nameHint')}</small><input id="name" required maxlength="128" autocomplete="off"></label>
-        <label>${text('codes.howMany')} <input id="count" type="number" required min="1" max="10000" value="100"></label>` : html`
+        ${this.kind === 'own' ? nothing : html`<label>${text('codes.howMany')} <input id="count" type="number" required min="1" max="10000" value="100"></label>`}` : html`
         <label>${text('codes.code')} <small>${text('codes.codeHint')}</small><input id="code" class="typed" required minlength="4" maxlength="64" autocomplete="off" spellcheck="false"></label>`}</div>
+      ${this.kind === 'own' ? html`<p class="hint">${listText('codesHint')}</p>
+        <office-list-file .desk=${this.desk} method="PUT" .path=${eventPath(this.event, 'code-lists', this.list, 'codes')}
+          @list-checked=${(/** @type {CustomEvent} */ { detail }) => Object.assign(this, { brought: detail, fault: '' })}></office-list-file>
+        ${this.brought ? html`<p id="found"><b>${text('codes.count', { count: this.brought.codes })}</b></p>` : nothing}` : nothing}
       ${hidden.length > 0 ? renderTypes('opens', text('codes.opensTypes'), hidden) : html`<p class="hint">${text('codes.noneHidden')}</p>`}
       ${this.prices?.currency ? this.renderOff(types) : nothing}
       <div class="fields">
@@ -118,7 +139,13 @@ export class OfficeNewCode extends OfficePart {
         <label>${text('codes.begins')} <input id="code-from" type="datetime-local"></label>
         <label>${text('codes.ends')} <input id="code-until" type="datetime-local"></label></div>
       ${this.fault ? html`<p class="notice warn" role="alert">${this.fault}</p>` : nothing}
-      <div><button class="go" id="make" ?disabled=${this.busy}>${text(this.many ? 'codes.makeMany' : 'codes.make')}</button></div></form>`;
+      <div><button class="go" id="make" ?disabled=${this.busy}>${this.kind === 'own' ? listText('takeCodes') : text(this.many ? 'codes.makeMany' : 'codes.make')}</button></div></form>`;
+  }
+
+  /** @param {'one' | 'many' | 'own'} kind @param {string} label */
+  renderKind(kind, label) {
+    return html`<label class="check"><input type="radio" name="kind" id=${kind} ?checked=${this.kind === kind}
+      @change=${() => Object.assign(this, { kind, brought: null })}> ${label}</label>`;
   }
 
   /** @param {TicketType[]} types */

@@ -8,7 +8,7 @@ import './start-sale.js';
 import { isTable } from './office-desk.js';
 import { OfficePart } from './office-part.js';
 import { office } from './office-style.js';
-import { MOST_PICTURED } from './start-choice.js';
+import { BROUGHT, MOST_PICTURED } from './start-choice.js';
 import { freeKey, keyOf } from './start-keys.js';
 import { text } from './start-words.js';
 
@@ -17,6 +17,8 @@ import { text } from './start-words.js';
 /** @import { House } from './start-sale.js' */
 
 const MOST_MIB = 256;
+const PICTURE = /\.(svg|png|jpe?g|webp|gif)$/i;
+const PDF = /\.pdf$/i;
 
 /**
  * The way to an event: a house first, at `#/new` or described at `#/new/describe`, then what is on in it
@@ -133,8 +135,23 @@ export class OfficeNewEvent extends OfficePart {
       this.refusal = text('tooLarge', { file: file.name, most: MOST_MIB });
       return;
     }
+    if (PICTURE.test(file.name)) {
+      this.trace(file);
+      return;
+    }
     this.file = file;
     await this.send(file, {});
+  }
+
+  /**
+   * Opens the drawing table with a picture below the floor.
+   * @param {File} file
+   */
+  trace(file) {
+    const chart = freeKey(keyOf(file.name.replace(/\.\w+$/, '')) || 'house', this.charts.map((known) => known.chart));
+    this.desk.toTrace = { chart, file };
+    location.hash = `#/house/${encodeURIComponent(chart)}`;
+    this.say(text('traceIt', { file: file.name }));
   }
 
   /**
@@ -210,13 +227,14 @@ export class OfficeNewEvent extends OfficePart {
     if (!this.refusal) {
       return nothing;
     }
-    const { faults } = this;
+    const { faults, file } = this;
     return html`<section class="card stack" id="faults">
       <h2>${faults.length > 0 ? text('fileFaults', { file: this.file?.name ?? '', count: faults.length }) : text('unusable')}</h2>
       <p class="hint">${faults.length > 0 ? text('correct') : this.refusal}</p>
       ${faults.length > 0 ? html`<office-faults .text=${this.text} .faults=${faults}></office-faults>` : nothing}
-      <div><input type="file" id="again" class="unseen" accept=".json,.xlsx,.ods,.csv,.tsv,.txt,application/json"
-        @change=${(/** @type {any} */ event) => this.take(event.target.files[0])}><label class="button go" for="again">${text('again')}</label></div></section>`;
+      <div class="line"><input type="file" id="again" class="unseen" accept=${BROUGHT}
+        @change=${(/** @type {any} */ event) => this.take(event.target.files[0])}><label class="button go" for="again">${text('again')}</label>
+        ${file && PDF.test(file.name) ? html`<button id="trace" @click=${() => this.trace(file)}>${text('trace')}</button>` : nothing}</div></section>`;
   }
 
   renderSale() {

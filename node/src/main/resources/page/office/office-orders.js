@@ -1,4 +1,5 @@
 import { html, nothing } from 'lit';
+import './office-guests.js';
 import './office-order.js';
 import './order-search.js';
 import { eventPath } from './office-desk.js';
@@ -75,7 +76,8 @@ export class OfficeOrders extends OfficePart {
           <label>${text('state')} <select id="state" @change=${this.filter}><option value="">${text('all')}</option>
             ${ORDER_STATES.map((state) => html`<option value=${state} ?selected=${state === this.state}>${orderWords(state).word}</option>`)}</select></label>
           <a class="button low" href="${eventPath(this.event, 'orders.xlsx')}" download="${this.event}-orders.xlsx">${text('spreadsheet')}</a></div></div>
-        ${this.renderList()}</section></div>`;
+        ${this.renderList()}</section>
+      ${this.past || this.desk.session?.role !== 'owner' ? nothing : html`<office-guests .desk=${this.desk} .event=${this.event} @guests-booked=${() => this.load()}></office-guests>`}</div>`;
   }
 
   renderList() {

@@ -14,6 +14,8 @@ import { text } from './start-words.js';
 /** Larger houses, and those behind the first ones, have no picture: each one is a whole drawing. */
 const MOST_PICTURES = 12;
 export const MOST_PICTURED = 30_000;
+/** The files that a house can begin with. */
+export const BROUGHT = '.json,.xlsx,.ods,.csv,.tsv,.txt,.svg,.png,.jpg,.jpeg,.webp,.pdf,application/json';
 const NO_NAMES = /** @type {Record<typeof NAMES[number], string>} */ (Object.fromEntries(NAMES.map((name) => [name, ''])));
 const THEATRE = drawingOf({ ...FIRST_HOUSE, balconyRows: 3, boxes: 3 }, NO_NAMES);
 
@@ -132,7 +134,7 @@ export class StartChoice extends OfficePart {
     return html`<div class="choice ${this.over ? 'over' : ''}" @drop=${this.dropped} @dragleave=${() => (this.over = false)}
       @dragover=${(/** @type {DragEvent} */ event) => { event.preventDefault(); this.over = true; }}>${sheet}
       <b>${text('bring')}</b><p>${text('bringHint')}</p>
-      <input class="file" type="file" id="drawing" accept=".json,.xlsx,.ods,.csv,.tsv,.txt,application/json" aria-label=${text('bring')} ?disabled=${this.reading}
+      <input class="file" type="file" id="drawing" accept=${BROUGHT} aria-label=${text('bring')} ?disabled=${this.reading}
         @change=${(/** @type {any} */ event) => { this.take(event.target.files[0]); event.target.value = ''; }}>
       <div class="more">${this.pasting ? html`<label>${text('pasteHere')} <textarea id="pasted" rows="3" spellcheck="false" placeholder=${text('listExample')}
           @paste=${this.pasted}></textarea></label>` : html`<span class="button small go" aria-hidden="true">${this.reading ? text('reading') : text('chooseFile')}</span>

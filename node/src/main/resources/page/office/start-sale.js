@@ -15,7 +15,8 @@ import { placesIn } from './start-places.js';
 import { text } from './start-words.js';
 
 /** @typedef {{key: string, name: string, color?: string}} Category */
-/** @typedef {{chart: string, version: number, name: string, seats: number, drawing: {categories: Category[], floors: {things: any[]}[]} | null}} House */
+/** @typedef {{chart: string, version: number, name: string, seats: number, prices?: {category: string, amount: string, written: string}[],
+ *   drawing: {categories: Category[], floors: {things: any[]}[]} | null}} House */
 
 const KEY = '[a-z0-9][a-z0-9_\\-]{0,63}(\\.[a-z0-9][a-z0-9_\\-]{0,63})?';
 const TICKET = { key: 'adult', name: 'Adult' };
@@ -87,13 +88,14 @@ export class StartSale extends OfficePart {
   }
 
   /**
-   * Where a list's categories are prices, they may say their currency.
+   * The prices of a list may say their currency, also where they are its categories.
    * @param {Map<string, unknown>} changed
    */
   willUpdate(changed) {
     const names = this.house?.drawing?.categories.map(({ name }) => name) ?? [];
-    if (changed.has('house') && names.length > 0 && names.every((name) => PRICE.test(name))) {
-      this.currency = namedCurrency(names[0]) || this.currency;
+    const written = this.house?.prices?.[0].written ?? (names.every((name) => PRICE.test(name)) ? names[0] : '');
+    if (changed.has('house') && written) {
+      this.currency = namedCurrency(written) || this.currency;
     }
   }
 
@@ -234,7 +236,8 @@ export class StartSale extends OfficePart {
     const places = placesIn(drawing);
     const sold = drawing.categories.filter(({ key }) => places.has(key));
     const named = sold.map(({ name }) => name.match(PRICE)?.[1]);
-    const amounts = named.every(Boolean) ? named : [];
+    const listed = new Map(this.house?.prices?.map(({ category, amount }) => [category, amount.replace(/\.\d$/, '$&0')]));
+    const amounts = named.every(Boolean) ? named : sold.map(({ key }) => listed.get(key));
     return html`<div class="line ends"><h2>${text('prices')}</h2>${this.free ? nothing : html`<label class="currency">${text('currency')}
         <input id="currency" required pattern="[A-Za-z]{3}" maxlength="3" autocomplete="off" .value=${this.currency}
           @change=${(/** @type {any} */ event) => (this.currency = event.target.value.trim().toUpperCase())}></label>`}</div>

@@ -94,6 +94,7 @@ class ModuleArrowsTest {
           "changes",
           "mails",
           "buyers",
+          "lists",
           "events",
           "seatsio",
           "setup");

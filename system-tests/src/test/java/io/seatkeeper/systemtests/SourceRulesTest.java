@@ -41,7 +41,7 @@ class SourceRulesTest {
           Map.entry("core.state", 86),
           Map.entry("replication", 29),
           Map.entry("replication.cluster", 39),
-          Map.entry("server.charts", 59),
+          Map.entry("server.charts", 57),
           Map.entry("server.cli", 47),
           Map.entry("server.exchange", 42),
           Map.entry("server.payment", 43),

@@ -9,6 +9,7 @@ import io.seatkeeper.server.api.buyers.BuyersPart;
 import io.seatkeeper.server.api.changes.ChangesPart;
 import io.seatkeeper.server.api.events.EventsPart;
 import io.seatkeeper.server.api.houses.HousesPart;
+import io.seatkeeper.server.api.lists.ListsPart;
 import io.seatkeeper.server.api.mails.MailsPart;
 import io.seatkeeper.server.api.money.MoneyPart;
 import io.seatkeeper.server.api.orders.OrdersPart;
@@ -74,6 +75,7 @@ public final class Api implements AutoCloseable {
     with(new ChangesPart(ground, shows, tickets, outside.webhooks()));
     MailsPart mails = with(new MailsPart(ground, shows, texts, orders, tickets, handover));
     with(new BuyersPart(ground, orders, receipts, tickets, mails));
+    with(new ListsPart(ground, terms, houses, shows, orders, mails));
     EventsPart events = with(new EventsPart(ground, terms, shows, orders, List.copyOf(parts)));
     with(new SeatsioPart(ground, houses, events));
     setup = with(new SetupPart(ground, texts, shows, receipts, events, keys, outside));

@@ -12,6 +12,7 @@ import io.seatkeeper.server.api.events.DeletionDocuments;
 import io.seatkeeper.server.api.events.EventAnswers;
 import io.seatkeeper.server.api.events.EventRequests;
 import io.seatkeeper.server.api.houses.ChartAnswers;
+import io.seatkeeper.server.api.lists.ListDocuments;
 import io.seatkeeper.server.api.money.DisputeDocuments;
 import io.seatkeeper.server.api.money.TillRequests;
 import io.seatkeeper.server.api.money.WayRequests;
@@ -76,6 +77,7 @@ final class ApiDocument {
           "books",
           "buyers",
           "mails",
+          "lists",
           "changes",
           "baskets",
           "texts",
@@ -125,6 +127,7 @@ final class ApiDocument {
             DisputeDocuments.class,
             TextRequests.class,
             ListSample.class,
+            ListDocuments.class,
             BackupAnswers.class,
             BuyerMail.class,
             MailRequests.class,

@@ -20,9 +20,30 @@ public final class CellDate {
               YEAR + "[-./]\\d\\d?[-./]\\d\\d?" + TIME,
               "\\d\\d?[月월] ?\\d\\d?[日일]"),
           Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
+
+  /** No text of a cell has this sign. */
+  private static final String MARK = "\0";
+
   private static final int SHORTEST = 4;
 
   private CellDate() {}
+
+  /** What stands in a cell of a workbook that has a date, which is given as in ISO 8601. */
+  public static String ofWorkbook(String date) {
+    return MARK + date;
+  }
+
+  /** Whether a workbook says that a cell has a date. */
+  public static boolean isOfWorkbook(String cell) {
+    return cell.startsWith(MARK);
+  }
+
+  /** A cell as people would read it. */
+  public static String shown(String cell) {
+    return isOfWorkbook(cell)
+        ? cell.substring(MARK.length()).replaceFirst("T00:00(:00)?$", "")
+        : cell;
+  }
 
   /** Whether a cell has one. */
   public static boolean isOne(String cell) {

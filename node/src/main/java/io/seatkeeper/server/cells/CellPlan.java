@@ -149,6 +149,15 @@ public final class CellPlan {
                 .anyMatch(cell -> !cell.isNumbered() && ROW.matcher(cell.text()).matches()));
   }
 
+  /** Whether a text can be a seat's number or a row's name. */
+  static boolean isSeatOrRow(String text) {
+    return Cell.of(0, text).isNumbered() || ROW.matcher(text).matches();
+  }
+
+  static boolean isStage(String text) {
+    return STAGE.contains(HeaderWords.plain(text));
+  }
+
   /** The name that a cell gives its row; empty for a seat or another text. */
   private static String rowIn(PlanLine line, Cell cell, Set<Integer> sides) {
     if (cell.isNumbered() && cell.letters().isEmpty()) {

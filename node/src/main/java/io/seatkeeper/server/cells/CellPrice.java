@@ -18,9 +18,25 @@ public final class CellPrice {
               + " ?(\\d{1,3}(?:[.,' ]\\d{3}){1,3}|\\d{1,12})(?:[.,](\\d\\d?)|[.,][-–]{1,2})? ?"
               + MONEY);
 
+  private static final Pattern LAST =
+      Pattern.compile("(?<=[\\p{L}\\d:])[ (:-]++(" + PRICE.pattern() + ")\\)?$");
+  private static final int LONGEST_NAMED = 80;
   private static final Pattern NO_DIGIT = Pattern.compile("\\D");
 
   private CellPrice() {}
+
+  /** Whether a cell has nothing but a price. */
+  public static boolean isOne(String cell) {
+    return PRICE.matcher(cell).matches();
+  }
+
+  /** The price at the end of a text such as "Gold €45"; empty for none. "Class 1" has none. */
+  static String in(String text) {
+    Matcher last = LAST.matcher(text);
+    boolean isNamed = text.length() <= LONGEST_NAMED && last.find();
+    String price = isNamed ? last.group(1) : isOne(text) ? text : "";
+    return price.length() > 1 ? price : "";
+  }
 
   /** The amount in one spelling; a text that is no price in small letters. */
   public static String amount(String cell) {

@@ -1,5 +1,7 @@
 package io.seatkeeper.server.cells;
 
+import static java.nio.charset.StandardCharsets.UTF_16BE;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.ByteBuffer;
@@ -242,5 +244,18 @@ public final class CodePage {
         .sorted(Comparator.comparingInt(String::length).reversed())
         .limit(SHOWN_WORDS)
         .collect(Collectors.joining(", "));
+  }
+
+  /** JSON begins with an ASCII character, perhaps behind a byte order mark. */
+  public static Charset unicodeOf(byte[] first) {
+    if (first.length < 2) {
+      return UTF_8;
+    }
+    int one = first[0] & 0xFF;
+    int two = first[1] & 0xFF;
+    if (one == 0 || (one == 0xFE && two == 0xFF)) {
+      return UTF_16BE;
+    }
+    return two == 0 || (one == 0xFF && two == 0xFE) ? UTF_16LE : UTF_8;
   }
 }

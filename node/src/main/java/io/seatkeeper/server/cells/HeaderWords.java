@@ -35,22 +35,33 @@ public final class HeaderWords {
 
   /** A header without accents, signs, and words that say nothing; empty for what is no header. */
   public static String plain(String header) {
-    if (header.length() > LONGEST_HEADER || hasDigit(header)) {
+    List<String> words = words(header);
+    if (words.isEmpty()) {
       return "";
     }
-    String apart = HUMP.matcher(header).replaceAll(" ");
-    String split = Normalizer.normalize(apart, Normalizer.Form.NFKD).toLowerCase(Locale.ROOT);
-    List<String> words =
-        BETWEEN
-            .splitAsStream(ACCENTS.matcher(split).replaceAll(""))
-            .filter(word -> !word.isEmpty())
-            .toList();
     if (HOW_MANY.matcher(String.join(" ", words)).matches()) {
       return "seatcount";
     }
     String telling =
         words.stream().filter(word -> !BESIDE.contains(word)).collect(Collectors.joining());
     return telling.isEmpty() ? String.join("", words) : telling;
+  }
+
+  /** The same with all its words. */
+  public static String joined(String header) {
+    return String.join("", words(header));
+  }
+
+  private static List<String> words(String header) {
+    if (header.length() > LONGEST_HEADER || hasDigit(header)) {
+      return List.of();
+    }
+    String apart = HUMP.matcher(header).replaceAll(" ");
+    String split = Normalizer.normalize(apart, Normalizer.Form.NFKD).toLowerCase(Locale.ROOT);
+    return BETWEEN
+        .splitAsStream(ACCENTS.matcher(split).replaceAll(""))
+        .filter(word -> !word.isEmpty())
+        .toList();
   }
 
   /** None of the words has one, and most seats do. */

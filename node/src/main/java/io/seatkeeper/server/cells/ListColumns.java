@@ -96,9 +96,15 @@ public final class ListColumns {
             + " pasillodespues pasillotras corridoiodopo");
 
     private final String words;
+    private final String word = name().toLowerCase(Locale.ROOT);
 
     Column(String words) {
       this.words = " " + words + " ";
+    }
+
+    /** What the option {@code columns} calls it. */
+    public String word() {
+      return word;
     }
   }
 
@@ -232,7 +238,7 @@ public final class ListColumns {
             while (words.size() <= at) {
               words.add("");
             }
-            words.set(at, column.name().toLowerCase(Locale.ROOT));
+            words.set(at, column.word());
           }
         });
     return words;

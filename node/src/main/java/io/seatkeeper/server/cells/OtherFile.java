@@ -11,8 +11,8 @@ public final class OtherFile {
   public static final int TELLING_BYTES = 2_048;
 
   private static final String TRACE =
-      " In the box office, draw a house and choose it as the picture to trace; or bring the seats"
-          + " as a list in .xlsx or CSV.";
+      " Trace it on the drawing table of the box office, or bring the seats as a list in .xlsx or"
+          + " CSV.";
   private static final String SAVE = " Open it in a spreadsheet, and save it as .xlsx or CSV.";
 
   private record Kind(Pattern beginning, String told) {
@@ -38,8 +38,7 @@ public final class OtherFile {
                   + SAVE),
           new Kind(
               MARKUP + "<(?:svg|!doctype svg)",
-              "This is a picture (SVG), whose seats cannot be read. Save it as PNG or PDF."
-                  + TRACE),
+              "This is a picture (SVG), whose seats cannot be read." + TRACE),
           new Kind(MARKUP + "<\\?xml", "This is an XML file." + SAVE),
           new Kind(
               "\\{\\\\rtf",

@@ -1,6 +1,8 @@
 package io.seatkeeper.server.cells;
 
 import java.util.List;
+import java.util.Locale;
+import java.util.Set;
 
 /**
  * A line of a table that somebody keeps.
@@ -9,6 +11,11 @@ import java.util.List;
  * @param cells trimmed; empty ones at the end may be missing
  */
 public record SheetLine(int number, List<String> cells) {
+  private static final Set<String> TOTALS =
+      Set.of("total", "totals", "sum", "summe", "gesamt", "somme", "totale", "suma", "totaux");
+
+  private static final int LONGEST_TOTAL = 8;
+
   public SheetLine {
     cells = List.copyOf(cells);
   }
@@ -29,6 +36,18 @@ public record SheetLine(int number, List<String> cells) {
       width--;
     }
     return width;
+  }
+
+  /** Whether it sums up the lines above. */
+  public boolean isTotal() {
+    for (String cell : cells) {
+      if (!cell.isEmpty()) {
+        return Character.isLetter(cell.charAt(0))
+            && cell.length() <= LONGEST_TOTAL
+            && TOTALS.contains(cell.toLowerCase(Locale.ROOT).replace(":", ""));
+      }
+    }
+    return false;
   }
 
   /** How many of its cells have a text. */

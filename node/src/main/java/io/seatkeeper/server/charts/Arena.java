@@ -46,7 +46,7 @@ public final class Arena {
   /** The arena as a venue, read from its drawing. */
   public static Venue venue() {
     return switch (DrawingImporter.read(drawing())) {
-      case Imported(Venue venue, _, _) -> venue;
+      case Imported imported -> imported.venue();
       case Refused(List<Fault> faults, _) ->
           throw new IllegalStateException("the bundled arena has faults: " + faults);
     };

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import io.seatkeeper.server.charts.Drawing.Floor;
 import io.seatkeeper.server.charts.Drawing.Part;
 import io.seatkeeper.server.charts.Drawing.Table;
+import io.seatkeeper.server.sheets.BoundedStream;
 import java.io.IOException;
 import java.util.List;
 

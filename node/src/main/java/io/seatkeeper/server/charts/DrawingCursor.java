@@ -221,6 +221,11 @@ final class DrawingCursor {
     return parser.currentToken() == JsonToken.VALUE_NULL;
   }
 
+  /** Whether it stands on a list. */
+  boolean isArray() {
+    return parser.currentToken() == JsonToken.START_ARRAY;
+  }
+
   /** Whether it stands on an object. */
   boolean isObject() {
     return parser.currentToken() == JsonToken.START_OBJECT;

@@ -15,6 +15,7 @@ import io.seatkeeper.server.cells.OtherFile;
 import io.seatkeeper.server.charts.ImportResult.Imported;
 import io.seatkeeper.server.charts.ImportResult.Refused;
 import io.seatkeeper.server.json.Bounds;
+import io.seatkeeper.server.sheets.BoundedStream;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -259,7 +260,9 @@ public final class DrawingImporter {
               "The drawing is not JSON at "
                   + position(syntax.getLocation())
                   + ": "
-                  + firstLine(syntax.getOriginalMessage())
+                  + (syntax instanceof JsonProcessingExceptionAt
+                      ? syntax.getOriginalMessage()
+                      : JsonSlip.told(String.valueOf(syntax.getOriginalMessage())))
                   + ". Export it again, or correct it there.");
       case ZipException _, EOFException _ ->
           new Fault(
@@ -276,11 +279,6 @@ public final class DrawingImporter {
     return location == null
         ? "an unknown place"
         : "line " + location.getLineNr() + ", column " + location.getColumnNr();
-  }
-
-  private static String firstLine(String message) {
-    String line = message.lines().findFirst().orElse("a syntax error");
-    return line.length() > 300 ? line.substring(0, 300) : line;
   }
 
   /** A syntax error found here and not by the parser. */

@@ -1,9 +1,8 @@
 package io.seatkeeper.server.charts;
 
-import static java.nio.charset.StandardCharsets.UTF_16BE;
-import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.seatkeeper.server.cells.CodePage;
 import java.io.ByteArrayInputStream;
 import java.io.CharConversionException;
 import java.io.FilterReader;
@@ -33,24 +32,11 @@ final class DrawingText extends FilterReader {
   /** The text of a drawing, without a byte order mark. */
   static Reader of(InputStream drawing) throws IOException {
     byte[] first = drawing.readNBytes(3);
-    Charset charset = charsetOf(first);
+    Charset charset = CodePage.unicodeOf(first);
     int marked = new String(first, charset).indexOf(MARK) == 0 ? marked(charset) : 0;
     InputStream rest = new ByteArrayInputStream(Arrays.copyOfRange(first, marked, first.length));
     InputStream all = new SequenceInputStream(rest, drawing);
     return new DrawingText(new InputStreamReader(all, charset.newDecoder()), charset);
-  }
-
-  /** JSON begins with an ASCII character, perhaps behind a byte order mark. */
-  static Charset charsetOf(byte[] first) {
-    if (first.length < 2) {
-      return UTF_8;
-    }
-    int one = first[0] & 0xFF;
-    int two = first[1] & 0xFF;
-    if (one == 0 || (one == 0xFE && two == 0xFF)) {
-      return UTF_16BE;
-    }
-    return two == 0 || (one == 0xFF && two == 0xFE) ? UTF_16LE : UTF_8;
   }
 
   private static int marked(Charset charset) {

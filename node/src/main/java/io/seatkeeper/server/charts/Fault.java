@@ -56,6 +56,14 @@ public record Fault(String place, String label, Code code, String message) {
     BAD_POSITION,
     /** It can be read in several ways, and nobody has said which one is meant. */
     UNCLEAR,
+    /** A code, a date, a number or an address in a list cannot be one. */
+    BAD_VALUE,
+    /** A list gives somebody a place that the hall does not have. */
+    PLACE_UNKNOWN,
+    /** A list gives somebody a place whose category has no price. */
+    NO_PRICE,
+    /** A list gives somebody a place that is not free. */
+    PLACE_TAKEN,
     /** There are more faults than are listed. */
     MORE_FAULTS
   }

@@ -2,6 +2,7 @@ package io.seatkeeper.server.charts;
 
 import io.seatkeeper.core.chart.Venue;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** What came of reading a drawing: a venue, or all that is wrong with the drawing. */
@@ -11,12 +12,19 @@ public sealed interface ImportResult {
    *
    * @param notes what the venue has otherwise than the drawing, in sentences for people
    * @param list how a seat list was read; null for a drawing
+   * @param prices by category, as a list writes them
    */
-  record Imported(Venue venue, List<String> notes, @Nullable ListSample list)
+  record Imported(
+      Venue venue, List<String> notes, @Nullable ListSample list, Map<String, String> prices)
       implements ImportResult {
     /** Keeps its own list. */
     public Imported {
       notes = List.copyOf(notes);
+    }
+
+    /** One that says no prices. */
+    public Imported(Venue venue, List<String> notes, @Nullable ListSample list) {
+      this(venue, notes, list, Map.of());
     }
   }
 

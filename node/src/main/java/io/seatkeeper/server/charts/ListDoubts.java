@@ -208,7 +208,7 @@ final class ListDoubts {
     int most = 0;
     for (SheetLine line : lines) {
       String seats = columns.cell(line, Column.SEAT);
-      if (seats.isEmpty() || SeatListReader.isTotal(line)) {
+      if (seats.isEmpty() || line.isTotal()) {
         continue;
       }
       String name = columns.cell(line, Column.SECTION);

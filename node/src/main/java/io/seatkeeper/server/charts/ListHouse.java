@@ -2,7 +2,6 @@ package io.seatkeeper.server.charts;
 
 import io.seatkeeper.core.chart.Outline;
 import io.seatkeeper.server.charts.Drawing.Area;
-import io.seatkeeper.server.charts.Drawing.DrawnCategory;
 import io.seatkeeper.server.charts.Drawing.Floor;
 import io.seatkeeper.server.charts.Drawing.Part;
 import io.seatkeeper.server.charts.Drawing.Position;
@@ -17,16 +16,18 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Draws the house of a seat list: where the list says, else as {@link ListLayout} does. */
 final class ListHouse {
-  private static final String[] COLORS = {
-    "#4c8dff", "#f5b84c", "#58c48d", "#f0718a", "#7c86f0", "#3fb6c9", "#c58bf2", "#e5804f"
-  };
+  /** From seat to seat and from row to row, as theatres have them. */
+  static final double SEAT_CENTIMETRES = 50;
+
+  static final double ROW_CENTIMETRES = 90;
 
   private final Map<String, Section> sections;
-  private final Map<String, String> categories;
+  private final ListCategories categories;
   private final @Nullable Position stage;
 
   /** Null where the list says where everything stands. */
@@ -52,7 +53,7 @@ final class ListHouse {
 
   private ListHouse(
       Map<String, Section> sections,
-      Map<String, String> categories,
+      ListCategories categories,
       @Nullable RowOrders orders,
       @Nullable Position stage) {
     this.sections = sections;
@@ -65,26 +66,21 @@ final class ListHouse {
    * A house whose list says where everything stands.
    *
    * @param sections by name, as the list has them
-   * @param categories what buyers read, by key
    * @param stage null where the list has none
    */
   static ListHouse placed(
-      Map<String, Section> sections, Map<String, String> categories, @Nullable Position stage) {
+      Map<String, Section> sections, ListCategories categories, @Nullable Position stage) {
     return new ListHouse(sections, categories, null, stage);
   }
 
   /** A house of which only the names are known. */
   static ListHouse laid(
-      Map<String, Section> sections, Map<String, String> categories, RowOrders orders) {
+      Map<String, Section> sections, ListCategories categories, RowOrders orders) {
     return new ListHouse(sections, categories, orders, new Position(0, -3.0 * ListLayout.PITCH));
   }
 
-  Drawing drawing(String title) {
-    List<DrawnCategory> drawn = new ArrayList<>();
-    categories.forEach(
-        (key, name) ->
-            drawn.add(
-                new DrawnCategory("", key, name, COLORS[drawn.size() % COLORS.length], false)));
+  /** Draws it, with a stage where the house has said that there is one. */
+  Drawing drawing(String title, boolean showsStage) {
     Map<String, Position> corners =
         ListLayout.place(
             sections.entrySet().stream()
@@ -94,11 +90,12 @@ final class ListHouse {
                             each.getKey(), width(each.getValue()), each.getValue().height()))
                 .toList());
     boolean placed = orders == null;
-    UnaryOperator<Position> scale = placed ? scale() : at -> at;
+    UnaryOperator<Position> scale = placed ? scale() : stretch(corners);
     List<Part> parts = new ArrayList<>();
     sections.forEach(
         (name, section) -> {
-          Position corner = placed ? Position.ORIGIN : corners.getOrDefault(name, Position.ORIGIN);
+          Position corner =
+              placed ? Position.ORIGIN : scale.apply(corners.getOrDefault(name, Position.ORIGIN));
           int width = width(section);
           List<Row> rows = new ArrayList<>();
           section.rows.forEach(
@@ -106,7 +103,7 @@ final class ListHouse {
                   rows.add(
                       orders == null
                           ? placedRow(row, seats, scale)
-                          : laidRow(width, rows.size(), row, orders.of(seats))));
+                          : laidRow(width, rows.size(), row, orders.of(seats), scale)));
           List<Area> areas = areas(section, width, section.areas, 0, scale);
           parts.add(
               new Part("", name, "", name, "", "", "", corner, rows, List.of(), List.of(), areas));
@@ -118,7 +115,53 @@ final class ListHouse {
           }
         });
     Position focus = stage == null ? null : scale.apply(stage);
-    return new Drawing(title, drawn, List.of(), List.of(new Floor("", focus, parts, List.of())));
+    return new Drawing(
+        title,
+        categories.drawn(),
+        List.of(),
+        List.of(
+            new Floor(
+                "",
+                focus,
+                parts,
+                showsStage && focus != null ? List.of(stageAt(focus, parts)) : List.of())));
+  }
+
+  /** Half as wide as the seats, and one row deep: that is the room that its cell has. */
+  private static Drawing.Scenery stageAt(Position middle, List<Part> parts) {
+    DoubleSummaryStatistics seats =
+        parts.stream()
+            .flatMap(part -> part.rows().stream())
+            .flatMap(row -> row.seats().stream())
+            .mapToDouble(seat -> seat.at().x())
+            .summaryStatistics();
+    double across = Math.max(2 * SEAT_CENTIMETRES, (seats.getMax() - seats.getMin()) / 4);
+    double down = ROW_CENTIMETRES / 2;
+    List<Position> corners =
+        Stream.of(
+                new Position(-across, -down),
+                new Position(across, -down),
+                new Position(across, down),
+                new Position(-across, down))
+            .map(middle::plus)
+            .toList();
+    return new Drawing.Scenery("Stage", "", new Shape(middle, corners));
+  }
+
+  /** From the grid of the layout to centimetres, unless the house is then too large to be drawn. */
+  private UnaryOperator<Position> stretch(Map<String, Position> corners) {
+    double across = SEAT_CENTIMETRES / ListLayout.PITCH;
+    double down = ROW_CENTIMETRES / ListLayout.PITCH;
+    UnaryOperator<Position> real = at -> new Position(at.x() * across, at.y() * down);
+    boolean fits =
+        sections.entrySet().stream()
+            .allMatch(
+                each -> {
+                  Position corner = corners.getOrDefault(each.getKey(), Position.ORIGIN);
+                  Position end = corner.plus(at(width(each.getValue()), each.getValue().height()));
+                  return real.apply(corner).isDrawable() && real.apply(end).isDrawable();
+                });
+    return fits ? real : at -> at;
   }
 
   /**
@@ -138,7 +181,7 @@ final class ListHouse {
     }
     gaps.removeIf(gap -> !(gap > 0));
     gaps.sort(Comparator.naturalOrder());
-    double factor = gaps.isEmpty() ? 1 : ListLayout.PITCH / gaps.get(gaps.size() / 2);
+    double factor = gaps.isEmpty() ? 1 : SEAT_CENTIMETRES / gaps.get(gaps.size() / 2);
     return at -> new Position(at.x() * factor, at.y() * factor);
   }
 
@@ -179,11 +222,14 @@ final class ListHouse {
     return new Row("", name, "", Position.ORIGIN, seats, aisles);
   }
 
-  private static Row laidRow(int width, int number, String name, ListRow.Laid row) {
+  private static Row laidRow(
+      int width, int number, String name, ListRow.Laid row, UnaryOperator<Position> scale) {
     double left = (width - row.width()) / 2.0;
     List<Seat> seats = new ArrayList<>();
     row.seats()
-        .forEach(seat -> seats.add(seat.at(at(left + row.places().get(seats.size()), number))));
+        .forEach(
+            seat ->
+                seats.add(seat.at(scale.apply(at(left + row.places().get(seats.size()), number)))));
     return new Row("", name, "", Position.ORIGIN, seats, row.aisles());
   }
 
@@ -202,7 +248,7 @@ final class ListHouse {
     for (Area area : areas) {
       int row = section.rows.size() + 2 * (others + drawn.size()) + 1;
       Position at =
-          orders == null ? scale.apply(area.shape().center()) : at((width - 1) / 2.0, row);
+          scale.apply(orders == null ? area.shape().center() : at((width - 1) / 2.0, row));
       drawn.add(
           new Area(
               area.place(),

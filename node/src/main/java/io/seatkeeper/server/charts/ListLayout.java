@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * sections too, or side by side where they are called left, middle and right.
  */
 final class ListLayout {
-  /** Between neighbours, and between rows. */
+  /** Between neighbours, and between rows, on the grid of the layout. */
   static final int PITCH = 20;
 
   private static final int AISLE = 60;

@@ -1,24 +1,21 @@
 package io.seatkeeper.server.charts;
 
+import io.seatkeeper.server.cells.FirstFew;
 import io.seatkeeper.server.cells.ListColumns;
 import io.seatkeeper.server.cells.ListColumns.Column;
 import io.seatkeeper.server.cells.SeatNames;
 import io.seatkeeper.server.cells.SheetLine;
 import io.seatkeeper.server.charts.Drawing.Seat;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Supplier;
 
 /** Says what of a seat list was left out or guessed, and what became of its marks. */
 final class ListNotes {
-  private static final int LINES_TOLD = 5;
   private static final int COLUMNS_TOLD = 30;
-  private static final int LONGEST_TOLD = 80;
 
   /** What lists say of seats that are not for sale. */
   private static final Set<String> TAKEN =
@@ -34,9 +31,9 @@ final class ListNotes {
   /** Beyond so many different texts a column has remarks, and no marks. */
   private static final int MOST_MARKS = 50;
 
-  private final Some leftOut = new Some();
-  private final Some guessed = new Some();
-  private final Some strange = new Some();
+  private final FirstFew leftOut = new FirstFew();
+  private final FirstFew guessed = new FirstFew();
+  private final FirstFew strange = new FirstFew();
 
   /** By the column's name, how many lines have each text. */
   private final Map<String, Map<String, Integer>> unread = new LinkedHashMap<>();
@@ -49,31 +46,8 @@ final class ListNotes {
   private int companions;
   private int restricted;
 
-  /** The first of some things, and how many there are. */
-  static final class Some {
-    private final List<String> first = new ArrayList<>();
-    private int count;
-
-    void add(Supplier<String> thing) {
-      if (count++ < LINES_TOLD) {
-        first.add(thing.get());
-      }
-    }
-
-    void note(Faults faults, String what) {
-      if (count > 0) {
-        String more = count > LINES_TOLD ? " and " + (count - LINES_TOLD) + " more" : "";
-        faults.note(what + ": " + String.join(", ", first) + more + ".");
-      }
-    }
-  }
-
-  static String cut(String text) {
-    return text.length() > LONGEST_TOLD ? text.substring(0, LONGEST_TOLD) + "…" : text;
-  }
-
   private static String named(SheetLine line, String text) {
-    return "line " + line.number() + " (" + cut(text) + ")";
+    return "line " + line.number() + " (" + FirstFew.cut(text) + ")";
   }
 
   /**
@@ -108,7 +82,8 @@ final class ListNotes {
 
   private Map<String, Integer> textsOf(int column) {
     String header = headers.cell(column);
-    String name = "Column " + (column + 1) + (header.isEmpty() ? "" : " (" + cut(header) + ")");
+    String name =
+        "Column " + (column + 1) + (header.isEmpty() ? "" : " (" + FirstFew.cut(header) + ")");
     return unread.computeIfAbsent(name, _ -> new LinkedHashMap<>());
   }
 
@@ -128,9 +103,9 @@ final class ListNotes {
   }
 
   void tell(Faults faults) {
-    leftOut.note(faults, "Left out, because no seat is in them");
-    guessed.note(faults, "Seats in words were read");
-    strange.note(faults, "Each of these was taken for the name of one seat");
+    leftOut.note(faults::note, "Left out, because no seat is in them");
+    guessed.note(faults::note, "Seats in words were read");
+    strange.note(faults::note, "Each of these was taken for the name of one seat");
     unread.entrySet().stream()
         .limit(COLUMNS_TOLD)
         .forEach(

@@ -36,8 +36,7 @@ public record ListOptions(
   public static final String ALL_VENUES = "*";
 
   /** The words for what a column can have. */
-  public static final List<String> COLUMNS =
-      Stream.of(Column.values()).map(column -> column.name().toLowerCase(Locale.ROOT)).toList();
+  public static final List<String> COLUMNS = Stream.of(Column.values()).map(Column::word).toList();
 
   /** In which order the seats of a row stand. */
   public enum Order {

@@ -42,7 +42,9 @@ public record ListQuestion(
     /** The seats of a row may stand in several orders. */
     ORDER,
     /** The list has several venues. */
-    VENUE
+    VENUE,
+    /** A list of buyers has several shows: which one is this event? */
+    SHOW
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.seatkeeper.server.charts;
 
 import io.avaje.jsonb.Json;
+import io.seatkeeper.server.cells.CellDate;
 import io.seatkeeper.server.cells.ListColumns;
 import io.seatkeeper.server.cells.SheetLine;
 import io.seatkeeper.server.json.Answered;
@@ -35,7 +36,7 @@ public record ListSample(
   }
 
   /** The lines from one on, headers included. */
-  static ListSample of(List<SheetLine> lines, int from, ListColumns columns) {
+  public static ListSample of(List<SheetLine> lines, int from, ListColumns columns) {
     List<SheetLine> first =
         lines.stream()
             .skip(Math.max(0, from))
@@ -55,7 +56,7 @@ public record ListSample(
   }
 
   private static String shown(String cell) {
-    String text = cell.equals(TableBook.DATE) ? "?" : cell;
+    String text = CellDate.shown(cell);
     return text.length() > LONGEST_CELL ? text.substring(0, LONGEST_CELL) + "…" : text;
   }
 }

@@ -49,7 +49,7 @@ final class ListSections {
     return !columns.has(Column.SECTION)
         && line.filled() == 1
         && Character.isLetter(textOf(line).codePointAt(0))
-        && !SeatListReader.isTotal(line);
+        && !line.isTotal();
   }
 
   private static String textOf(SheetLine line) {

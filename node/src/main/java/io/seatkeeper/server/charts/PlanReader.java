@@ -1,10 +1,15 @@
 package io.seatkeeper.server.charts;
 
+import io.seatkeeper.server.cells.CellFills;
 import io.seatkeeper.server.cells.CellPlan;
 import io.seatkeeper.server.cells.CellPlan.Place;
+import io.seatkeeper.server.cells.FirstFew;
+import io.seatkeeper.server.cells.ListColumns;
+import io.seatkeeper.server.cells.PlanColours;
 import io.seatkeeper.server.cells.SheetLine;
 import io.seatkeeper.server.charts.Drawing.Position;
 import io.seatkeeper.server.charts.Drawing.Seat;
+import io.seatkeeper.server.sheets.LineIntake;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,28 +30,36 @@ final class PlanReader {
    *
    * @throws LineIntake.TooMuchException when there are more places than a house has
    */
-  static Drawing read(List<SheetLine> lines, Faults faults) throws LineIntake.TooMuchException {
+  static Drawing read(
+      List<SheetLine> lines, CellFills fills, ListCategories categories, Faults faults)
+      throws LineIntake.TooMuchException {
     int cells = 0;
     for (SheetLine line : lines) {
       // Two of its cells may name the row.
       cells += (int) Math.max(0, line.filled() - 2);
       SeatListReader.requirePlaces(cells, line);
     }
-    CellPlan plan = CellPlan.of(lines);
+    PlanColours colours = new PlanColours(lines, fills);
+    colours.meanings().forEach(categories::addColour);
+    CellPlan plan = colours.plan();
     List<Place> places = plan.places();
     SeatListReader.requirePlaces(places.size(), lines.getLast());
     // A single heading tells nothing apart: it names the house.
     boolean isTitle = places.stream().map(Place::section).distinct().count() == 1;
     String heading = isTitle ? places.getFirst().section() : "";
     int across = least(places, true);
-    double down = least(places, false);
+    double down = least(places, false) * ListHouse.SEAT_CENTIMETRES / ListHouse.ROW_CENTIMETRES;
     Map<String, ListHouse.Section> sections = new LinkedHashMap<>();
-    Map<String, String> categories = new LinkedHashMap<>();
+    List<String> forWheelchairs =
+        colours.meanings().values().stream()
+            .map(PlanColours.Meaning::name)
+            .filter(name -> ListColumns.called(name) == ListColumns.Column.ACCESSIBLE)
+            .toList();
     ListNotes notes = new ListNotes();
     for (Place place : places) {
       String section = isTitle ? "" : place.section();
-      String category = section.isEmpty() ? SeatListReader.ONLY_CATEGORY : section;
-      categories.put(category, category);
+      PlanColours.Meaning colour = colours.meanings().get(colours.colourOf(place));
+      String category = colour == null ? categories.ofSection(section) : colour.name();
       ListRow row =
           sections.computeIfAbsent(section, _ -> new ListHouse.Section()).row(place.row());
       Position at = new Position((double) place.column() / across, place.line() / down);
@@ -62,16 +75,17 @@ final class PlanReader {
               "",
               category,
               at,
-              place.accessible(),
+              place.accessible() || (colour != null && forWheelchairs.contains(category)),
               false));
       notes.count(row.seats.getLast());
     }
     tell(plan, faults);
+    tell(colours, fills, faults);
     notes.tell(faults);
     double middle = places.stream().mapToInt(Place::column).average().orElse(0) / across;
     int stage = plan.stageLine() < 0 ? lines.getFirst().number() - 3 : plan.stageLine();
     return ListHouse.placed(sections, categories, new Position(middle, stage / down))
-        .drawing(plan.title().isEmpty() ? heading : plan.title());
+        .drawing(plan.title().isEmpty() ? heading : plan.title(), plan.stageLine() >= 0);
   }
 
   /** The least step from cell to cell: some leave a narrow one empty between all seats or rows. */
@@ -88,18 +102,37 @@ final class PlanReader {
         .orElse(1);
   }
 
+  private static void tell(PlanColours colours, CellFills fills, Faults faults) {
+    FirstFew explained = new FirstFew();
+    FirstFew others = new FirstFew();
+    colours
+        .meanings()
+        .values()
+        .forEach(
+            colour ->
+                (colour.isInKey() ? explained : others).add(() -> FirstFew.cut(colour.name())));
+    explained.note(
+        faults::note, "The colours in the plan's key are categories, all of them for sale");
+    others.note(faults::note, "No key explains these colours, and each is a category");
+    if (colours.meanings().isEmpty()) {
+      faults.note(
+          (fills.isFull()
+                  ? "Too many cells have a colour, so none was read"
+                  : "No colours tell its seats apart")
+              + ": give them their categories on the drawing table.");
+    }
+  }
+
   private static void tell(CellPlan plan, Faults faults) {
-    faults.note(
-        "The sheet was read as a plan: each number is a seat, and empty cells are aisles. Colours"
-            + " were not read: give the seats their categories on the drawing table.");
+    faults.note("The sheet was read as a plan: each number is a seat, and empty cells are aisles.");
     if (plan.hasCountedRows()) {
       faults.note("Rows without a name at their side were counted from the top.");
     }
     if (plan.stageLine() < 0) {
       faults.note("No cell says Stage: it was taken to be above the first row.");
     }
-    ListNotes.Some unread = new ListNotes.Some();
-    plan.unread().forEach(text -> unread.add(() -> ListNotes.cut(text)));
-    unread.note(faults, "These texts of the plan were not read");
+    FirstFew unread = new FirstFew();
+    plan.unread().forEach(text -> unread.add(() -> FirstFew.cut(text)));
+    unread.note(faults::note, "These texts of the plan were not read");
   }
 }

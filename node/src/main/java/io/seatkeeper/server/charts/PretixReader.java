@@ -1,5 +1,7 @@
 package io.seatkeeper.server.charts;
 
+import io.seatkeeper.server.cells.FirstFew;
+import io.seatkeeper.server.charts.Drawing.Area;
 import io.seatkeeper.server.charts.Drawing.DrawnCategory;
 import io.seatkeeper.server.charts.Drawing.Floor;
 import io.seatkeeper.server.charts.Drawing.Part;
@@ -9,20 +11,32 @@ import io.seatkeeper.server.charts.Drawing.Scenery;
 import io.seatkeeper.server.charts.Drawing.Seat;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Reads a pretix seating plan. Its zones are sections here; its seats are called by zone, row and
- * number, as pretix tells them to people; its areas are decoration.
+ * number, as pretix tells them to people; its areas are decoration, unless they have a capacity.
  */
 final class PretixReader {
   /** What pretix and its editor write for themselves. */
   private static final Set<String> OF_THE_EDITOR =
-      Set.of("size", "uuid", "radius", "row_number_position", "start_direction");
+      Set.of(
+          "size",
+          "uuid",
+          "radius",
+          "row_number_position",
+          "start_direction",
+          "shape",
+          "border_color");
 
   private static final int FIELDS_TOLD = 30;
+
+  /** From row to row in the plans of its editor, twice. */
+  private static final int AREA_STEP = 60;
 
   private final Set<String> unread = new LinkedHashSet<>();
   private final DrawingCursor cursor;
@@ -31,7 +45,7 @@ final class PretixReader {
   private boolean hasCategories;
   private final List<DrawnCategory> categories = new ArrayList<>();
   private final List<Part> parts = new ArrayList<>();
-  private final List<Scenery> scenery = new ArrayList<>();
+  private final List<PretixArea> areas = new ArrayList<>();
 
   PretixReader(DrawingCursor cursor, Faults faults) {
     this.cursor = cursor;
@@ -48,6 +62,8 @@ final class PretixReader {
               cursor.array(() -> categories.add(category()));
             }
             case "zones" -> cursor.array(this::zone);
+            // No field of pretix, but houses add it.
+            case "standing", "standing_areas" -> standing(field);
             default -> leaveOut(field);
           }
         });
@@ -56,13 +72,75 @@ final class PretixReader {
     if (!unread.isEmpty()) {
       faults.note("These fields of the plan were not read: " + String.join(", ", unread) + ".");
     }
+    sellAreas();
+    List<Scenery> scenery =
+        areas.stream().filter(area -> !area.isForPeople()).map(PretixArea::scenery).toList();
     Floor floor = new Floor("zones", null, parts, scenery);
     return new Drawing(name, categories, List.of(), List.of(floor));
   }
 
+  private void standing(String field) throws IOException {
+    DrawingCursor.Reader one =
+        () -> {
+          PretixArea area =
+              cursor.isObject()
+                  ? PretixArea.read(cursor, inner -> leaveOut(field + "." + inner))
+                  : null;
+          if (area != null && area.isForPeople()) {
+            areas.add(area);
+          } else {
+            leaveOut(field);
+          }
+        };
+    if (cursor.isArray()) {
+      cursor.array(one);
+    } else {
+      one.read();
+    }
+  }
+
+  /** Areas that do not say where they are stand behind the seats. */
+  private void sellAreas() throws IOException {
+    List<Area> sold = new ArrayList<>();
+    FirstFew told = new FirstFew();
+    Set<String> keys =
+        categories.stream().map(DrawnCategory::key).collect(Collectors.toCollection(HashSet::new));
+    List<PretixArea> standing = areas.stream().filter(PretixArea::isForPeople).toList();
+    Position behind = standing.isEmpty() ? Position.ORIGIN : behindTheSeats();
+    for (PretixArea area : standing) {
+      Position at = behind.plus(new Position(0, AREA_STEP * (sold.size() + 1.0)));
+      boolean isPlaced = area.shape().center().isDrawable();
+      sold.add((isPlaced ? area : area.in(new Drawing.Shape(at, List.of()))).area());
+      if (area.category().isEmpty() && keys.add(area.name())) {
+        categories.add(
+            new DrawnCategory(area.place(), area.name(), area.name(), area.color(), false));
+      }
+      told.add(() -> FirstFew.cut(area.name()) + " (" + Math.round(area.capacity()) + " people)");
+    }
+    cursor.countObjects(sold.size());
+    told.note(faults::note, "These areas are for sale as standing places");
+    if (!sold.isEmpty()) {
+      parts.add(
+          new Part(
+              "", "", "", "", "", "", "", Position.ORIGIN, List.of(), List.of(), List.of(), sold));
+    }
+  }
+
+  private Position behindTheSeats() {
+    List<Position> seats = new ArrayList<>(List.of(Position.ORIGIN));
+    for (Part part : parts) {
+      for (Row row : part.rows()) {
+        row.seats().forEach(seat -> seats.add(part.offset().plus(row.offset()).plus(seat.at())));
+      }
+    }
+    seats.removeIf(seat -> !seat.isDrawable());
+    double last = seats.stream().mapToDouble(Position::y).max().orElse(0);
+    return new Position(ShapeReader.middle(seats).x(), last);
+  }
+
   private void leaveOut(String field) {
     if (!cursor.isNull() && !OF_THE_EDITOR.contains(field) && unread.size() < FIELDS_TOLD) {
-      unread.add(ListNotes.cut(field));
+      unread.add(FirstFew.cut(field));
     }
   }
 
@@ -89,7 +167,7 @@ final class PretixReader {
           boolean hasRows;
         };
     List<Row> rows = new ArrayList<>();
-    List<Scenery> areas = new ArrayList<>();
+    List<PretixArea> its = new ArrayList<>();
     String place = cursor.place();
     cursor.object(
         field -> {
@@ -101,16 +179,14 @@ final class PretixReader {
               read.hasRows = true;
               cursor.array(() -> rows.add(row()));
             }
-            case "areas" -> cursor.array(() -> areas.add(area()));
+            case "areas" -> cursor.array(() -> its.add(PretixArea.read(cursor, this::leaveOut)));
             default -> leaveOut(field);
           }
         });
     require(read.at.isDrawable(), place, "position");
     require(read.hasRows, place, "rows");
     Position at = read.at.isDrawable() ? read.at : Position.ORIGIN;
-    for (Scenery area : areas) {
-      scenery.add(moved(area, at));
-    }
+    its.forEach(area -> areas.add(area.moved(at)));
     String name = read.name.isEmpty() ? read.id : read.name;
     parts.add(
         new Part(place, name, "", name, "", "", "", at, rows, List.of(), List.of(), List.of()));
@@ -201,41 +277,6 @@ final class PretixReader {
       require(false, seat.place(), "seat_number");
     }
     return seat;
-  }
-
-  private Scenery area() throws IOException {
-    String[] text = {""};
-    String[] color = {""};
-    ShapeReader shape = new ShapeReader(cursor);
-    cursor.object(
-        field -> {
-          switch (field) {
-            case "color" -> color[0] = cursor.beginning();
-            case "text" -> text[0] = cursor.isObject() ? nestedText() : cursor.beginning();
-            default -> shape.pretixField(field);
-          }
-        });
-    return new Scenery(text[0], color[0], shape.shape());
-  }
-
-  private String nestedText() throws IOException {
-    String[] text = {""};
-    cursor.object(
-        field -> {
-          if (field.equals("text")) {
-            text[0] = cursor.beginning();
-          }
-        });
-    return text[0];
-  }
-
-  private static Scenery moved(Scenery area, Position by) {
-    return new Scenery(
-        area.text(),
-        area.color(),
-        new Drawing.Shape(
-            area.shape().center().plus(by),
-            area.shape().corners().stream().map(by::plus).toList()));
   }
 
   private void require(boolean present, String place, String field) {

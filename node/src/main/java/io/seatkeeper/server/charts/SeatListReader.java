@@ -1,15 +1,16 @@
 package io.seatkeeper.server.charts;
 
-import io.seatkeeper.server.cells.CellDate;
-import io.seatkeeper.server.cells.CellPrice;
+import io.seatkeeper.server.cells.FirstFew;
 import io.seatkeeper.server.cells.ListColumns;
 import io.seatkeeper.server.cells.ListColumns.Column;
 import io.seatkeeper.server.cells.SeatNames;
 import io.seatkeeper.server.cells.SheetLine;
+import io.seatkeeper.server.cells.SpoiledCell;
 import io.seatkeeper.server.charts.Drawing.Area;
 import io.seatkeeper.server.charts.Drawing.Position;
 import io.seatkeeper.server.charts.Drawing.Seat;
 import io.seatkeeper.server.charts.Drawing.Shape;
+import io.seatkeeper.server.sheets.LineIntake;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -25,7 +26,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Makes a drawing of the lines of a seat list. */
 final class SeatListReader {
-  static final String ONLY_CATEGORY = "Seats";
   private static final Set<String> NO =
       Set.of("", "0", "no", "nein", "non", "false", "falsch", "faux", "falso", "n", "-");
   private static final Pattern BETWEEN = Pattern.compile("[^\\p{L}\\p{N}]+");
@@ -34,33 +34,19 @@ final class SeatListReader {
   private static final Set<Column> NUMBERED =
       Set.of(Column.ROW, Column.SEAT, Column.FROM, Column.TO, Column.COUNT, Column.AISLE);
 
-  /** As in {@code #REF!}, {@code #N/A} or {@code #NAME?}. */
-  private static final Pattern FAILED = Pattern.compile("#[\\p{Lu}/0]{2,12}[!?]?");
-
   /** How programs write that there is nothing. */
   private static final Set<String> NOTHING_THERE = Set.of("nan", "n/a", "null", "none", "-");
 
-  private static final Pattern BARE = Pattern.compile("\\d+([.,]\\d+)?");
   private static final Pattern NAMED = Pattern.compile("[\\p{L}\\p{N}]");
 
-  private static final Set<String> TOTALS =
-      Set.of("total", "totals", "sum", "summe", "gesamt", "somme", "totale", "suma", "totaux");
-
   private static final SheetLine NOTHING = new SheetLine(0, List.of());
-
-  private static final int LONGEST_TOTAL = 8;
 
   private final List<SheetLine> lines;
   private final ListHead head;
   private final Faults faults;
   private final Map<String, ListHouse.Section> sections = new LinkedHashMap<>();
 
-  /** What buyers read, by key. */
-  private final Map<String, String> categories = new LinkedHashMap<>();
-
-  /** Categories as they are written first, by small letters or amount: Gold and gold are one. */
-  private final Map<String, String> spellings = new HashMap<>();
-
+  private final ListCategories categories;
   private final ListNotes notes = new ListNotes();
 
   /** The block that each row has reached, where a second column for sections is not read. */
@@ -73,7 +59,8 @@ final class SeatListReader {
   private boolean placed;
   private int places;
 
-  SeatListReader(List<SheetLine> lines, ListHead head, Faults faults) {
+  SeatListReader(List<SheetLine> lines, ListHead head, ListCategories categories, Faults faults) {
+    this.categories = categories;
     this.lines = lines;
     this.head = head;
     this.names = new ListSections(lines, head);
@@ -103,19 +90,14 @@ final class SeatListReader {
     names.note(faults);
     names.unused().forEach(notes::leaveOut);
     notes.tell(faults);
-    if (!columns.has(Column.CATEGORY) && categories.size() > 1) {
-      faults.note(
-          "The list has no categories: each "
-              + (columns.has(Column.PRICE) ? "price" : "section")
-              + " is one.");
-    }
+    categories.tell(columns, faults);
     String title = title(lines.subList(0, Math.max(0, head.header())));
     if (placed) {
-      return ListHouse.placed(sections, categories, null).drawing(title);
+      return ListHouse.placed(sections, categories, null).drawing(title, false);
     }
     RowOrders orders = new RowOrders(sections, options.order());
     orders.tell(faults, options.asks() && faults.isEmpty(), sample);
-    return ListHouse.laid(sections, categories, orders).drawing(title);
+    return ListHouse.laid(sections, categories, orders).drawing(title, false);
   }
 
   private void below(SheetLine line, ListColumns columns, ListOptions options) {
@@ -159,7 +141,7 @@ final class SeatListReader {
     }
     if (!NAMED.matcher(seat + capacity).find()
         || NOTHING_THERE.contains(seat.toLowerCase(Locale.ROOT))
-        || isTotal(line)) {
+        || line.isTotal()) {
       if (names.take(line, columns)) {
         return NOTHING;
       }
@@ -191,17 +173,6 @@ final class SeatListReader {
     return whole;
   }
 
-  static boolean isTotal(SheetLine line) {
-    for (String cell : line.cells()) {
-      if (!cell.isEmpty()) {
-        return Character.isLetter(cell.charAt(0))
-            && cell.length() <= LONGEST_TOTAL
-            && TOTALS.contains(cell.toLowerCase(Locale.ROOT).replace(":", ""));
-      }
-    }
-    return false;
-  }
-
   /**
    * Whether a date or an error stands where a name should; in columns that nobody reads they do no
    * harm.
@@ -209,24 +180,10 @@ final class SeatListReader {
   private boolean isSpoiled(ListColumns columns, SheetLine line) {
     boolean isSpoiled = false;
     for (Column column : columns.all()) {
-      String cell = columns.cell(line, column);
-      if (cell.equals(TableBook.DATE) || (NUMBERED.contains(column) && CellDate.isOne(cell))) {
-        faults.add(
-            place(line),
-            "",
-            Fault.Code.BAD_LABEL,
-            "The spreadsheet has made a date of this line's "
-                + column.name().toLowerCase(Locale.ROOT)
-                + ", such as 1-2. Format the column as text, and write it again.");
-        isSpoiled = true;
-      } else if (cell.startsWith("#") && FAILED.matcher(cell).matches()) {
-        faults.add(
-            place(line),
-            "",
-            Fault.Code.BAD_LABEL,
-            "The "
-                + column.name().toLowerCase(Locale.ROOT)
-                + " of this line is a formula that has failed. Correct it, or write its result.");
+      String told =
+          SpoiledCell.told(columns.cell(line, column), column.word(), NUMBERED.contains(column));
+      if (told != null) {
+        faults.add(place(line), "", Fault.Code.BAD_LABEL, told);
         isSpoiled = true;
       }
     }
@@ -272,7 +229,7 @@ final class SeatListReader {
           seat,
           Fault.Code.BAD_LABEL,
           "Write a line for each of the seats "
-              + ListNotes.cut(seat)
+              + FirstFew.cut(seat)
               + (placed ? "." : ", or write them as in 1-10, 12-20."));
       return;
     }
@@ -288,7 +245,7 @@ final class SeatListReader {
 
   private void add(
       ListColumns columns, SheetLine line, SeatNames seats, String section, ListRow row) {
-    String category = category(columns, line, section);
+    String category = categories.of(columns, headers, line, section);
     String aisles = columns.cell(line, Column.AISLE);
     Set<String> after =
         seats.names().size() == 1 || aisles.isEmpty()
@@ -350,7 +307,7 @@ final class SeatListReader {
                 place(line),
                 row.isEmpty() ? section : row,
                 "",
-                category(columns, line, section),
+                categories.of(columns, headers, line, section),
                 false,
                 number(capacity),
                 new Shape(position(columns, line), List.of())));
@@ -366,32 +323,5 @@ final class SeatListReader {
     } catch (NumberFormatException _) {
       return Double.NaN;
     }
-  }
-
-  /** Without categories each price is one, and without prices each section. */
-  private String category(ListColumns columns, SheetLine line, String section) {
-    String category = columns.cell(line, Column.CATEGORY);
-    boolean isPrice = category.isEmpty() && !columns.cell(line, Column.PRICE).isEmpty();
-    category = isPrice ? columns.cell(line, Column.PRICE) : category;
-    category = category.isEmpty() ? section : category;
-    String written = category.isEmpty() ? ONLY_CATEGORY : category;
-    String key =
-        categories.containsKey(written)
-            ? written
-            : spellings.computeIfAbsent(
-                isPrice ? CellPrice.amount(written) : written.toLowerCase(Locale.ROOT),
-                _ -> written);
-    if (!categories.containsKey(key)) {
-      boolean isBare =
-          columns.cell(line, Column.CATEGORY).equals(key) && BARE.matcher(key).matches();
-      categories.put(key, isBare ? headerOf(columns) + " " + key : key);
-    }
-    return key;
-  }
-
-  /** A number alone says nothing to buyers, and reads like a price. */
-  private String headerOf(ListColumns columns) {
-    String header = headers.cell(columns.at(Column.CATEGORY));
-    return header.isEmpty() ? "Category" : header;
   }
 }

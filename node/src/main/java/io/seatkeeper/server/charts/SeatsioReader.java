@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class SeatsioReader {
   private final DrawingCursor cursor;
   private final Faults faults;
-  private boolean hasPictures;
+  private final SeatsioLeftovers leftovers;
   private String name = "";
   private final List<DrawnCategory> categories = new ArrayList<>();
   private final List<DrawnZone> zones = new ArrayList<>();
@@ -37,6 +37,7 @@ final class SeatsioReader {
   SeatsioReader(DrawingCursor cursor, Faults faults) {
     this.cursor = cursor;
     this.faults = faults;
+    this.leftovers = new SeatsioLeftovers(cursor);
   }
 
   Drawing read() throws IOException {
@@ -56,9 +57,7 @@ final class SeatsioReader {
             default -> {}
           }
         });
-    if (hasPictures) {
-      faults.note("Pictures were left out: the map shows what is for sale, shapes and texts.");
-    }
+    leftovers.tell(faults);
     return new Drawing(name, categories, zones, floors.isEmpty() ? whole : floors);
   }
 
@@ -182,8 +181,6 @@ final class SeatsioReader {
             case "booths" -> cursor.array(() -> read.booths.add(booth()));
             case "generalAdmissionAreas" -> cursor.array(() -> read.areas.add(area()));
             case "shapes", "texts" -> cursor.array(() -> read.scenery.add(scenery()));
-            case "backgroundImage" -> background();
-            case "imageObjects" -> cursor.array(() -> hasPictures = true);
             case "sections" ->
                 cursor.array(
                     () -> {
@@ -195,23 +192,10 @@ final class SeatsioReader {
                             "A section stands in another one: draw it beside it.");
                       }
                     });
-            default -> {}
+            default -> leftovers.ofChart(field);
           }
         });
     return read;
-  }
-
-  private void background() throws IOException {
-    boolean[] shown = {cursor.isObject()};
-    if (shown[0]) {
-      cursor.object(
-          field -> {
-            if (field.equals("showOnRenderedCharts")) {
-              shown[0] = cursor.flag();
-            }
-          });
-    }
-    hasPictures |= shown[0];
   }
 
   private Part section() throws IOException {
@@ -309,7 +293,7 @@ final class SeatsioReader {
             case "accessible" -> read.accessible = cursor.flag();
             case "companionSeat" -> read.companion = cursor.flag();
             case "restrictedView" -> read.restrictedView = cursor.flag();
-            default -> {}
+            default -> leftovers.ofPlace(field);
           }
         });
     return new Seat(
@@ -333,13 +317,18 @@ final class SeatsioReader {
     private String label = "";
     private String displayed = "";
     private String category = "";
+    private boolean restrictedView;
 
     private void field(String field) throws IOException {
       switch (field) {
         case "label" -> label = cursor.text();
         case "displayLabel" -> displayed = cursor.text();
         case "categoryKey" -> category = cursor.text();
-        default -> shape.seatsioField(field);
+        case "restrictedView" -> restrictedView = cursor.flag();
+        default -> {
+          leftovers.ofPlace(field);
+          shape.seatsioField(field);
+        }
       }
     }
   }
@@ -387,7 +376,7 @@ final class SeatsioReader {
         thing.displayed,
         thing.category,
         accessible[0],
-        false,
+        thing.restrictedView,
         thing.shape.shape(),
         Given.NOTHING);
   }
@@ -407,21 +396,39 @@ final class SeatsioReader {
     cursor.countObjects(1);
     Shape shape = thing.shape.shape();
     return new Area(
-        thing.place, thing.label, thing.displayed, thing.category, whole[0], capacity[0], shape);
+        thing.place,
+        thing.label,
+        thing.displayed,
+        thing.category,
+        whole[0],
+        capacity[0],
+        thing.restrictedView,
+        shape,
+        Given.NOTHING);
   }
 
   private Scenery scenery() throws IOException {
-    String[] text = {""};
-    String[] color = {""};
+    var read =
+        new Object() {
+          String text = "";
+          String icon = "";
+          String fill = "";
+          String ofText = "";
+        };
     ShapeReader shape = new ShapeReader(cursor);
     cursor.object(
         field -> {
           switch (field) {
-            case "text", "label" -> text[0] = cursor.beginning();
-            case "fillColor", "textColor" -> color[0] = cursor.beginning();
+            case "text", "label" -> read.text = cursor.beginning();
+            case "icon" -> read.icon = cursor.isObject() ? "" : cursor.beginning();
+            case "fillColor" -> read.fill = cursor.beginning();
+            case "textColor" -> read.ofText = cursor.beginning();
             default -> shape.seatsioField(field);
           }
         });
-    return new Scenery(text[0], color[0], shape.shape());
+    return new Scenery(
+        read.text.isEmpty() ? read.icon : read.text,
+        read.fill.isEmpty() ? read.ofText : read.fill,
+        shape.shape());
   }
 }

@@ -4,6 +4,8 @@ import io.seatkeeper.server.cells.ListColumns;
 import io.seatkeeper.server.cells.ListColumns.Column;
 import io.seatkeeper.server.cells.SeatNames;
 import io.seatkeeper.server.cells.SheetLine;
+import io.seatkeeper.server.sheets.LineIntake;
+import io.seatkeeper.server.sheets.SheetWatch;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * understood first. Only lines count that have a place whatever is made of the list later: those
  * with a number where the seats are. {@link SeatListReader} counts the others.
  */
-final class SurePlaces {
+final class SurePlaces implements SheetWatch {
   private final boolean isRead;
   private @Nullable ListColumns columns;
   private int lines;
@@ -21,14 +23,13 @@ final class SurePlaces {
    * Begins before the first line of a sheet. Nothing counts where somebody has said what the
    * columns are, or that another sheet has the seats.
    *
-   * @param isSeen whether it is one that people see
-   * @param sheet what it is called
+   * @param sheet what it is called; empty for the only one of a text
    */
-  SurePlaces(boolean isSeen, String sheet, ListOptions options) {
+  SurePlaces(String sheet, ListOptions options) {
     this.isRead =
-        isSeen
-            && options.columns().isEmpty()
-            && (options.sheet().isEmpty()
+        options.columns().isEmpty()
+            && (sheet.isEmpty()
+                || options.sheet().isEmpty()
                 || options.sheet().equals(ListOptions.ALL_SHEETS)
                 || options.sheet().equals(sheet));
   }
@@ -38,7 +39,8 @@ final class SurePlaces {
    *
    * @throws LineIntake.TooMuchException when there are more places than a house has
    */
-  void count(SheetLine line) throws LineIntake.TooMuchException {
+  @Override
+  public void count(SheetLine line) throws LineIntake.TooMuchException {
     if (!isRead) {
       return;
     }
@@ -48,7 +50,7 @@ final class SurePlaces {
       columns = named;
     } else if (columns != null
         && SeatNames.isNumber(line.cell(columns.at(Column.SEAT)))
-        && !SeatListReader.isTotal(line)) {
+        && !line.isTotal()) {
       places++;
       SeatListReader.requirePlaces(places, line);
     }

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.charts;
 
+import io.seatkeeper.server.cells.FirstFew;
 import io.seatkeeper.server.cells.HeaderWords;
 import io.seatkeeper.server.cells.ListColumns;
 import io.seatkeeper.server.cells.ListColumns.Column;
@@ -92,7 +93,7 @@ final class VenueChoice {
         "The list has "
             + venues.size()
             + " venues. Say which one you mean, as in venue="
-            + ListNotes.cut(first)
+            + FirstFew.cut(first)
             + ".";
     boolean areTwice = shareSeats(venues.values(), columns);
     if (!asks && !areTwice) {

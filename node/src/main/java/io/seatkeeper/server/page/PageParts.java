@@ -12,7 +12,7 @@ enum PageParts {
   RECEIPT("common order receipt"),
   DOOR("common door"),
   OFFICE(
-      "common map about draw plan start words office orders refused sell money books setup"
+      "common map about draw plan start words office orders refused sell lists money books setup"
           + " cluster");
 
   private final String parts;

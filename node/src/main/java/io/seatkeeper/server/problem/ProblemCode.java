@@ -98,6 +98,7 @@ public enum ProblemCode {
   SHARD_UNKNOWN(404, "There is no such shard."),
   CLUSTER_REFUSED(409, "The cluster does not do this now."),
   CHART_FAULTY(422, "The drawing has faults."),
+  LIST_FAULTY(422, "The list has faults."),
   DRAWING_CHANGED(412, "Somebody else has saved the drawing."),
   REVISION_MISSING(428, "A change needs the revision that it is based on."),
 

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.management.ThreadMXBean;
 import io.seatkeeper.server.charts.ImportResult.Imported;
 import io.seatkeeper.server.charts.ImportResult.Refused;
+import io.seatkeeper.server.sheets.LineIntake;
+import io.seatkeeper.server.sheets.TableFile;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -161,7 +163,7 @@ class LargeListTest {
 
   @Test
   void shouldReadNoMoreThanItsLimit() {
-    byte[] blanks = new byte[SeatListImporter.MOST_BYTES + 1];
+    byte[] blanks = new byte[TableFile.MOST_BYTES + 1];
 
     assertThat(refused(blanks).message()).contains("32 MiB");
   }

@@ -11,6 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Neighbours in the house are neighbours on the map, and no others. */
 class ListNeighboursTest {
@@ -126,5 +127,15 @@ class ListNeighboursTest {
     Imported imported = Lists.imported("Row,Seat,X,Y\nA,1,51,0\nA,2,50,10\nA,3,52,20\n");
 
     assertThat(Lists.neighbours(imported)).isEqualTo("A 1 2 3");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Row,Seat|A,1-4|B,1-4", "STAGE|A,1,2,3,4|B,1,2,3,4"})
+  void shouldStandAsFarApartAsInATheatre(String list) {
+    Venue venue = Lists.imported(list.replace('|', '\n')).venue();
+
+    // In tenths of a centimetre.
+    assertThat(venue.object(venue.indexOf("A-2")).x() - venue.object(0).x()).isEqualTo(500);
+    assertThat(venue.object(venue.indexOf("B-1")).y() - venue.object(0).y()).isEqualTo(900);
   }
 }

@@ -8,6 +8,7 @@ import io.seatkeeper.server.charts.ImportResult.Refused;
 import io.seatkeeper.server.charts.ListQuestion.Choice;
 import java.nio.charset.Charset;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -172,5 +173,15 @@ class ListNotesTest {
     assertThat(fault(file.getBytes(UTF_8))).contains(told);
     assertThat(((Refused) DrawingImporter.read(file.getBytes(UTF_8))).faults().getFirst().message())
         .contains(told);
+  }
+
+  @Test
+  void shouldOfferThePriceOfEachCategoryThatHasOne() {
+    Imported imported =
+        Lists.imported("Seat;Category;Price\n1;Gold;€45\n2;Gold;45,00 €\n3;Rest;20\n4;Rest;25\n");
+
+    assertThat(imported.prices()).isEqualTo(Map.of("Gold", "€45"));
+    assertThat(imported.notes())
+        .contains("These categories have several prices in the list, and get only one: Rest.");
   }
 }

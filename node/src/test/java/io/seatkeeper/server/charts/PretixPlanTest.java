@@ -212,4 +212,32 @@ class PretixPlanTest {
         fault("zones[0].rows[0].seats[1]", "2", Fault.Code.NO_CATEGORY),
         fault("zones[0].rows[0].seats[1]", "2", Fault.Code.BAD_POSITION));
   }
+
+  @Test
+  void shouldSellAnAreaThatHasACapacity() {
+    Venue venue =
+        venue(
+            AREA.formatted(
+                "{'position':{'x':0,'y':90},'width':80,'height':40,'color':'#f00','text':'Pit','capacity':120}"));
+
+    assertThat(venue.object(venue.indexOf("Pit")).capacity()).isEqualTo(120);
+    assertThat(venue.categories().getLast()).isEqualTo(new Category("Pit", "Pit", "#f00", false));
+    assertThat(venue.decorations()).isEmpty();
+  }
+
+  @Test
+  void shouldPutStandingPlacesThatAHouseAddsBehindTheSeats() {
+    String plan =
+        AREA.formatted("")
+            .replaceFirst("\\{", "{'standing':{'name':'Terrace','capacity':248,'available':0},");
+
+    ImportResult.Imported imported = Drawings.imported(plan);
+
+    Venue venue = imported.venue();
+    assertThat(venue.object(venue.indexOf("Terrace")).y()).isGreaterThan(venue.object(0).y());
+    assertThat(imported.notes())
+        .containsExactly(
+            "These fields of the plan were not read: standing.available.",
+            "These areas are for sale as standing places: Terrace (248 people).");
+  }
 }

@@ -129,7 +129,7 @@ class SeatListTest {
     Venue venue = imported("Row;Seat;X;Y\nA;1;2,5;1\nA;2;1,5;1\n".getBytes(UTF_8)).venue();
 
     assertThat(labels(venue)).containsExactly("A-2", "A-1");
-    assertThat(venue.object(1).x() - venue.object(0).x()).isEqualTo(200);
+    assertThat(venue.object(1).x() - venue.object(0).x()).isEqualTo(500);
   }
 
   @Test

@@ -357,4 +357,29 @@ class SeatsioDrawingTest {
     assertThat(venue.decorations())
         .containsExactly(new Decoration("Stage", 0, 0, 1000, 200, "#d0d0d0"));
   }
+
+  @Test
+  void shouldNameMarksAndThingsThatAChartCannotKeep() {
+    String marked =
+        seat("1", 0, 0).replaceFirst("\\{", "{'plusSize':true,'vertigo':false,'published':true,");
+
+    assertThat(
+            Drawings.imported(seatsio("'rows':[" + row("A", marked) + "],'icons':[{},{}]")).notes())
+        .containsExactly(
+            "Buyers do not see these marks of places: plusSize (1).",
+            "These things of the drawing were left out: icons (2).");
+  }
+
+  @Test
+  void shouldKeepTheFillAndTheSignOfAShape() {
+    String bar =
+        "{'center':{'x':0,'y':90},'width':40,'height':20,'fillColor':'#0a0','textColor':'#fff','icon':'bar'}";
+
+    Venue venue =
+        venue(seatsio("'rows':[" + row("A", seat("1", 0, 0)) + "],'shapes':[" + bar + "]"));
+
+    assertThat(venue.decorations())
+        .extracting("text", "color")
+        .containsExactly(tuple("bar", "#0a0"));
+  }
 }

@@ -47,7 +47,7 @@ final class Draft {
       header("Idempotency-Key", idempotencyKey);
     }
     if (body != null) {
-      header("Content-Type", skeleton.route().picture() ? "image/webp" : "application/json");
+      header("Content-Type", skeleton.contentType());
     }
     if (skeleton.route().template().endsWith("/drawing") && !method.equals("GET")) {
       header("If-Match", "*");

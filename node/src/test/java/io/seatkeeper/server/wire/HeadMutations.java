@@ -123,7 +123,13 @@ final class HeadMutations {
         new Mutation(
             "bad content type",
             Skeleton::hasBody,
-            (draft, _, random) -> draft.replace("Content-Type", pick(NO_TYPES, random))),
+            (draft, skeleton, random) -> {
+              String type = pick(NO_TYPES, random);
+              // Cells that were copied from a spreadsheet are plain text.
+              boolean isRight =
+                  type.equals("text/plain") && skeleton.contentType().equals("text/csv");
+              draft.replace("Content-Type", isRight ? "text/html" : type);
+            }),
         new Mutation(
             "compressed",
             Skeleton::hasBody,

@@ -158,6 +158,10 @@ final class OrderSkeletons {
     taker.take("GET", list + "/codes.csv", null, null);
     taker.take("GET", list + "/codes.xlsx", null, null);
     taker.take("DELETE", list, null, null);
+    taker.take(
+        "PUT", "/v1/events/shop/code-lists/members/codes?check=true", "Code\nM-1001\n", null);
+    taker.take(
+        "POST", "/v1/events/shop/guest-lists?check=true", "Name,Seat\nA guest,Floor\n", null);
     taker.take("DELETE", codes + "/SUMMER", null, null);
   }
 

@@ -40,7 +40,12 @@ record Skeleton(
   }
 
   boolean hasJson() {
-    return body != null && !route.picture();
+    return body != null && contentType().equals("application/json");
+  }
+
+  String contentType() {
+    boolean isTable = route.packed() && route.template().startsWith("/v1/events/");
+    return route.picture() ? "image/webp" : isTable ? "text/csv" : "application/json";
   }
 
   boolean hasNoBody() {

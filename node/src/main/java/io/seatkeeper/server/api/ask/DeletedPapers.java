@@ -26,7 +26,7 @@ public final class DeletedPapers {
   private static final String ASIDE = "deleted/";
 
   /** Events have no capital letters in their keys: none begins as another one's papers do. */
-  private static final String PART = ".P";
+  public static final String PART = ".P";
 
   private static final long EVERY_MILLIS = Duration.ofMinutes(10).toMillis();
   private static final Duration CATCH_UP = Duration.ofSeconds(5);

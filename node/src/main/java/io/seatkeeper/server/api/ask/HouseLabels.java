@@ -36,7 +36,8 @@ public final class HouseLabels {
     return found >= 0 ? found : inWords.find(pasted);
   }
 
-  private static String words(String label) {
+  /** A label as words and numbers with one blank between them. */
+  public static String words(String label) {
     return WORD.matcher(TypedText.fold(label))
         .results()
         .map(MatchResult::group)

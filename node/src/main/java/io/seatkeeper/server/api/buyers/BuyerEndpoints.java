@@ -17,6 +17,7 @@ import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.people.Buyer;
 import io.seatkeeper.server.people.BuyerMail;
+import io.seatkeeper.server.people.MailAddress;
 import io.seatkeeper.server.people.PeopleBook;
 import io.seatkeeper.server.people.PeopleBook.Kept;
 import io.seatkeeper.server.people.PeopleRequests.Forgotten;
@@ -35,7 +36,6 @@ import io.vertx.core.http.HttpMethod;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Who bought an order: said by the buyer, found and corrected by the shop, forgotten. */
@@ -43,9 +43,6 @@ public final class BuyerEndpoints {
   private static final String BUYER = "/v1/events/{event}/orders/{order}/buyer";
   private static final String RULE = "/v1/people/rule";
   private static final int MOST_FOUND = 100;
-  private static final Pattern MAIL =
-      Pattern.compile("[^\\s\\p{C}<>(),;:\"@]+@[^\\s\\p{C}<>(),;:\"@]+");
-
   private static final JsonBody<NewBuyer> NEW = JsonBody.of(NewBuyer.class);
   private static final JsonBody<Search> SEARCH = JsonBody.of(Search.class);
   private static final JsonBody<Person> PERSON = JsonBody.of(Person.class);
@@ -128,8 +125,8 @@ public final class BuyerEndpoints {
     orders.permit(event, order, exchange.credential(), body.key());
     Found found = orders.find(event.key(), order);
     String name = TypedText.clean(text(body.name()));
-    String mail = address(text(body.mail()));
-    if (!mail.isEmpty() && !MAIL.matcher(mail).matches()) {
+    String mail = MailAddress.typed(text(body.mail()));
+    if (!mail.isEmpty() && !MailAddress.isOne(mail)) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID, "Give one mail address, such as name@example.org.")
           .at("/mail")
@@ -165,11 +162,6 @@ public final class BuyerEndpoints {
     // The order may have been paid since it was read.
     desk.look(orders.find(event.key(), order));
     return shown(exchange, Place.of(event), order);
-  }
-
-  /** A typed mail address; none has joiners, but pasted ones bring them. */
-  static String address(String typed) {
-    return TypedText.clean(typed).replaceAll("\\p{Cf}", "");
   }
 
   /** Whether the shop has said this address, or its owner has confirmed it. */

@@ -11,6 +11,7 @@ import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.exchange.TrustedProxies;
 import io.seatkeeper.server.json.JsonBody;
+import io.seatkeeper.server.people.MailAddress;
 import io.seatkeeper.server.people.PeopleRequests.Person;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
@@ -39,7 +40,7 @@ public final class LostOrderEndpoint {
   }
 
   private Answer ask(Exchange exchange) {
-    String address = BuyerEndpoints.address(exchange.body(PERSON).mail());
+    String address = MailAddress.typed(exchange.body(PERSON).mail());
     desk.requireServer();
     ClientConnection connection = proxies.connection(exchange.request());
     String caller = connection == null ? "nobody" : Long.toHexString(connection.network());

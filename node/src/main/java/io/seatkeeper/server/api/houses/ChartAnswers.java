@@ -25,7 +25,17 @@ public final class ChartAnswers {
                   "What the chart has otherwise than the drawing that was imported, such as"
                       + " pictures left out.",
               each = "A sentence.")
-          @Nullable List<String> notes) {}
+          @Nullable List<String> notes,
+      @Says("What a seat list that was just imported says of prices. They are not set by that.")
+          @Nullable List<ListedPrice> prices) {}
+
+  /** A price in a seat list. */
+  @Json
+  @Answered
+  public record ListedPrice(
+      @Says("The category's key.") String category,
+      @Says("With a decimal point, as in `45.5`.") String amount,
+      @Says("As the list has it, perhaps with a currency.") String written) {}
 
   /**
    * How a drawing or seat list was read, beside the drawing that came of it.

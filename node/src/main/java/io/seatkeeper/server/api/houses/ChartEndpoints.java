@@ -22,6 +22,7 @@ import io.seatkeeper.server.api.ask.SetupListener;
 import io.seatkeeper.server.api.houses.ChartAnswers.Chart;
 import io.seatkeeper.server.api.houses.ChartAnswers.Charts;
 import io.seatkeeper.server.api.table.ListQuery;
+import io.seatkeeper.server.cells.CellPrice;
 import io.seatkeeper.server.charts.DraftReader;
 import io.seatkeeper.server.charts.DrawingImporter;
 import io.seatkeeper.server.charts.Fault;
@@ -100,7 +101,7 @@ public final class ChartEndpoints {
       Ready ready = Imports.compute(() -> ready(exchange));
       Reply reply = send(exchange, chart, ready.pieces);
       int version = ((ChartStored) reply.outcome()).version();
-      Chart stored = describe(chart, version, ready.facts, ready.notes);
+      Chart stored = describe(chart, version, ready.facts, ready.notes, ready.prices);
       return Sender.stamped(Answer.json(201, Json.type(Chart.class), stored), reply);
     } finally {
       imports.end();
@@ -141,7 +142,11 @@ public final class ChartEndpoints {
    * A drawing that was read, as it is stored: its venue takes fifty times as much, and is needed by
    * nobody here while the state makes one of its own.
    */
-  private record Ready(List<Bytes> pieces, VenueFacts facts, List<String> notes) {}
+  private record Ready(
+      List<Bytes> pieces,
+      VenueFacts facts,
+      List<String> notes,
+      List<ChartAnswers.ListedPrice> prices) {}
 
   private Ready ready(Exchange exchange) {
     Imported imported = imported(exchange, false);
@@ -149,7 +154,13 @@ public final class ChartEndpoints {
     return new Ready(
         pieces(VenueCodec.encode(imported.venue())),
         VenueFacts.of(imported.venue()),
-        imported.notes());
+        imported.notes(),
+        imported.prices().entrySet().stream()
+            .map(
+                price ->
+                    new ChartAnswers.ListedPrice(
+                        price.getKey(), CellPrice.amount(price.getValue()), price.getValue()))
+            .toList());
   }
 
   private static List<Bytes> pieces(byte[] bytes) {
@@ -301,17 +312,23 @@ public final class ChartEndpoints {
   }
 
   private static Chart describe(ChartView chart) {
-    return describe(chart.chart(), chart.version(), chart.facts(), List.of());
+    return describe(chart.chart(), chart.version(), chart.facts(), List.of(), List.of());
   }
 
-  private static Chart describe(String chart, int version, VenueFacts venue, List<String> notes) {
+  private static Chart describe(
+      String chart,
+      int version,
+      VenueFacts venue,
+      List<String> notes,
+      List<ChartAnswers.ListedPrice> prices) {
     return new Chart(
         chart,
         version,
         venue.name(),
         venue.places(),
         venue.seats(),
-        notes.isEmpty() ? null : notes);
+        notes.isEmpty() ? null : notes,
+        prices.isEmpty() ? null : prices);
   }
 
   private Answer drawing(Exchange exchange) {

@@ -7,9 +7,9 @@ import io.seatkeeper.server.api.ask.Ground;
 public final class HousesPart extends ApiPart {
   public final ChartEndpoints charts;
   public final DrawingBook drawings;
+  public final Imports imports = new Imports();
 
   public HousesPart(Ground ground) {
-    Imports imports = new Imports();
     charts =
         new ChartEndpoints(
             ground.shards(), ground.events(), ground.sender(), ground.setups(), imports);

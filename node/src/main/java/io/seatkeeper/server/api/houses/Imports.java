@@ -78,6 +78,17 @@ public final class Imports {
     places.release();
   }
 
+  /** Reads a table of so many bytes, when it is its turn. */
+  public <T> T readTable(long bodyBytes, Callable<T> work)
+      throws InterruptedException, ExecutionException {
+    begin(patienceMillis(bodyBytes), needed(bodyBytes, true));
+    try {
+      return compute(work);
+    } finally {
+      end();
+    }
+  }
+
   /**
    * Does what takes the processor for long.
    *

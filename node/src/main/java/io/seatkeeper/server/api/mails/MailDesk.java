@@ -86,6 +86,22 @@ public final class MailDesk {
     }
   }
 
+  /** What is noted at a buyer who is to get no tickets by mail, but later news. */
+  public static BuyerMail ticketsHeldBack() {
+    return new BuyerMail(TICKETS, 0, BuyerMail.DROPPED, Instant.now().toString(), "");
+  }
+
+  /** Whether that is what a buyer has. */
+  public static boolean areTicketsHeldBack(Buyer buyer) {
+    BuyerMail tickets = buyer.mail(TICKETS);
+    return tickets != null && tickets.number() == 0;
+  }
+
+  /** Has the buyer of an order get its tickets after all. */
+  public void sendTickets(Found found) throws InterruptedException {
+    var _ = write(found, TICKETS, 1);
+  }
+
   private @Nullable Kept buyerOf(Found found) {
     KnownEvent event = found.event();
     return people.buyer(event.workspace(), event.group(), found.order().reference());

@@ -139,8 +139,8 @@ final class OrderRows implements TableRows {
             .amount(order.kept(), digits)
             .amount(order.corrections().allowance(), digits)
             .amount(order.owed(), digits)
-            .cell(codesShown ? order.code() : "")
-            .amount(order.saved(), digits);
+            .cell(codesShown && PaidElsewhere.hasOtherCode(order) ? order.code() : "")
+            .amount(PaidElsewhere.is(order) ? 0 : order.saved(), digits);
       } else {
         table.cell("").cell("").cell("").cell("").cell("").cell("").cell("").cell("").cell("");
       }

@@ -1,15 +1,12 @@
 package io.seatkeeper.server.api.prices;
 
-import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.state.CodeUse;
-import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.ask.Sender;
 import io.seatkeeper.server.api.table.Csv;
 import io.seatkeeper.server.api.table.Spreadsheet;
-import io.seatkeeper.server.api.table.Table;
 import io.seatkeeper.server.api.terms.CodeBook;
 import io.seatkeeper.server.api.terms.CodeRequests.Code;
 import io.seatkeeper.server.api.terms.CodeRequests.CodeList;
@@ -30,12 +27,10 @@ import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.payment.Providers;
+import io.seatkeeper.server.people.CodeHolders;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
-import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.text.TypedText;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -62,9 +57,12 @@ public final class CodeEndpoints {
   private final EventDirectory events;
   private final CodeBook book;
   private final CodeTermsCheck check;
+  private final CodeDownload table;
   private final SecureRandom random = new SecureRandom();
 
-  public CodeEndpoints(EventDirectory events, CodeBook book, Providers providers) {
+  public CodeEndpoints(
+      EventDirectory events, CodeBook book, Providers providers, CodeHolders holders) {
+    this.table = new CodeDownload(book, holders);
     this.events = events;
     this.book = book;
     this.check = new CodeTermsCheck(providers);
@@ -80,12 +78,14 @@ public final class CodeEndpoints {
         Route.read(
             LIST + "/codes.csv",
             Access.SECRET,
-            Endpoint.blocking(exchange -> table(exchange, new Csv()))),
+            Endpoint.blocking(exchange -> table.answer(exchange, event(exchange), new Csv()))),
         Route.read(
             LIST + "/codes.xlsx",
             Access.SECRET,
             Endpoint.blocking(
-                exchange -> table(exchange, new Spreadsheet("Codes", ZoneOffset.UTC)))));
+                exchange ->
+                    table.answer(
+                        exchange, event(exchange), new Spreadsheet("Codes", ZoneOffset.UTC)))));
   }
 
   private KnownEvent event(Exchange exchange) {
@@ -117,6 +117,14 @@ public final class CodeEndpoints {
           .thrown();
     }
     check.require(event, terms, "");
+    KeptList brought = book.ownListOf(event, text);
+    if (brought != null && !brought.ended()) {
+      throw Problem.of(
+              ProblemCode.VALUE_INVALID,
+              "The list " + brought.name() + " has this code. Change it there, or choose another.")
+          .about("code")
+          .thrown();
+    }
     return changed(
         exchange,
         event,
@@ -203,16 +211,18 @@ public final class CodeEndpoints {
         if (list.codes() != wanted.codes()) {
           throw Problem.of(
                   ProblemCode.VALUE_INVALID,
-                  "This list has "
-                      + list.codes()
-                      + " codes, which stay. For others, make another list.")
+                  list.isOwn()
+                      ? "You bring the codes of this list: say 0."
+                      : "This list has "
+                          + list.codes()
+                          + " codes, which stay. For others, make another list.")
               .at("/codes")
               .thrown();
         }
         return new KeptList(
             key, wanted.name(), list.first(), list.codes(), list.key(), wanted.terms(), false);
       }
-      next = Math.max(next, list.first() + list.codes());
+      next = list.isOwn() ? next : Math.max(next, list.first() + list.codes());
     }
     if (kept.lists().size() >= MOST_LISTS || next + wanted.codes() > ListCodes.NUMBERS) {
       throw full(
@@ -222,7 +232,8 @@ public final class CodeEndpoints {
               + ListCodes.NUMBERS
               + " codes together.");
     }
-    return new KeptList(key, wanted.name(), next, wanted.codes(), signing, wanted.terms(), false);
+    int first = wanted.codes() == 0 ? KeptList.OWN : next;
+    return new KeptList(key, wanted.name(), first, wanted.codes(), signing, wanted.terms(), false);
   }
 
   private static RuntimeException full(String detail) {
@@ -235,7 +246,7 @@ public final class CodeEndpoints {
         exchange,
         event,
         kept -> {
-          KeptList list = list(kept, exchange);
+          KeptList list = CodeDownload.list(kept, exchange);
           return kept.with(
               new KeptList(
                   list.list(),
@@ -248,41 +259,6 @@ public final class CodeEndpoints {
         });
   }
 
-  private static KeptList list(KeptCodes kept, Exchange exchange) {
-    String key = exchange.param("list");
-    return kept.lists().stream()
-        .filter(list -> list.list().equals(key))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                Problem.of(ProblemCode.CODE_UNKNOWN, "The event has no list of codes " + key + ".")
-                    .thrown());
-  }
-
-  /** All codes of a list, each with a link to the event's page that brings it. */
-  private Answer table(Exchange exchange, Table table) {
-    KnownEvent event = event(exchange);
-    KeptList list = list(book.of(event), exchange);
-    Seen seen = find(event);
-    int digits = PriceDocuments.digits(seen.prices().currency());
-    Map<String, CodeUse> uses = new HashMap<>();
-    seen.used().forEach(use -> uses.put(use.code(), use));
-    ListCodes codes = new ListCodes(list.key());
-    table.head("code", "link", "orders", "saved", "currency");
-    for (int number = list.first(); list.has(number); number++) {
-      String code = codes.code(number);
-      CodeUse use = uses.getOrDefault(code, new CodeUse(code, 0, 0));
-      table
-          .cell(code)
-          .cell(url(exchange, event, code))
-          .cell(use.orders())
-          .amount(use.saved(), digits)
-          .cell(seen.prices().currency())
-          .end();
-    }
-    return table.answer("codes-" + event.key() + "-" + list.list());
-  }
-
   // ---- what is told ----
 
   private Answer changed(Exchange exchange, KnownEvent event, UnaryOperator<KeptCodes> change)
@@ -291,31 +267,14 @@ public final class CodeEndpoints {
     return Sender.stamped(shown(exchange, event), reply);
   }
 
-  /** What an event knows of its codes. */
-  private record Seen(Prices prices, List<CodeUse> used) {}
-
-  private static Seen find(KnownEvent event) {
-    Seen found =
-        event
-            .shard()
-            .read(
-                view -> {
-                  EventView seen = view.event(event.number());
-                  return seen == null ? null : new Seen(seen.prices(), seen.codesUsed());
-                });
-    if (found == null) {
-      throw Problems.eventUnknown(event.key()).thrown();
-    }
-    return found;
-  }
-
   private Answer shown(Exchange exchange, KnownEvent event) {
     KeptCodes kept = book.of(event);
-    Seen seen = find(event);
+    CodeDownload.Seen seen = CodeDownload.find(event);
     Map<String, CodeUse> ofCodes = new HashMap<>();
     Map<String, List<CodeUse>> ofLists = new HashMap<>();
     for (CodeUse use : seen.used()) {
       KeptList list = kept.listOf(ListCodes.number(KeptCodes.plain(use.code())));
+      list = list == null ? book.ownListOf(event, use.code()) : list;
       ofCodes.put(use.code(), use);
       if (list != null) {
         ofLists.computeIfAbsent(list.list(), _ -> new ArrayList<>()).add(use);
@@ -331,10 +290,10 @@ public final class CodeEndpoints {
                         document(
                             code,
                             ofCodes.getOrDefault(code.code(), new CodeUse(code.code(), 0, 0)),
-                            url(exchange, event, code.code())))
+                            CodeDownload.url(exchange, event, code.code())))
                 .toList(),
             kept.lists().stream()
-                .map(list -> document(list, ofLists.getOrDefault(list.list(), List.of())))
+                .map(list -> document(event, list, ofLists.getOrDefault(list.list(), List.of())))
                 .toList(),
             seen.prices().currency(),
             PriceDocuments.digits(seen.prices().currency())));
@@ -344,23 +303,16 @@ public final class CodeEndpoints {
     return new Code(code.code(), code.terms(), code.ended(), use.orders(), use.saved(), url);
   }
 
-  private static CodeList document(KeptList list, List<CodeUse> uses) {
+  private CodeList document(KnownEvent event, KeptList list, List<CodeUse> uses) {
     return new CodeList(
         list.list(),
         list.name(),
-        list.codes(),
+        list.isOwn() ? book.own(event, list).codes().size() : list.codes(),
+        list.isOwn(),
         list.terms(),
         list.ended(),
         uses.size(),
         uses.stream().mapToInt(CodeUse::orders).sum(),
         uses.stream().mapToLong(CodeUse::saved).sum());
-  }
-
-  private static String url(Exchange exchange, KnownEvent event, String code) {
-    return exchange.buyersOrigin() + "/e/" + event.key() + "?code=" + inQuery(code);
-  }
-
-  private static String inQuery(String text) {
-    return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
   }
 }

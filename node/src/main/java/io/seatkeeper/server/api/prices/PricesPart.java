@@ -4,6 +4,7 @@ import io.seatkeeper.server.api.ask.ApiPart;
 import io.seatkeeper.server.api.ask.Ground;
 import io.seatkeeper.server.api.terms.TermsPart;
 import io.seatkeeper.server.payment.Providers;
+import io.seatkeeper.server.people.CodeHolders;
 
 /** What organisers say of prices and codes. */
 public final class PricesPart extends ApiPart {
@@ -12,6 +13,8 @@ public final class PricesPart extends ApiPart {
     answers(
         new PriceEndpoints(ground.events(), ground.sender(), providers, terms.codes, terms.codeDesk)
             .routes());
-    answers(new CodeEndpoints(ground.events(), terms.codes, providers).routes());
+    answers(
+        new CodeEndpoints(ground.events(), terms.codes, providers, new CodeHolders(ground.people()))
+            .routes());
   }
 }

@@ -35,21 +35,31 @@ public final class ListQuery {
    * @param asks whether the list is to be clear where nobody says otherwise
    */
   public static ListOptions read(Exchange exchange, boolean asks) {
+    return new ListOptions(
+        encoding(exchange),
+        given(exchange, SHEET),
+        columns(exchange),
+        flag(exchange, ASK, asks),
+        order(exchange),
+        given(exchange, VENUE));
+  }
+
+  /** The encoding that a request names for its list; empty for none. */
+  public static String encoding(Exchange exchange) {
     String encoding = given(exchange, ENCODING);
     if (!encoding.isEmpty() && !SeatListImporter.isEncoding(encoding)) {
       throw invalid(ENCODING, "Name an encoding such as windows-1252, shift_jis or utf-8.");
     }
-    String ask = given(exchange, ASK);
-    if (!Set.of("", "true", "false").contains(ask)) {
-      throw invalid(ASK, "Say ask=true or ask=false.");
+    return encoding;
+  }
+
+  /** A parameter that says yes or no. */
+  public static boolean flag(Exchange exchange, String name, boolean otherwise) {
+    String said = given(exchange, name);
+    if (!Set.of("", "true", "false").contains(said)) {
+      throw invalid(name, "Say " + name + "=true or " + name + "=false.");
     }
-    return new ListOptions(
-        encoding,
-        given(exchange, SHEET),
-        columns(exchange),
-        ask.isEmpty() ? asks : ask.equals("true"),
-        order(exchange),
-        given(exchange, VENUE));
+    return said.isEmpty() ? otherwise : said.equals("true");
   }
 
   private static ListOptions.@Nullable Order order(Exchange exchange) {
@@ -85,7 +95,8 @@ public final class ListQuery {
     return columns;
   }
 
-  private static String given(Exchange exchange, String name) {
+  /** What a parameter says; empty for nothing. */
+  public static String given(Exchange exchange, String name) {
     String value = exchange.query(name);
     return value == null ? "" : value.strip();
   }

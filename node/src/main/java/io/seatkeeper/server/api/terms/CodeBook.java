@@ -1,24 +1,36 @@
 package io.seatkeeper.server.api.terms;
 
+import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.ask.DeletedPapers;
 import io.seatkeeper.server.api.ask.EventPapers;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.ask.PaperFolder;
 import io.seatkeeper.server.api.ask.Sender;
+import io.seatkeeper.server.api.terms.CodeRequests.CodeTerms;
+import io.seatkeeper.server.api.terms.KeptCodes.Found;
+import io.seatkeeper.server.api.terms.KeptCodes.KeptList;
 import io.seatkeeper.server.problem.ProblemException;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** The codes of events, and the ticket types that nobody sees without one. */
 public final class CodeBook implements EventPapers {
 
   private final PaperFolder<KeptCodes> folder;
 
+  /** Parts of the same paper: they are deleted and come back with it. */
+  private final PaperFolder<OwnCodes> parts;
+
   public CodeBook(Shard catalogue, Sender sender) {
     this.folder = new PaperFolder<>(catalogue, sender, "codes/", KeptCodes.class, KeptCodes.NONE);
+    this.parts = new PaperFolder<>(catalogue, sender, "codes/", OwnCodes.class, OwnCodes.NONE);
   }
 
   public KeptCodes of(KnownEvent event) {
@@ -27,6 +39,43 @@ public final class CodeBook implements EventPapers {
 
   KeptCodes of(String workspace, String event) {
     return folder.of(workspace, event).record();
+  }
+
+  /** The code of an event that somebody typed; null when there is none. */
+  @Nullable Found find(KnownEvent event, String typed) {
+    Found made = of(event).find(typed);
+    if (made != null) {
+      return made;
+    }
+    KeptList list = ownListOf(event, typed);
+    OwnCodes.OwnCode own = list == null ? null : own(event, list).find(typed);
+    if (list == null || own == null) {
+      return null;
+    }
+    CodeTerms terms = own.limit().over(list.terms());
+    return new Found(own.code(), terms, Objects.requireNonNull(terms.mostOrders()), list.ended());
+  }
+
+  /** The list in which the organiser has brought a code, rather one that goes on; null for none. */
+  public @Nullable KeptList ownListOf(KnownEvent event, String typed) {
+    return of(event).lists().stream()
+        .filter(list -> list.isOwn() && own(event, list).find(typed) != null)
+        .min(Comparator.comparing(KeptList::ended))
+        .orElse(null);
+  }
+
+  /** The codes that were brought for a list. */
+  public OwnCodes own(KnownEvent event, KeptList list) {
+    return parts.of(event.workspace(), partOf(event, list)).record();
+  }
+
+  /** Keeps other codes for a list. */
+  public Reply setOwn(KnownEvent event, KeptList list, OwnCodes codes) throws InterruptedException {
+    return parts.store(event.workspace(), partOf(event, list), PaperCommand.ANY_REVISION, codes);
+  }
+
+  private static String partOf(KnownEvent event, KeptList list) {
+    return event.key() + DeletedPapers.PART + list.list();
   }
 
   /** The prices of an event that everybody may see. Not under a shard's lock. */
@@ -78,6 +127,9 @@ public final class CodeBook implements EventPapers {
 
   @Override
   public void forget(KnownEvent event) throws InterruptedException {
+    for (KeptList list : of(event).lists()) {
+      parts.forget(event.workspace(), partOf(event, list));
+    }
     folder.forget(event);
   }
 }

@@ -45,7 +45,7 @@ public final class CodeDesk {
    */
   public Found find(Exchange exchange, KnownEvent event, String typed) {
     tries.permit(exchange, event, "/code");
-    Found found = book.of(event).find(typed);
+    Found found = book.find(event, typed);
     if (found == null) {
       if (!isOfPresale(event, typed)) {
         tries.wrong(exchange, event, typed);
@@ -79,7 +79,7 @@ public final class CodeDesk {
     PresaleCode code = PresaleCode.of(typed, PRESALE_CODE);
     // The page tries each code for presales and for prices: who has one of them guesses none.
     if (about.stream().noneMatch(event -> isOfPresale(event, code))
-        && about.stream().noneMatch(event -> book.of(event).find(typed) != null)) {
+        && about.stream().noneMatch(event -> book.find(event, typed) != null)) {
       tries.wrong(exchange, about.getFirst(), typed);
     }
     return code;

@@ -78,7 +78,10 @@ public final class CodeRequests {
   public record NewCodeList(
       @Says("What you call it; buyers do not see it.") @Bounds(least = 1, most = LIST_NAME)
           String name,
-      @Says("How many codes. That cannot be changed later.") @Bounds(least = 1, most = MOST_IN_LIST)
+      @Says(
+              "How many codes to make; that cannot be changed later. 0 for a list whose codes you"
+                  + " bring.")
+          @Bounds(least = 0, most = MOST_IN_LIST)
           int codes,
       @Says("What each of them does.") CodeTerms terms) {}
 
@@ -106,6 +109,7 @@ public final class CodeRequests {
       @Says("Your own key of it.") String list,
       @Says("What you call it.") String name,
       @Says("How many codes it has.") int codes,
+      @Says("Whether you bring its codes.") boolean own,
       CodeTerms terms,
       @Says("Whether you have ended it.") boolean ended,
       @Says("Codes that orders use now.") int used,

@@ -40,6 +40,14 @@ public record KeptCodes(List<String> hidden, List<KeptCode> codes, List<KeptList
   @Json
   public record KeptList(
       String list, String name, int first, int codes, String key, CodeTerms terms, boolean ended) {
+    /** What stands for the first number where the organiser brings the codes: none has it. */
+    public static final int OWN = ListCodes.NUMBERS;
+
+    /** Whether the organiser brings its codes: they are then kept as {@link OwnCodes}. */
+    public boolean isOwn() {
+      return first == OWN;
+    }
+
     /** How many orders may use each of them. */
     int mostOrders() {
       return terms.mostOrders() == null ? 1 : terms.mostOrders();
@@ -98,6 +106,11 @@ public record KeptCodes(List<String> hidden, List<KeptCode> codes, List<KeptList
         .filter(list -> !list.ended() && !list.terms().isOver(now))
         .forEach(list -> living.put(list.name(), list.terms()));
     return living;
+  }
+
+  /** The list with a key; null for none. */
+  public @Nullable KeptList named(String key) {
+    return lists.stream().filter(list -> list.list().equals(key)).findFirst().orElse(null);
   }
 
   /** The list with a number. */

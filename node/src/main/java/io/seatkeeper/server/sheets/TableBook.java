@@ -1,14 +1,18 @@
-package io.seatkeeper.server.charts;
+package io.seatkeeper.server.sheets;
 
+import io.seatkeeper.server.cells.CellDate;
+import io.seatkeeper.server.cells.SeatNames;
 import io.seatkeeper.server.cells.SheetLine;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.time.DateTimeException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
@@ -26,9 +30,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the tables of a workbook that a spreadsheet has saved. */
 final class TableBook {
-  /** What stands in place of a date: a spreadsheet makes one of what looks like it. */
-  static final String DATE = "\u0000date";
-
   /** What stands in place of a formula's result that cannot be. */
   static final String ERROR = "#ERROR!";
 
@@ -45,12 +46,14 @@ final class TableBook {
   /** No workbook is shorter, and the library does not look at less. */
   private static final int TELLING_BYTES = 8;
 
+  private static final Pattern ZEROS = Pattern.compile("0{4,20}");
+
+  /** Times are parts of a day, and seldom whole seconds. */
+  private static final long HALF_SECOND_NANOS = 500_000_000;
+
   private static final String XML = ".xml";
 
   private TableBook() {}
-
-  /** A sheet that people see. */
-  record NamedSheet(String name, List<SheetLine> lines) {}
 
   static boolean isOne(byte[] bytes) {
     return bytes.length >= TELLING_BYTES && ReadableWorkbook.isOOXMLZipHeader(bytes);
@@ -67,30 +70,31 @@ final class TableBook {
    * @throws IOException when it is damaged, or no table
    * @throws LineIntake.TooMuchException when it has more than a house needs
    */
-  static List<NamedSheet> sheets(byte[] bytes, ListOptions options) throws IOException {
+  static List<NamedSheet> sheets(byte[] bytes, Function<String, SheetWatch> watches)
+      throws IOException {
     LineIntake intake = new LineIntake();
     try (ZipFile zip =
         ZipFile.builder().setSeekableByteChannel(new SeekableInMemoryByteChannel(bytes)).get()) {
       ZipArchiveEntry content = zip.getEntry(OpenBook.CONTENT);
       if (content != null) {
         try (InputStream sheets =
-            new WorkbookStream(zip.getInputStream(content), DrawingImporter.MOST_BYTES)) {
-          return OpenBook.sheets(sheets, options, intake);
+            new WorkbookStream(zip.getInputStream(content), TableFile.MOST_UNPACKED_BYTES)) {
+          return OpenBook.sheets(sheets, watches, intake);
         }
       }
       checkSize(zip);
     }
-    return excelSheets(bytes, options, intake);
+    return excelSheets(bytes, watches, intake);
   }
 
-  private static List<NamedSheet> excelSheets(byte[] bytes, ListOptions options, LineIntake intake)
-      throws IOException {
+  private static List<NamedSheet> excelSheets(
+      byte[] bytes, Function<String, SheetWatch> watches, LineIntake intake) throws IOException {
     try (ReadableWorkbook book =
         new ReadableWorkbook(new ByteArrayInputStream(bytes), new ReadingOptions(true, true))) {
       List<NamedSheet> sheets = new ArrayList<>();
       for (Sheet sheet : book.getSheets().toList()) {
         boolean isSeen = sheet.getVisibility() == SheetVisibility.VISIBLE;
-        SurePlaces places = new SurePlaces(isSeen, sheet.getName(), options);
+        SheetWatch places = isSeen ? watches.apply(sheet.getName()) : SheetWatch.NONE;
         List<SheetLine> lines = lines(sheet, intake, places);
         if (isSeen && !lines.isEmpty()) {
           sheets.add(new NamedSheet(sheet.getName(), lines));
@@ -104,9 +108,9 @@ final class TableBook {
 
   /** A few packed bytes can be very many, and the texts of a workbook are read as a whole. */
   private static void checkSize(ZipFile zip) throws IOException {
-    long left = DrawingImporter.MOST_BYTES;
+    long left = TableFile.MOST_UNPACKED_BYTES;
     for (ZipArchiveEntry entry : Collections.list(zip.getEntries())) {
-      long most = entry.getName().endsWith(TEXTS) ? SeatListImporter.MOST_BYTES : left;
+      long most = entry.getName().endsWith(TEXTS) ? TableFile.MOST_BYTES : left;
       InputStream unpacked = zip.getInputStream(entry);
       try (InputStream packed =
           entry.getName().endsWith(XML)
@@ -117,7 +121,7 @@ final class TableBook {
     }
   }
 
-  private static List<SheetLine> lines(Sheet sheet, LineIntake intake, SurePlaces places)
+  private static List<SheetLine> lines(Sheet sheet, LineIntake intake, SheetWatch places)
       throws IOException {
     List<SheetLine> lines = new ArrayList<>();
     try (Stream<Row> rows = sheet.openStream()) {
@@ -166,13 +170,28 @@ final class TableBook {
       return "";
     }
     if (cell.getType() == CellType.STRING) {
-      return TableText.trimmed(raw);
+      return CellText.trimmed(raw);
     }
     if (cell.getType() == CellType.NUMBER && isDate(cell.getDataFormatString())) {
-      return DATE;
+      return date(cell);
     }
-    String number = TableText.number(raw);
-    return number == null ? TableText.trimmed(raw) : number;
+    String number = CellText.number(raw);
+    return number == null ? CellText.trimmed(raw) : padded(number, cell.getDataFormatString());
+  }
+
+  private static String date(Cell cell) {
+    try {
+      return CellDate.ofWorkbook(cell.asDate().plusNanos(HALF_SECOND_NANOS).withNano(0).toString());
+    } catch (DateTimeException | ArithmeticException _) {
+      return CellDate.ofWorkbook("");
+    }
+  }
+
+  /** The numbers of members often have zeros in front, which only the cell's format knows. */
+  private static String padded(String number, @Nullable String format) {
+    return format != null && ZEROS.matcher(format).matches() && SeatNames.isNumber(number)
+        ? "0".repeat(Math.max(0, format.length() - number.length())) + number
+        : number;
   }
 
   /** Most cells have the format General, or none. */

@@ -1,4 +1,4 @@
-package io.seatkeeper.server.charts;
+package io.seatkeeper.server.sheets;
 
 import java.io.IOException;
 import java.util.HashMap;
@@ -8,12 +8,15 @@ import java.util.Map;
  * Takes the lines of a list while it is read, and no more than the largest house needs: a few
  * packed bytes can be millions of lines, and one cell far to the right makes a line very wide.
  */
-final class LineIntake {
+public final class LineIntake {
+  /** Of the largest house. */
+  private static final int MOST_PLACES = 200_000;
+
   /** A line for each place, with room for titles, headers and sums. */
-  static final int MOST_LINES = DrawingImporter.MOST_OBJECTS + 50_000;
+  public static final int MOST_LINES = MOST_PLACES + 50_000;
 
   static final int MOST_COLUMNS = 1_000;
-  static final int MOST_CELLS = 15 * DrawingImporter.MOST_OBJECTS;
+  static final int MOST_CELLS = 15 * MOST_PLACES;
 
   /** Formats alone make cells, too: looking through so many takes a second. */
   private static final long MOST_LOOKS = 200_000_000;
@@ -34,8 +37,8 @@ final class LineIntake {
   private long looks;
 
   /** Thrown when a list has more than a house needs; the message is for who has sent it. */
-  static final class TooMuchException extends IOException {
-    TooMuchException(String message) {
+  public static final class TooMuchException extends IOException {
+    public TooMuchException(String message) {
       super(message);
     }
   }
@@ -46,7 +49,7 @@ final class LineIntake {
    * @param number where it stands in the list
    * @param width how many cells it has up to the last that is not empty
    */
-  void count(long number, long width) throws TooMuchException {
+  public void count(long number, long width) throws TooMuchException {
     requireColumn(number, width);
     lines += width == 0 ? 0 : 1;
     cells += width;
@@ -64,7 +67,7 @@ final class LineIntake {
           "The list has more than "
               + MOST_LINES
               + " lines, and a house at most "
-              + DrawingImporter.MOST_OBJECTS
+              + MOST_PLACES
               + " places. Keep only the lines of this house.");
     }
     if (cells > MOST_CELLS) {

@@ -1,4 +1,4 @@
-package io.seatkeeper.server.charts;
+package io.seatkeeper.server.sheets;
 
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,9 +1,8 @@
-package io.seatkeeper.server.charts;
+package io.seatkeeper.server.sheets;
 
 import com.fasterxml.aalto.UncheckedStreamException;
-import com.fasterxml.aalto.stax.InputFactoryImpl;
+import io.seatkeeper.server.cells.CellDate;
 import io.seatkeeper.server.cells.SheetLine;
-import io.seatkeeper.server.charts.TableBook.NamedSheet;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -11,7 +10,8 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import javax.xml.stream.XMLInputFactory;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
@@ -32,17 +32,18 @@ final class OpenBook {
   private static final Set<String> BESIDE =
       Set.of("tracked-changes", "shapes", "annotation", "frame", "custom-shape", "forms");
 
+  private static final Pattern PADDED = Pattern.compile("\\d{4,20}");
   private static final Set<String> INLINE = Set.of("span", "a");
 
   private final XMLStreamReader xml;
   private final Set<String> hidden = new HashSet<>();
   private final List<NamedSheet> sheets = new ArrayList<>();
-  private final ListOptions options;
+  private final Function<String, SheetWatch> watches;
   private final LineIntake intake;
 
-  private OpenBook(XMLStreamReader xml, ListOptions options, LineIntake intake) {
+  private OpenBook(XMLStreamReader xml, Function<String, SheetWatch> watches, LineIntake intake) {
     this.xml = xml;
-    this.options = options;
+    this.watches = watches;
     this.intake = intake;
   }
 
@@ -52,13 +53,11 @@ final class OpenBook {
    * @throws IOException when it is damaged, or has a password
    * @throws LineIntake.TooMuchException when it has more than a house needs
    */
-  static List<NamedSheet> sheets(InputStream content, ListOptions options, LineIntake intake)
+  static List<NamedSheet> sheets(
+      InputStream content, Function<String, SheetWatch> watches, LineIntake intake)
       throws IOException {
-    XMLInputFactory factory = new InputFactoryImpl();
-    factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
-    factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
     try {
-      OpenBook book = new OpenBook(factory.createXMLStreamReader(content), options, intake);
+      OpenBook book = new OpenBook(BookXml.reader(content), watches, intake);
       book.read();
       return book.sheets;
     } catch (XMLStreamException | UncheckedStreamException e) {
@@ -90,7 +89,7 @@ final class OpenBook {
       } else if (is(TABLE, "table")) {
         String name = attribute(TABLE, "name");
         boolean isHidden = hidden.contains(attribute(TABLE, "style-name"));
-        List<SheetLine> lines = lines(new SurePlaces(!isHidden, name, options));
+        List<SheetLine> lines = lines(isHidden ? SheetWatch.NONE : watches.apply(name));
         if (!isHidden && !lines.isEmpty()) {
           sheets.add(new NamedSheet(name, lines));
         }
@@ -142,7 +141,7 @@ final class OpenBook {
     }
   }
 
-  private List<SheetLine> lines(SurePlaces places) throws XMLStreamException, IOException {
+  private List<SheetLine> lines(SheetWatch places) throws XMLStreamException, IOException {
     List<SheetLine> lines = new ArrayList<>();
     int number = 1;
     while (inside("table")) {
@@ -186,16 +185,17 @@ final class OpenBook {
   private String cell(String element, CellHead head) throws XMLStreamException {
     String known =
         switch (head.type()) {
-          case "date", "time" -> TableBook.DATE;
+          case "date", "time" -> CellDate.ofWorkbook(head.value());
           case "boolean" -> head.truth().equals("true") ? "1" : "0";
-          case "float", "currency", "percentage" -> TableText.number(head.value());
+          case "float", "currency", "percentage" -> CellText.number(head.value());
           default -> head.isError() ? TableBook.ERROR : null;
         };
     if (known == null) {
-      return TableText.trimmed(text(element));
+      return CellText.trimmed(text(element));
     }
-    skip();
-    return known;
+    // The numbers of members often have zeros in front, which only the text has.
+    String shown = text(element);
+    return shown.startsWith("0") && PADDED.matcher(shown).matches() ? shown : known;
   }
 
   /** What stands in the element of a cell, looked through once: a list has a million of them. */
@@ -216,7 +216,8 @@ final class OpenBook {
             type = OFFICE.equals(space) ? xml.getAttributeValue(at) : type;
             isError |= EXTENSION.equals(space) && xml.getAttributeValue(at).equals("error");
           }
-          case "value" -> value = OFFICE.equals(space) ? xml.getAttributeValue(at) : value;
+          case "value", "date-value" ->
+              value = OFFICE.equals(space) ? xml.getAttributeValue(at) : value;
           case "boolean-value" -> truth = OFFICE.equals(space) ? xml.getAttributeValue(at) : truth;
           default -> {}
         }
@@ -227,7 +228,7 @@ final class OpenBook {
 
   /** Of a text that no cell can have the beginning is enough, which is refused like any other. */
   private void append(StringBuilder text) {
-    int room = TableText.LONGEST_CELL - text.length();
+    int room = CellText.LONGEST_CELL - text.length();
     if (room > 0) {
       text.append(xml.getTextCharacters(), xml.getTextStart(), Math.min(room, xml.getTextLength()));
     }

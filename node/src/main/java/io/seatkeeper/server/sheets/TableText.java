@@ -1,26 +1,22 @@
-package io.seatkeeper.server.charts;
+package io.seatkeeper.server.sheets;
 
 import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.CsvRecord;
 import io.seatkeeper.server.cells.CodePage;
 import io.seatkeeper.server.cells.ListColumns;
-import io.seatkeeper.server.cells.SeatNames;
 import io.seatkeeper.server.cells.SheetLine;
-import io.seatkeeper.server.charts.ListQuestion.Choice;
-import io.seatkeeper.server.charts.ListQuestion.Code;
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CoderResult;
-import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -29,23 +25,8 @@ final class TableText {
   private static final String TOLD = "sep=";
   private static final char[] SEPARATORS = {';', '\t', ',', '|'};
 
-  /** How programs keep Excel from making a number or a date of a text. */
-  private static final Pattern FORMULA = Pattern.compile("^=\"(.*)\"$");
-
-  /** Control characters, colours of a terminal, and signs without width. */
-  private static final Pattern UNSEEN =
-      Pattern.compile("\\e\\[[0-9;]*m|[\\p{Cntrl}&&[^\\s]]|[\\x{200B}\\x{FEFF}\\x{AD}]");
-
-  private static final Pattern SPACES = Pattern.compile("[\\s\\h]+");
-
-  /** Programs write 12 as 12.0 where they have counted with it. */
-  private static final Pattern WHOLE = Pattern.compile("^(\\d+)[.,]0$");
-
   /** So many lines tell which character separates their cells. */
   private static final int TELLING_LINES = 50;
-
-  /** No spreadsheet takes more characters in a cell. */
-  static final int LONGEST_CELL = 32_767;
 
   /** Room for all lines of a large house, which are one when a quotation mark is not closed. */
   private static final int LONGEST_RECORD = 8 << 20;
@@ -57,73 +38,34 @@ final class TableText {
   /**
    * The lines of a table.
    *
-   * @param faults is told what was guessed, or cannot be
    * @throws LineIntake.TooMuchException when it has more than a house needs
    */
-  static List<SheetLine> lines(byte[] bytes, ListOptions options, Faults faults)
+  static TableFile read(byte[] bytes, String encoding, Function<String, SheetWatch> watches)
       throws IOException {
-    Charset charset =
-        options.encoding().isEmpty() ? shown(bytes) : CodePage.named(options.encoding());
+    Charset charset = encoding.isEmpty() ? shown(bytes) : CodePage.named(encoding);
     if (charset == null && hasZero(bytes)) {
-      faults.add(
-          "",
-          "",
-          Fault.Code.UNKNOWN_FORMAT,
-          "This is neither a text nor a workbook. Save the list as .xlsx or CSV.");
-      return List.of();
+      throw new TableFile.UnreadableException(
+          0, "This is neither a text nor a workbook. Save the list as .xlsx or CSV.");
     }
     int stray = charset == null ? CodePage.strayByte(bytes) : -1;
     if (stray >= 0) {
-      faults.add(
-          "line " + stray,
-          "",
-          Fault.Code.BAD_LABEL,
+      throw new TableFile.UnreadableException(
+          stray,
           "A letter in this line is in another encoding than the rest of the list, which is in"
               + " UTF-8. Write it again.");
-      return List.of();
     }
-    Map<Charset, String> likely = charset == null ? CodePage.likely(bytes) : Map.of(charset, "");
-    Charset best = likely.keySet().iterator().next();
-    List<SheetLine> lines = lines(new String(bytes, best), options, faults);
-    if (likely.size() > 1 && options.asks()) {
-      faults.add(
-          "",
-          "",
-          Fault.Code.UNCLEAR,
-          "The list is not in UTF-8, and its letters with accents can be read in several ways. Say"
-              + " which encoding it has, or save it as \"CSV UTF-8\".");
-      faults.ask(question(likely, lines));
-    } else if (charset == null) {
-      faults.note(
-          "The list is not in UTF-8 and was read as "
-              + (best.name().equals("windows-1252")
-                  ? "Windows-1252, as Excel saves CSV in western Europe"
-                  : best.name())
-              + ". If letters with accents are wrong, save it as \"CSV UTF-8\".");
-    }
-    return lines;
+    Map<Charset, String> guessed = charset == null ? CodePage.likely(bytes) : Map.of();
+    Charset best = charset == null ? guessed.keySet().iterator().next() : charset;
+    List<SheetLine> lines = lines(new String(bytes, best), watches.apply(""));
+    return new TableFile(List.of(new NamedSheet("", lines)), false, guessed);
   }
 
-  private static ListQuestion question(Map<Charset, String> likely, List<SheetLine> lines) {
-    List<Choice> choices = new ArrayList<>();
-    likely.forEach((charset, example) -> choices.add(new Choice(charset.name(), example)));
-    return new ListQuestion(
-        Code.ENCODING,
-        "encoding",
-        choices.getFirst().value(),
-        List.of(),
-        choices,
-        ListSample.of(lines, 0, ListColumns.chosen(List.of())));
-  }
-
-  private static List<SheetLine> lines(String marked, ListOptions options, Faults faults)
-      throws IOException {
+  private static List<SheetLine> lines(String marked, SheetWatch places) throws IOException {
     String text = marked.startsWith("\uFEFF") ? marked.substring(1) : marked;
     char separator = separator(text);
     boolean isTold = isTold(text);
     List<SheetLine> lines = new ArrayList<>();
     LineIntake intake = new LineIntake();
-    SurePlaces places = new SurePlaces(true, options.sheet(), options);
     boolean isLong = false;
     boolean isEndless = false;
     int number = 0;
@@ -134,7 +76,7 @@ final class TableText {
         if (isTold && number == 1) {
           continue;
         }
-        isEndless = longest(each.getFields()) > LONGEST_CELL;
+        isEndless = longest(each.getFields()) > CellText.LONGEST_CELL;
         if (isEndless) {
           break;
         }
@@ -155,17 +97,14 @@ final class TableText {
           "Line "
               + number
               + " has a text of more than "
-              + LONGEST_CELL
+              + CellText.LONGEST_CELL
               + " characters, and no spreadsheet has such a cell. Is this a list of seats? Save it"
               + " as .xlsx or CSV.");
     }
     if (isOpen) {
       // All lines behind the mark are in one cell.
-      faults.add(
-          "line " + number,
-          "",
-          Fault.Code.BAD_LABEL,
-          "A quotation mark in this line is not closed: close it, or leave it out.");
+      throw new TableFile.UnreadableException(
+          number, "A quotation mark in this line is not closed: close it, or leave it out.");
     }
     return lines;
   }
@@ -201,7 +140,7 @@ final class TableText {
     String[] cells = new String[fields.size()];
     int width = 0;
     for (int at = 0; at < cells.length; at++) {
-      cells[at] = intake.text(trimmed(fields.get(at)));
+      cells[at] = intake.text(CellText.trimmed(fields.get(at)));
       width = cells[at].isEmpty() ? width : at + 1;
     }
     return List.of(width == cells.length ? cells : Arrays.copyOf(cells, width));
@@ -227,61 +166,9 @@ final class TableText {
         .ofCsvRecord(text);
   }
 
-  /** A cell as people see it: they see no spaces that never break, and no line's end. */
-  static String trimmed(String cell) {
-    if (isPlain(cell)) {
-      return cell;
-    }
-    String beginning = cell.substring(0, Math.min(cell.length(), LONGEST_CELL));
-    String seen = UNSEEN.matcher(beginning).replaceAll("");
-    String text = Normalizer.normalize(narrow(seen), Normalizer.Form.NFC);
-    text = SPACES.matcher(text).replaceAll(" ").strip();
-    text = FORMULA.matcher(text).replaceFirst("$1");
-    return WHOLE.matcher(text).replaceFirst("$1");
-  }
-
-  /** A number as people write it, which programs may write in another way; null for no number. */
-  static @Nullable String number(String written) {
-    boolean isPadded = written.length() > 1 && written.charAt(0) == '0';
-    if (!isPadded && SeatNames.isNumber(written)) {
-      return written;
-    }
-    try {
-      return new BigDecimal(written).stripTrailingZeros().toPlainString();
-    } catch (NumberFormatException _) {
-      return null;
-    }
-  }
-
-  /** Whether a cell is as most are: a number, or words in ASCII. */
-  private static boolean isPlain(String cell) {
-    for (int at = 0; at < cell.length(); at++) {
-      char letter = cell.charAt(at);
-      boolean isBetween =
-          letter == ' ' && at > 0 && at < cell.length() - 1 && cell.charAt(at - 1) != ' ';
-      if ((letter <= ' ' && !isBetween)
-          || letter >= 0x7F
-          || letter == '.'
-          || letter == ','
-          || letter == '=') {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  /** Letters and digits as East Asian keyboards write them, as everybody else does. */
-  private static String narrow(String cell) {
-    StringBuilder text = new StringBuilder(cell.length());
-    cell.chars()
-        .map(letter -> letter > 0xFF00 && letter < 0xFF5F ? letter - 0xFEE0 : letter)
-        .forEach(letter -> text.append((char) letter));
-    return text.toString();
-  }
-
   /** The encoding that the bytes show; null for one of a byte a character, which shows nothing. */
   private static @Nullable Charset shown(byte[] bytes) {
-    Charset charset = DrawingText.charsetOf(bytes);
+    Charset charset = CodePage.unicodeOf(bytes);
     return isIn(charset, bytes) ? charset : null;
   }
 

@@ -1,21 +1,21 @@
-package io.seatkeeper.server.charts;
+package io.seatkeeper.server.sheets;
 
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
 /** A stream that ends in an exception when there is more than it may have. */
-class BoundedStream extends FilterInputStream {
+public class BoundedStream extends FilterInputStream {
   private long left;
 
   /** Thrown when there is more. */
-  static final class TooLongException extends IOException {
+  public static final class TooLongException extends IOException {
     TooLongException() {
       super("more than a stream may have");
     }
   }
 
-  BoundedStream(InputStream stream, long mostBytes) {
+  public BoundedStream(InputStream stream, long mostBytes) {
     super(stream);
     this.left = mostBytes;
   }

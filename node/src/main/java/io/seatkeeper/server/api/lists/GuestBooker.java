@@ -1,0 +1,200 @@
+package io.seatkeeper.server.api.lists;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.seatkeeper.core.command.Caller;
+import io.seatkeeper.core.command.ChannelAccess;
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.HoldObjects;
+import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
+import io.seatkeeper.core.command.OrderCommand.OpenOrder;
+import io.seatkeeper.core.command.OrderCommand.ShopNote;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.command.Selection;
+import io.seatkeeper.core.command.TokenLease;
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.people.PeopleChange;
+import io.seatkeeper.server.api.ask.Ground;
+import io.seatkeeper.server.api.ask.KnownEvent;
+import io.seatkeeper.server.api.ask.Sender;
+import io.seatkeeper.server.api.mails.MailDesk;
+import io.seatkeeper.server.api.orders.BuyerTimes;
+import io.seatkeeper.server.api.orders.OrderBook;
+import io.seatkeeper.server.api.orders.OrdersPart;
+import io.seatkeeper.server.api.orders.PaidElsewhere;
+import io.seatkeeper.server.auth.OrderKeys;
+import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.people.Buyer;
+import io.seatkeeper.server.people.BuyerMail;
+import io.seatkeeper.server.people.PeopleBook;
+import io.seatkeeper.server.text.TypedText;
+import java.nio.ByteBuffer;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Books the order of one party, by the steps that a buyer takes. Its reference follows from who and
+ * where they are, so a list that comes again books only what is missing. Not for event loops.
+ */
+final class GuestBooker {
+  private static final long HOLD_MILLIS = 120_000;
+  private static final int MOST_ATTEMPTS = 50;
+
+  private final Sender sender;
+  private final PeopleBook people;
+  private final OrderBook orders;
+  private final BuyerTimes times;
+  private final MailDesk desk;
+  private final SecureRandom random = new SecureRandom();
+
+  GuestBooker(Ground ground, OrdersPart part, MailDesk desk) {
+    this.sender = ground.sender();
+    this.people = ground.people();
+    this.orders = part.orders;
+    this.times = part.times;
+    this.desk = desk;
+  }
+
+  /**
+   * A party with its order.
+   *
+   * @param state null where there is none yet
+   */
+  record Listed(Party party, OrderKeys.Naming naming, @Nullable OrderState state) {
+    /** Whether it is still to be booked; an open one was cut off half way. */
+    boolean isMissing() {
+      return state == null || state == OrderState.OPEN;
+    }
+  }
+
+  /**
+   * Finds what has become of a party. One whose order ran out gets the next reference.
+   *
+   * @param twin how many parties of the list before it are the very same
+   */
+  Listed look(KnownEvent event, Party party, int twin) {
+    String who =
+        party.reference().isEmpty()
+            ? TypedText.fold(party.name() + "\n" + party.mail())
+            : party.reference();
+    String whole = event.key() + "\n" + who + "\n" + party.peopleByObject() + twin;
+    ByteBuffer hash = ByteBuffer.wrap(WorkspaceKeys.sha256().digest(whole.getBytes(UTF_8)));
+    RequestKey identity = new RequestKey(hash.getLong(), hash.getLong(), 0, 0);
+    for (int attempt = 0; ; attempt++) {
+      OrderKeys.Naming naming = orders.keysOf(event).naming(event.group(), identity, attempt);
+      OrderView order = event.shard().read(view -> view.order(event.number(), naming.reference()));
+      boolean isTaken =
+          order != null
+              && (order.state() == OrderState.EXPIRED
+                  || !order.idempotencyId().equals(naming.idempotencyId()));
+      if (!isTaken || attempt == MOST_ATTEMPTS) {
+        return new Listed(party, naming, order == null || isTaken ? null : order.state());
+      }
+    }
+  }
+
+  /**
+   * Books a party that is missing.
+   *
+   * @param mails whether it gets its tickets by mail
+   * @param longestMillis how long the event lets places be held
+   * @return why it could not be booked; null when it is
+   */
+  @Nullable Refused book(KnownEvent event, Listed listed, boolean mails, long longestMillis)
+      throws InterruptedException {
+    String reference = listed.naming().reference();
+    Refused refused =
+        listed.state() == null ? open(event, listed, Math.min(HOLD_MILLIS, longestMillis)) : null;
+    if (refused != null) {
+      return refused;
+    }
+    // Before it is booked: whoever sends mails looks at the order then.
+    keep(event, listed, mails);
+    return refusal(event, at -> new ConfirmOrder(at.number(), reference, ""));
+  }
+
+  private @Nullable Refused open(KnownEvent event, Listed listed, long holdMillis)
+      throws InterruptedException {
+    Party party = listed.party();
+    long token = random.nextLong() | 1;
+    SortedMap<Integer, Integer> wanted = party.peopleByObject();
+    int[] objects = wanted.keySet().stream().mapToInt(Integer::intValue).toArray();
+    int[] quantities = wanted.values().stream().mapToInt(Integer::intValue).toArray();
+    Refused refused =
+        refusal(
+            event,
+            at ->
+                new HoldObjects(
+                    new TokenLease(
+                        token, at.workspace(), at.shard().leastLogMillis() + holdMillis, ""),
+                    List.of(Selection.withQuantities(at.number(), objects, quantities)),
+                    ChannelAccess.EVERY));
+    return refused != null
+        ? refused
+        : refusal(
+            event,
+            at ->
+                new OpenOrder(
+                    at.number(),
+                    listed.naming().reference(),
+                    token,
+                    party.items(at.number()),
+                    at.shard().leastLogMillis() + holdMillis,
+                    listed.naming().idempotencyId(),
+                    Caller.ORGANISER,
+                    PaidElsewhere.CODE,
+                    true,
+                    new ShopNote(party.reference(), "", "")));
+  }
+
+  private @Nullable Refused refusal(KnownEvent event, Function<KnownEvent, Command> command)
+      throws InterruptedException {
+    Reply reply = sender.ask(event.key(), at -> Request.unkeyed(command.apply(at)));
+    return reply.outcome() instanceof Refused refused ? refused : null;
+  }
+
+  private void keep(KnownEvent event, Listed listed, boolean mails) throws InterruptedException {
+    Party party = listed.party();
+    if (party.name().isEmpty() && party.mail().isEmpty()) {
+      return;
+    }
+    List<BuyerMail> before =
+        mails || party.mail().isEmpty() ? List.of() : List.of(MailDesk.ticketsHeldBack());
+    people.keep(
+        event.workspace(),
+        event.group(),
+        PeopleChange.ANY_REVISION,
+        times.endWallMillis(event.workspace(), event.key(), true),
+        new Buyer(
+            event.key(),
+            listed.naming().reference(),
+            party.name(),
+            party.mail(),
+            party.language(),
+            true,
+            before,
+            false,
+            null));
+  }
+
+  /** Whether a party that is booked has an address, and its tickets were not sent. */
+  boolean awaitsTickets(KnownEvent event, Listed listed) {
+    PeopleBook.Kept kept =
+        people.buyer(event.workspace(), event.group(), listed.naming().reference());
+    return listed.state() != null
+        && listed.state().isBooked()
+        && kept != null
+        && MailDesk.areTicketsHeldBack(kept.buyer());
+  }
+
+  void sendTickets(KnownEvent event, Listed listed) throws InterruptedException {
+    desk.sendTickets(orders.find(event.key(), listed.naming().reference()));
+  }
+}

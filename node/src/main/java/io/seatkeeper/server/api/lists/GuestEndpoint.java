@@ -1,0 +1,247 @@
+package io.seatkeeper.server.api.lists;
+
+import io.seatkeeper.core.command.EventSettings;
+import io.seatkeeper.core.engine.Limits;
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.server.api.ask.EventDirectory;
+import io.seatkeeper.server.api.ask.Ground;
+import io.seatkeeper.server.api.ask.KnownEvent;
+import io.seatkeeper.server.api.houses.Imports;
+import io.seatkeeper.server.api.lists.GuestBooker.Listed;
+import io.seatkeeper.server.api.lists.ListDocuments.BroughtGuests;
+import io.seatkeeper.server.api.mails.MailDesk;
+import io.seatkeeper.server.api.orders.OrdersPart;
+import io.seatkeeper.server.api.table.ListQuery;
+import io.seatkeeper.server.auth.ActingKey;
+import io.seatkeeper.server.cells.FirstFew;
+import io.seatkeeper.server.charts.Fault;
+import io.seatkeeper.server.exchange.Access;
+import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.exchange.Endpoint;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.sheets.TableFile;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Books the buyers and guests of a list into their places: all of them, unless a line has a fault.
+ */
+final class GuestEndpoint {
+  private static final String MAILS = "mails";
+
+  /** So many orders are on their way at once: the log takes them in one entry. */
+  private static final int AT_ONCE = 256;
+
+  private final EventDirectory events;
+  private final GuestBooker booker;
+  private final MailDesk desk;
+  private final Imports imports;
+
+  GuestEndpoint(Ground ground, OrdersPart orders, MailDesk desk, Imports imports) {
+    this.events = ground.events();
+    this.booker = new GuestBooker(ground, orders, desk);
+    this.desk = desk;
+    this.imports = imports;
+  }
+
+  Route route() {
+    return Route.ask("/v1/events/{event}/guest-lists", Access.SECRET, Endpoint.blocking(this::take))
+        .withLongBody(TableFile.MOST_BYTES)
+        .taking(
+            BroughtList.CHECK,
+            MAILS,
+            GuestReader.WHICH_SHOW,
+            BroughtList.SHEET,
+            BroughtList.ENCODING);
+  }
+
+  private Answer take(Exchange exchange) throws InterruptedException, ExecutionException {
+    KnownEvent event = events.find(exchange.param("event"));
+    event.permit(exchange.credential());
+    boolean checks = ListQuery.flag(exchange, BroughtList.CHECK, false);
+    boolean mails = ListQuery.flag(exchange, MAILS, false);
+    if (mails) {
+      desk.requireServer();
+    }
+    ListFindings findings = new ListFindings();
+    EventSettings settings = read(event, EventView::settings);
+    List<Listed> all =
+        imports.readTable(
+            exchange.body().bytes(), () -> listed(exchange, event, settings, findings));
+    List<Listed> missing = all.stream().filter(Listed::isMissing).toList();
+    List<Listed> unsent =
+        all.stream().filter(each -> mails && booker.awaitsTickets(event, each)).toList();
+    Map<Listed, Refused> failed = Collections.synchronizedMap(new IdentityHashMap<>());
+    if (!checks) {
+      together(
+          missing,
+          each -> {
+            Refused refused = booker.book(event, each, mails, settings.maxHoldMillis());
+            if (refused != null) {
+              failed.put(each, refused);
+            }
+          });
+      together(unsent, each -> booker.sendTickets(event, each));
+    }
+    tell(all, failed, findings);
+    List<Party> booked =
+        missing.stream().filter(each -> !failed.containsKey(each)).map(Listed::party).toList();
+    long mailed = booked.stream().filter(party -> mails && !party.mail().isEmpty()).count();
+    return Answer.json(
+        200,
+        Json.type(BroughtGuests.class),
+        new BroughtGuests(
+            booked.size(),
+            booked.stream().mapToInt(Party::people).sum(),
+            all.size() - missing.size(),
+            (int) mailed + unsent.size(),
+            failed.size(),
+            findings.notes()));
+  }
+
+  private List<Listed> listed(
+      Exchange exchange, KnownEvent event, EventSettings settings, ListFindings findings) {
+    BroughtList list = BroughtList.of(exchange, GuestReader.FORM, findings);
+    List<Party> parties =
+        new GuestReader(list, event, findings)
+            .read(ListQuery.given(exchange, GuestReader.WHICH_SHOW));
+    int most = Math.min(Limits.OBJECTS_PER_COMMAND, settings.objectsPerToken());
+    List<Listed> all = new ArrayList<>();
+    Map<Integer, Integer> wanted = new HashMap<>();
+    FirstFew large = new FirstFew();
+    for (Party party : parties) {
+      Map<Map<Integer, Integer>, Integer> twins = new HashMap<>();
+      for (Party part : party.inParts(most)) {
+        all.add(booker.look(event, part, twins.merge(part.peopleByObject(), 1, Integer::sum)));
+        if (all.getLast().state() == null) {
+          part.places().forEach(place -> requireFree(event, place, wanted, findings));
+        }
+      }
+      if (party.people() > most) {
+        large.add(() -> "line " + party.line());
+      }
+    }
+    findings.requireNoFault();
+    large.note(
+        findings::note,
+        "An order of this event is for " + most + " people at most, so these get several");
+    return all;
+  }
+
+  /** Looks at a place, and counts it among those that the list wants. */
+  private static void requireFree(
+      KnownEvent event, Party.Place place, Map<Integer, Integer> wanted, ListFindings findings) {
+    int people = wanted.merge(place.object(), place.quantity(), Integer::sum);
+    String fault = read(event, seen -> faultOf(seen, place.object(), people));
+    if (!fault.isEmpty()) {
+      findings.fault(
+          place.line(),
+          event.venue().object(place.object()).label(),
+          Fault.Code.PLACE_TAKEN,
+          fault);
+    }
+  }
+
+  /** Why so many people cannot have an object; empty when they can. */
+  private static String faultOf(EventView event, int object, int people) {
+    if (!event.forSale(object) || !event.blockReason(object).isEmpty()) {
+      return "This place is blocked, or not for sale. Free it first.";
+    }
+    if (event.venue().areaOf(object) >= 0) {
+      int free =
+          event.venue().object(object).capacity()
+              - event.areaHeld(object)
+              - event.areaBooked(object);
+      return people > free
+          ? "This area has room for " + free + " more, and the list has " + people + " up to here."
+          : "";
+    }
+    return switch (event.statusCode(object)) {
+      case EventView.FREE -> "";
+      case EventView.HELD ->
+          "Somebody is choosing this place right now. Pause the sale, and try again in some"
+              + " minutes.";
+      default -> "Somebody else has this place. Choose another, or cancel their order.";
+    };
+  }
+
+  private static <T> T read(KnownEvent event, Function<EventView, T> reading) {
+    T found =
+        event
+            .shard()
+            .read(
+                view -> {
+                  EventView seen = view.event(event.number());
+                  return seen == null ? null : reading.apply(seen);
+                });
+    if (found == null) {
+      throw Problems.eventUnknown(event.key()).thrown();
+    }
+    return found;
+  }
+
+  private static void tell(List<Listed> all, Map<Listed, Refused> failed, ListFindings findings) {
+    FirstFew cancelled = new FirstFew();
+    FirstFew refused = new FirstFew();
+    for (Listed each : all) {
+      OrderState state = each.state();
+      Refused why = failed.get(each);
+      if (why != null) {
+        refused.add(() -> "line " + each.party().line() + " (" + Problem.of(why).title() + ")");
+      } else if (state != null && !each.isMissing() && !state.isBooked()) {
+        cancelled.add(() -> "line " + each.party().line());
+      }
+    }
+    cancelled.note(findings::note, "These orders were cancelled here, and are not booked again");
+    refused.note(
+        findings::note, "These orders were not booked; send the list again to see what they need");
+  }
+
+  @FunctionalInterface
+  private interface Step {
+    void take(Listed listed) throws InterruptedException;
+  }
+
+  /** Takes a step for many parties, in the name of who has asked. The first failure ends all. */
+  private static void together(List<Listed> all, Step step)
+      throws InterruptedException, ExecutionException {
+    String acting = ActingKey.name();
+    Queue<Listed> left = new ConcurrentLinkedQueue<>(all);
+    Callable<Boolean> worker =
+        () -> {
+          try {
+            for (Listed next = left.poll(); next != null; next = left.poll()) {
+              step.take(next);
+            }
+            return true;
+          } finally {
+            left.clear();
+          }
+        };
+    List<FutureTask<Boolean>> tasks =
+        Stream.generate(() -> new FutureTask<>(worker))
+            .limit(Math.min(AT_ONCE, all.size()))
+            .toList();
+    tasks.forEach(task -> Thread.startVirtualThread(() -> ActingKey.run(acting, task)));
+    for (FutureTask<Boolean> task : tasks) {
+      task.get();
+    }
+  }
+}

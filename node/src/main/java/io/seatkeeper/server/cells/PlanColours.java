@@ -1,0 +1,162 @@
+package io.seatkeeper.server.cells;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * What the colours of a plan mean. Its key says so: a coloured cell with a text in it, or an empty
+ * one with a text beside it. Other colours are called by their names.
+ */
+public final class PlanColours {
+  /** The names of hues, each up to so many degrees of the colour wheel. */
+  private static final NavigableMap<Integer, String> HUES =
+      new TreeMap<>(
+          Map.of(
+              15,
+              "Red",
+              42,
+              "Orange",
+              70,
+              "Yellow",
+              165,
+              "Green",
+              190,
+              "Turquoise",
+              255,
+              "Blue",
+              290,
+              "Purple",
+              345,
+              "Pink",
+              360,
+              "Red"));
+
+  /** Red, green and blue of a grey are no further apart. */
+  private static final int GREY_SPREAD = 12;
+
+  /**
+   * A colour of seats.
+   *
+   * @param price what the key says they cost, as it is written; empty for nothing
+   * @param isInKey whether the plan has given it the name
+   */
+  public record Meaning(String name, String price, boolean isInKey) {}
+
+  private final CellFills fills;
+  private final Map<Integer, Meaning> meanings = new LinkedHashMap<>();
+  private final CellPlan plan;
+
+  /** Reads lines that are a plan. */
+  public PlanColours(List<SheetLine> lines, CellFills fills) {
+    this.fills = fills;
+    CellPlan withKey = CellPlan.of(lines);
+    Map<String, Set<Integer>> ofSections = new HashMap<>();
+    Set<Integer> used = new LinkedHashSet<>();
+    for (CellPlan.Place place : withKey.places()) {
+      used.add(colourOf(place));
+      ofSections.computeIfAbsent(place.section(), _ -> new HashSet<>()).add(colourOf(place));
+    }
+    if (used.size() < 2 || fills.isFull()) {
+      plan = withKey;
+      return;
+    }
+    used.remove(CellFills.NONE);
+    plan = CellPlan.of(lines.stream().map(line -> withoutKey(line, used, ofSections)).toList());
+    Set<Integer> left = plan.places().stream().map(this::colourOf).collect(Collectors.toSet());
+    used.forEach(colour -> meanings.putIfAbsent(colour, new Meaning(nameOf(colour), "", false)));
+    meanings.keySet().retainAll(left.size() < 2 ? Set.of() : left);
+    numberNamesakes();
+  }
+
+  private SheetLine withoutKey(
+      SheetLine line, Set<Integer> used, Map<String, Set<Integer>> ofSections) {
+    List<String> cells = new ArrayList<>(line.cells());
+    for (int column = 0; column < line.width(); column++) {
+      int colour = fills.at(line.number(), column);
+      int end = used.contains(colour) ? endOfKey(line, column) : column;
+      List<String> texts = cells.subList(column, end);
+      String name = String.join(" ", texts).strip();
+      if (!name.isEmpty()) {
+        meanings.putIfAbsent(colour, new Meaning(name, CellPrice.in(name), true));
+        boolean isHeading =
+            Set.of(colour).equals(ofSections.get(line.cell(column)))
+                && CellPrice.in(name).isEmpty();
+        if (!isHeading) {
+          Collections.fill(texts, "");
+        }
+      }
+    }
+    return new SheetLine(line.number(), cells);
+  }
+
+  /** Where the texts end that explain a coloured cell; at the cell itself if it is no key. */
+  private int endOfKey(SheetLine line, int column) {
+    String own = line.cell(column);
+    int end = column + 1;
+    while (end <= column + 3
+        && !line.cell(end).isEmpty()
+        && fills.at(line.number(), end) == CellFills.NONE) {
+      end++;
+    }
+    if (own.isEmpty()) {
+      boolean standsAlone =
+          line.cell(column - 1).isEmpty() && fills.at(line.number(), column - 1) == CellFills.NONE;
+      return standsAlone && end <= column + 3 && line.cell(end).isEmpty() ? end : column;
+    }
+    boolean hasPrice =
+        end == column + 2 && line.cell(end).isEmpty() && CellPrice.isOne(line.cell(column + 1));
+    if (CellPlan.isSeatOrRow(own) && line.filled() > (hasPrice ? 2 : 1)) {
+      return column;
+    }
+    return CellPlan.isStage(own) ? column : column + (hasPrice ? 2 : 1);
+  }
+
+  private static String nameOf(int colour) {
+    int red = colour >> 16;
+    int green = colour >> 8 & 0xFF;
+    int blue = colour & 0xFF;
+    if (Math.max(red, Math.max(green, blue)) - Math.min(red, Math.min(green, blue))
+        <= GREY_SPREAD) {
+      return "Grey";
+    }
+    double hue = Math.toDegrees(Math.atan2(Math.sqrt(3) * (green - blue), 2 * red - green - blue));
+    return HUES.tailMap(Math.floorMod((int) hue, 360), false).firstEntry().getValue();
+  }
+
+  /** Two blues are two categories, but two colours that the key calls alike are one. */
+  private void numberNamesakes() {
+    Map<String, Integer> counts = new HashMap<>();
+    meanings.replaceAll(
+        (_, meaning) -> {
+          int count = counts.merge(meaning.name(), 1, Integer::sum);
+          return count == 1 || meaning.isInKey()
+              ? meaning
+              : new Meaning(meaning.name() + " " + count, "", false);
+        });
+  }
+
+  /** The plan without its key. */
+  public CellPlan plan() {
+    return plan;
+  }
+
+  /** The colour of a seat's cell. */
+  public int colourOf(CellPlan.Place place) {
+    return fills.at(place.line(), place.column());
+  }
+
+  /** By colour, those of the key first; none where colours tell no seats apart. */
+  public Map<Integer, Meaning> meanings() {
+    return meanings;
+  }
+}

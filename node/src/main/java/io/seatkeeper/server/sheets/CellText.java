@@ -1,0 +1,79 @@
+package io.seatkeeper.server.sheets;
+
+import io.seatkeeper.server.cells.SeatNames;
+import java.math.BigDecimal;
+import java.text.Normalizer;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** The text of a cell as people see it. */
+final class CellText {
+  /** How programs keep Excel from making a number or a date of a text. */
+  private static final Pattern FORMULA = Pattern.compile("^=\"(.*)\"$");
+
+  /** Control characters, colours of a terminal, and signs without width. */
+  private static final Pattern UNSEEN =
+      Pattern.compile("\\e\\[[0-9;]*m|[\\p{Cntrl}&&[^\\s]]|[\\x{200B}\\x{FEFF}\\x{AD}]");
+
+  private static final Pattern SPACES = Pattern.compile("[\\s\\h]+");
+
+  /** Programs write 12 as 12.0 where they have counted with it. */
+  private static final Pattern WHOLE = Pattern.compile("^(\\d+)[.,]0$");
+
+  /** No spreadsheet takes more characters in a cell. */
+  static final int LONGEST_CELL = 32_767;
+
+  private CellText() {}
+
+  /** A cell as people see it: they see no spaces that never break, and no line's end. */
+  static String trimmed(String cell) {
+    if (isPlain(cell)) {
+      return cell;
+    }
+    String beginning = cell.substring(0, Math.min(cell.length(), LONGEST_CELL));
+    String seen = UNSEEN.matcher(beginning).replaceAll("");
+    String text = Normalizer.normalize(narrow(seen), Normalizer.Form.NFC);
+    text = SPACES.matcher(text).replaceAll(" ").strip();
+    text = FORMULA.matcher(text).replaceFirst("$1");
+    return WHOLE.matcher(text).replaceFirst("$1");
+  }
+
+  /** A number as people write it, which programs may write in another way; null for no number. */
+  static @Nullable String number(String written) {
+    boolean isPadded = written.length() > 1 && written.charAt(0) == '0';
+    if (!isPadded && SeatNames.isNumber(written)) {
+      return written;
+    }
+    try {
+      return new BigDecimal(written).stripTrailingZeros().toPlainString();
+    } catch (NumberFormatException _) {
+      return null;
+    }
+  }
+
+  /** Whether a cell is as most are: a number, or words in ASCII. */
+  private static boolean isPlain(String cell) {
+    for (int at = 0; at < cell.length(); at++) {
+      char letter = cell.charAt(at);
+      boolean isBetween =
+          letter == ' ' && at > 0 && at < cell.length() - 1 && cell.charAt(at - 1) != ' ';
+      if ((letter <= ' ' && !isBetween)
+          || letter >= 0x7F
+          || letter == '.'
+          || letter == ','
+          || letter == '=') {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Letters and digits as East Asian keyboards write them, as everybody else does. */
+  private static String narrow(String cell) {
+    StringBuilder text = new StringBuilder(cell.length());
+    cell.chars()
+        .map(letter -> letter > 0xFF00 && letter < 0xFF5F ? letter - 0xFEE0 : letter)
+        .forEach(letter -> text.append((char) letter));
+    return text.toString();
+  }
+}

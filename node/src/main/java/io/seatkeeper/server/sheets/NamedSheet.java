@@ -1,0 +1,11 @@
+package io.seatkeeper.server.sheets;
+
+import io.seatkeeper.server.cells.SheetLine;
+import java.util.List;
+
+/**
+ * A sheet that people see.
+ *
+ * @param name empty for the only one of a text
+ */
+public record NamedSheet(String name, List<SheetLine> lines) {}

@@ -1,0 +1,29 @@
+package io.seatkeeper.server.sheets;
+
+import com.fasterxml.aalto.UncheckedStreamException;
+import io.seatkeeper.server.cells.CellFills;
+import java.io.IOException;
+import javax.xml.stream.XMLStreamException;
+import org.apache.commons.compress.archivers.zip.ZipFile;
+import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
+
+/** Reads the colours of a sheet's cells. Only plans need them, so lists do not wait for this. */
+public final class SheetFills {
+  private SheetFills() {}
+
+  /** Those of a sheet of a workbook that has been read; none where they are damaged. */
+  public static CellFills of(byte[] workbook, String sheet) {
+    CellFills fills = new CellFills();
+    try (ZipFile book =
+        ZipFile.builder().setSeekableByteChannel(new SeekableInMemoryByteChannel(workbook)).get()) {
+      if (book.getEntry(OpenBook.CONTENT) == null) {
+        new ExcelFills(fills).read(book, sheet);
+      } else {
+        new OpenFills(fills, sheet).read(book);
+      }
+      return fills;
+    } catch (IOException | XMLStreamException | UncheckedStreamException _) {
+      return new CellFills();
+    }
+  }
+}

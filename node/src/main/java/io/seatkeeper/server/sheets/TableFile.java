@@ -1,0 +1,100 @@
+package io.seatkeeper.server.sheets;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.Charset;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A table as people bring it: a workbook, CSV, or cells that were copied from a spreadsheet.
+ *
+ * @param sheets those of a workbook that people see and that have lines; one for a text
+ * @param guessed the encodings that a text may be in, the one that was taken first, each with a
+ *     word as it reads then; none where nothing was guessed
+ */
+public record TableFile(List<NamedSheet> sheets, boolean isBook, Map<Charset, String> guessed) {
+  /** What the list of the largest house needs twice over. */
+  public static final int MOST_BYTES = 32 << 20;
+
+  /** Of a workbook with its pictures. */
+  static final int MOST_UNPACKED_BYTES = 256 << 20;
+
+  /** Thrown for a file that is no table; the message is for who has sent it. */
+  public static final class UnreadableException extends IOException {
+    private final int line;
+
+    UnreadableException(int line, String message) {
+      super(message);
+      this.line = line;
+    }
+
+    /** As in {@code line 7}; empty for the whole file. */
+    public String place() {
+      return line == 0 ? "" : "line " + line;
+    }
+  }
+
+  /** The bytes of a file. */
+  public static byte[] bytes(InputStream file) throws IOException {
+    try (BoundedStream stream = new BoundedStream(file, MOST_BYTES)) {
+      return stream.readAllBytes();
+    } catch (BoundedStream.TooLongException _) {
+      throw tooLong();
+    }
+  }
+
+  /**
+   * Reads a file.
+   *
+   * @param encoding that of a text; empty for what it shows
+   * @param watches who looks at the lines of a sheet with a name
+   */
+  public static TableFile read(byte[] bytes, String encoding, Function<String, SheetWatch> watches)
+      throws UnreadableException, LineIntake.TooMuchException {
+    if (TableBook.isOld(bytes)) {
+      throw new UnreadableException(
+          0,
+          "This is a workbook of an old kind (.xls), or one with a password. Save it as .xlsx,"
+              + " without a password.");
+    }
+    try {
+      return TableBook.isOne(bytes)
+          ? new TableFile(TableBook.sheets(bytes, watches), true, Map.of())
+          : TableText.read(bytes, encoding, watches);
+    } catch (UnreadableException | LineIntake.TooMuchException e) {
+      throw e;
+    } catch (BoundedStream.TooLongException _) {
+      throw tooLong();
+    } catch (IOException _) {
+      throw new UnreadableException(
+          0,
+          "This file is damaged, has a password, or is no workbook. Open it in a spreadsheet, and"
+              + " save it again as .xlsx or CSV.");
+    }
+  }
+
+  private static LineIntake.TooMuchException tooLong() {
+    return new LineIntake.TooMuchException(
+        "The list has more than the "
+            + (MOST_BYTES >> 20)
+            + " MiB that it may have, or "
+            + (MOST_UNPACKED_BYTES >> 20)
+            + " MiB unpacked with its pictures: keep only the seats in it.");
+  }
+
+  /** What to tell of an encoding that was guessed; null where none was. */
+  public @Nullable String encodingNote() {
+    if (guessed.isEmpty()) {
+      return null;
+    }
+    String name = guessed.keySet().iterator().next().name();
+    return "The list is not in UTF-8 and was read as "
+        + (name.equals("windows-1252")
+            ? "Windows-1252, as Excel saves CSV in western Europe"
+            : name)
+        + ". If letters with accents are wrong, save it as \"CSV UTF-8\".";
+  }
+}

@@ -1,0 +1,161 @@
+package io.seatkeeper.systemtests;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.options.FilePayload;
+import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.systemtests.PageVisitor.Look;
+import io.seatkeeper.testsupport.Chromium;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A house moves over in the middle of its season, with the lists that it has. */
+@Tag("slow")
+class BroughtListsTest {
+  private static final String HALL =
+      "Section,Row,Seat,Category,Price\nStalls,A,1-8,Gold,CHF 45.5\nStalls,B,1-8,Rest,CHF 30\n";
+  private static final String SVG =
+      "<svg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 400 200'><rect x='20' y='20'"
+          + " width='360' height='160' fill='none' stroke='black'/><text x='170'"
+          + " y='50'>Stage</text></svg>";
+
+  @TempDir private static Path folder;
+  @AutoClose private static Chromium chromium;
+  private static Browser browser;
+  @AutoClose private static RunningHouse house;
+  @AutoClose private BoxOfficeClerk clerk;
+
+  @BeforeAll
+  static void start() throws IOException {
+    chromium = new Chromium();
+    browser = chromium.launch();
+    house = new RunningHouse(folder.resolve("house"), Mode.TEST);
+  }
+
+  private void enter(Look look, String event, String tab) throws IOException {
+    house.putOnSale(event, "Hamlet", Files.readAllBytes(Path.of("../examples/playhouse.json")), "");
+    clerk = new BoxOfficeClerk(browser, look, house).logIn().go("event/" + event + "/" + tab);
+  }
+
+  private void choose(String list) {
+    clerk
+        .find("#list")
+        .first()
+        .setInputFiles(new FilePayload("list.csv", "text/csv", list.getBytes(UTF_8)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldBookAListOnceItsFaultIsCorrected(boolean onAPhone) throws IOException {
+    String event = "guests-" + onAPhone;
+    String season =
+        "Event,Name,Section,Row,Seat,Barcode\n"
+            + "Faust,One,Stalls,A,1,7\n"
+            + "Hamlet,A guest,Stalls,A,%s,8\n";
+    enter(onAPhone ? Look.PHONE : Look.LIGHT, event, "orders");
+    clerk.click("#guests");
+
+    choose(season.formatted("999"));
+    clerk.find("#show").selectOption("Hamlet");
+    clerk.awaitText("The hall has no such place");
+    clerk.show("a guest list with a fault");
+    choose(season.formatted("1-2"));
+    clerk.find("#show").selectOption("Hamlet");
+    clerk.awaitText("1 new order, 2 places.");
+    clerk.show("a guest list that is checked");
+    assertThat(house.get("/v1/events/" + event + "/orders")).doesNotContain("A-1");
+    clerk.click("#book");
+
+    clerk.awaitText("1 order was booked.");
+    clerk.awaitText("A guest");
+    clerk.show("a guest list that is booked");
+    clerk.assertContent(422);
+  }
+
+  @Test
+  void shouldTakeTheCodesOfMembersAndLaterOthers() throws IOException {
+    house.putOnSale(
+        "members", "Hamlet", Files.readAllBytes(Path.of("../examples/playhouse.json")), "");
+    house.put(
+        "/v1/events/members/prices",
+        "{\"currency\":\"EUR\",\"feePerTicket\":0,\"feePerOrder\":0,\"ticketTypes\":[{\"key\":\"adult\",\"name\":\"Adult\"}],\"prices\":[{\"category\":\"stalls\",\"ticketType\":\"adult\",\"amount\":4000}]}");
+    clerk = new BoxOfficeClerk(browser, Look.DARK, house).logIn().go("event/members/codes");
+
+    clerk.click("#own");
+    clerk.fill("#name", "Members");
+    choose("Member no.,Name,Town\nM-1001,A member,Here\nM-1002,,\n");
+    clerk.awaitText("These columns were not read: Town.");
+    clerk.find("#off").selectOption("percent");
+    clerk.fill("#percent", "10");
+    clerk.show("codes from a spreadsheet");
+    clerk.click("#make");
+    clerk.awaitText("The list has 2 codes now.");
+    clerk.click("text=New file");
+    choose("Code\nM-1003\n");
+    clerk.click("#replace");
+
+    clerk.awaitText("The list has 1 code now.");
+    clerk.show("a list of members");
+    assertThat(house.post("/v1/events/members/prices", "{\"code\":\"m1003\"}"))
+        .contains("\"amount\":3600");
+    clerk.assertContent();
+  }
+
+  @Test
+  void shouldOfferThePricesOfASeatList() {
+    clerk = new BoxOfficeClerk(browser, Look.LIGHT, house).logIn().go("new");
+
+    clerk.upload("priced.csv", HALL.getBytes(UTF_8));
+
+    assertThat(clerk.find("[data-category=Gold]").inputValue()).isEqualTo("45.50");
+    assertThat(clerk.find("#currency").inputValue()).isEqualTo("CHF");
+  }
+
+  @Test
+  void shouldOpenTheDrawingTableWithAPlanInCells() {
+    clerk = new BoxOfficeClerk(browser, Look.LIGHT, house).logIn().go("new");
+
+    clerk.upload("cells.csv", ",,STAGE\nA,1,2,,3,4\nB,1,2,3,4,5\n".getBytes(UTF_8));
+    clerk.awaitText("The sheet was read as a plan");
+    clerk.show("a plan in cells");
+    clerk.click(".acts a[href='#/house/cells']");
+
+    clerk.find("drawing-table #sell").waitFor();
+    assertThat(
+            clerk
+                .find("drawing-table")
+                .evaluate(
+                    "table => table.state.things.flatMap((thing) => thing.rows ?? []).flatMap((row)"
+                        + " => row.seats).length"))
+        .isEqualTo(9);
+    clerk.show("a plan in cells on the drawing table");
+  }
+
+  @Test
+  void shouldLayAnSvgBelowTheFloor() {
+    clerk = new BoxOfficeClerk(browser, Look.DARK, house).logIn().go("new");
+
+    clerk.upload("old hall.svg", SVG.getBytes(UTF_8));
+
+    clerk.find("#opacity").waitFor();
+    assertThat(
+            clerk
+                .find("drawing-table")
+                .evaluate(
+                    "({ trace: { frame } }) => frame.width > 100 && frame.width === 2 *"
+                        + " frame.height"))
+        .isEqualTo(true);
+    clerk.show("an SVG to trace");
+    clerk.assertContent(404);
+  }
+}
