@@ -214,7 +214,7 @@ export class OfficeOrder extends OfficePart {
     const { order } = this;
     const price = (amount) => money(amount, order.currency, order.currencyDigits);
     return html`<section class="card stack" id="order">
-      <div class="line ends"><h2>${text('order')} <code>${order.order}</code></h2>${pill(orderWords(order.state))}</div>
+      <div class="line ends"><h2>${text('order')} <code>${order.order}</code></h2>${pill(orderWords(order.state, order.total))}</div>
       <div class="scroll" tabindex="0" role="region" aria-label=${text('lines')}><table>
         <thead><tr><th>${text('seat')}</th><th class="wide">${text('category')}</th><th>${text('ticket')}</th><th class="number wide">${text('price')}</th><th class="number wide">${text('fee')}</th><th class="number">${text('total')}</th></tr></thead>
         <tbody>${order.lines.map((line) => html`<tr>

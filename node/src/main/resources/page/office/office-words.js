@@ -40,7 +40,11 @@ export function saleWords(state) {
   return state in SALE ? { word: text(`sale.${state}`), sign, tone, says: text(`means.${state}`) } : { word: state, sign, tone, says: '' };
 }
 
-export function orderWords(state) {
+/** An order that costs nothing stays confirmed: no payment will follow. */
+export function orderWords(state, total = 1) {
+  if (state === 'confirmed' && total === 0) {
+    return { ...orderWords('captured'), word: ofOrders('state.free') };
+  }
   const [sign, tone] = ORDER[state] ?? ['·', 'quiet'];
   return { word: state in ORDER ? ofOrders(`state.${state}`) : state, sign, tone };
 }

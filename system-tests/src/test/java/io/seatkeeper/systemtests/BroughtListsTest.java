@@ -78,6 +78,7 @@ class BroughtListsTest {
 
     clerk.awaitText("1 order was booked.");
     clerk.awaitText("A guest");
+    assertThat(clerk.find("td.state").textContent()).contains("Booked");
     clerk.show("a guest list that is booked");
     clerk.assertContent(422);
   }

@@ -2,7 +2,6 @@ package io.seatkeeper.server.api.lists;
 
 import io.seatkeeper.server.cells.HeaderWords;
 import io.seatkeeper.server.cells.ListColumns;
-import java.util.Set;
 
 /** What a column of a list of codes or of people can have, and what people call that. */
 enum ListHeader {
@@ -59,10 +58,10 @@ enum ListHeader {
   SHOW_DATE(
       "eventdate showdate performancedate subevent termin veranstaltungsdatum vorstellungsdatum");
 
-  private final Set<String> words;
+  private final String words;
 
   ListHeader(String words) {
-    this.words = Set.of(words.split(" ", -1));
+    this.words = " " + words + " ";
   }
 
   /** Whether a header says this. */
@@ -77,6 +76,7 @@ enum ListHeader {
         };
     // "Member" is a name, and "Member no." is not: here no word of a header may be dropped.
     String word = this == MEMBER ? HeaderWords.joined(header) : HeaderWords.plain(header);
-    return words.contains(word) || (ofSeats != null && ListColumns.called(header) == ofSeats);
+    return words.contains(" " + word + " ")
+        || (ofSeats != null && ListColumns.called(header) == ofSeats);
   }
 }
