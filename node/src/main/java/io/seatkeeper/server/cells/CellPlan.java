@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -20,7 +19,6 @@ import java.util.stream.Stream;
  */
 public final class CellPlan {
   private static final int TELLING_LINES = 200;
-  private static final int LEAST_MARKS = 6;
   private static final Pattern ROW =
       Pattern.compile(
           "(?iu)" + PlacePhrase.ROW + "[ .:]*([\\p{L}\\d]{1,4})|r(\\d{1,3})|(\\p{L}{1,3})");
@@ -93,26 +91,7 @@ public final class CellPlan {
       counting += steps > 1 && 2 * steps >= pairs ? 1 : 0;
       isWide |= steps > 2 && each.width() >= leastWidth;
     }
-    return isWide && counting > 1 && 4 * counting >= 3 * numbered && marks(lines).isEmpty();
-  }
-
-  /** The few signs of a plan that has no numbers, such as 0 and 1; none for anything else. */
-  public static Set<String> marks(List<SheetLine> lines) {
-    List<SheetLine> first = lines.subList(0, Math.min(lines.size(), TELLING_LINES));
-    Set<String> marks = new TreeSet<>();
-    int marked = 0;
-    for (SheetLine line : first) {
-      // The first cell may have the row's name.
-      List<String> cells = line.cells().stream().filter(cell -> !cell.isEmpty()).skip(1).toList();
-      Set<String> signs = new HashSet<>(cells);
-      if (cells.size() >= LEAST_MARKS
-          && signs.size() <= 2
-          && signs.stream().allMatch(sign -> sign.length() == 1)) {
-        marked++;
-        marks.addAll(signs);
-      }
-    }
-    return marked > 2 && 2 * marked > first.size() && marks.size() <= 3 ? marks : Set.of();
+    return isWide && counting > 1 && 4 * counting >= 3 * numbered && !SignPlan.hasNoNumbers(lines);
   }
 
   /** Reads lines that are a plan. */

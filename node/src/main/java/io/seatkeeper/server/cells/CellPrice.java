@@ -30,12 +30,12 @@ public final class CellPrice {
     return PRICE.matcher(cell).matches();
   }
 
-  /** The price at the end of a text such as "Gold €45"; empty for none. "Class 1" has none. */
+  /** The price at the end of a text such as "Gold €45"; empty for none. "Class 12" has none. */
   static String in(String text) {
     Matcher last = LAST.matcher(text);
-    boolean isNamed = text.length() <= LONGEST_NAMED && last.find();
-    String price = isNamed ? last.group(1) : isOne(text) ? text : "";
-    return price.length() > 1 ? price : "";
+    boolean isNamed =
+        text.length() <= LONGEST_NAMED && last.find() && !SeatNames.isNumber(last.group(1));
+    return isNamed ? last.group(1) : isOne(text) && text.length() > 1 ? text : "";
   }
 
   /** The amount in one spelling; a text that is no price in small letters. */

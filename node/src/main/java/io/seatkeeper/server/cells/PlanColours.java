@@ -85,12 +85,14 @@ public final class PlanColours {
       int colour = fills.at(line.number(), column);
       int end = used.contains(colour) ? endOfKey(line, column) : column;
       List<String> texts = cells.subList(column, end);
-      String name = String.join(" ", texts).strip();
-      if (!name.isEmpty()) {
-        meanings.putIfAbsent(colour, new Meaning(name, CellPrice.in(name), true));
+      List<String> said = texts.stream().filter(text -> !text.isEmpty()).toList();
+      if (!said.isEmpty()) {
+        boolean hasPrice = said.size() > 1 && CellPrice.isOne(said.getLast());
+        String name = hasPrice ? said.getFirst() : String.join(" ", said);
+        String price = hasPrice ? said.getLast() : CellPrice.in(name);
+        meanings.putIfAbsent(colour, new Meaning(name, price, true));
         boolean isHeading =
-            Set.of(colour).equals(ofSections.get(line.cell(column)))
-                && CellPrice.in(name).isEmpty();
+            price.isEmpty() && Set.of(colour).equals(ofSections.get(line.cell(column)));
         if (!isHeading) {
           Collections.fill(texts, "");
         }
@@ -133,15 +135,15 @@ public final class PlanColours {
     return HUES.tailMap(Math.floorMod((int) hue, 360), false).firstEntry().getValue();
   }
 
-  /** Two blues are two categories, but two colours that the key calls alike are one. */
+  /** Each colour is a category of its own, though two may both be blue. */
   private void numberNamesakes() {
     Map<String, Integer> counts = new HashMap<>();
     meanings.replaceAll(
         (_, meaning) -> {
           int count = counts.merge(meaning.name(), 1, Integer::sum);
-          return count == 1 || meaning.isInKey()
+          return count == 1
               ? meaning
-              : new Meaning(meaning.name() + " " + count, "", false);
+              : new Meaning(meaning.name() + " " + count, meaning.price(), meaning.isInKey());
         });
   }
 

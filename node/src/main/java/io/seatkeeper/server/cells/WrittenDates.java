@@ -30,6 +30,11 @@ public final class WrittenDates {
       Pattern.compile("(\\d{1,4})([-./]) ?(\\d\\d?)\\2 ?(\\d{1,4})\\.?");
   private static final Pattern PART = Pattern.compile("(\\d{1,4})(?:st|nd|rd|th|er)?|\\p{L}+");
   private static final Map<String, Integer> MONTHS = months();
+
+  /** A date that has lost its format counts the days since this one: 40000 is in 2009. */
+  private static final LocalDate DAY_ZERO = LocalDate.of(1899, 12, 30);
+
+  private static final Pattern SERIAL = Pattern.compile("[4-7]\\d{4}");
   private static final int LONGEST = 60;
 
   private boolean hasDayFirst;
@@ -99,6 +104,9 @@ public final class WrittenDates {
 
   private LocalDate day(String cell) throws NoDateException {
     String text = withoutTime(cell);
+    if (SERIAL.matcher(text).matches()) {
+      return DAY_ZERO.plusDays(Integer.parseInt(text));
+    }
     Matcher numbers = NUMBERS.matcher(text);
     if (!numbers.matches()) {
       return inWords(text, cell);

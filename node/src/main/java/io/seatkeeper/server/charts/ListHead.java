@@ -1,11 +1,11 @@
 package io.seatkeeper.server.charts;
 
-import io.seatkeeper.server.cells.CellPlan;
 import io.seatkeeper.server.cells.ListColumns;
 import io.seatkeeper.server.cells.ListColumns.Column;
 import io.seatkeeper.server.cells.ListGuess;
 import io.seatkeeper.server.cells.PlacePhrase;
 import io.seatkeeper.server.cells.SheetLine;
+import io.seatkeeper.server.cells.SignPlan;
 import io.seatkeeper.server.charts.ListQuestion.Choice;
 import io.seatkeeper.server.charts.ListQuestion.Code;
 import java.util.List;
@@ -84,7 +84,7 @@ record ListHead(int header, ListColumns columns, boolean isChosen) {
         return new ListHead(header, named.with(Column.SEAT, List.of(at)), true);
       }
     }
-    Set<String> marks = CellPlan.marks(lines);
+    Set<String> marks = SignPlan.signs(lines);
     if (!marks.isEmpty()) {
       faults.add(
           "",

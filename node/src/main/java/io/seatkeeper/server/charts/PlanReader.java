@@ -7,12 +7,14 @@ import io.seatkeeper.server.cells.FirstFew;
 import io.seatkeeper.server.cells.ListColumns;
 import io.seatkeeper.server.cells.PlanColours;
 import io.seatkeeper.server.cells.SheetLine;
+import io.seatkeeper.server.cells.SignPlan;
 import io.seatkeeper.server.charts.Drawing.Position;
 import io.seatkeeper.server.charts.Drawing.Seat;
 import io.seatkeeper.server.sheets.LineIntake;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
 
 /** Makes a drawing of a plan in cells: every seat stands where its cell is. */
@@ -22,7 +24,8 @@ final class PlanReader {
   /** Whether lines are a plan. One with headers is wider than they are. */
   static boolean isPlan(List<SheetLine> lines) {
     int header = ListHead.find(lines);
-    return CellPlan.isOne(lines, header < 0 ? 0 : lines.get(header).width() + 2);
+    List<SheetLine> numbered = Objects.requireNonNullElse(SignPlan.numbered(lines), lines);
+    return CellPlan.isOne(numbered, header < 0 ? 0 : lines.get(header).width() + 2);
   }
 
   /**
@@ -39,7 +42,12 @@ final class PlanReader {
       cells += (int) Math.max(0, line.filled() - 2);
       SeatListReader.requirePlaces(cells, line);
     }
-    PlanColours colours = new PlanColours(lines, fills);
+    List<SheetLine> numbered = SignPlan.numbered(lines);
+    if (numbered != null) {
+      faults.note(
+          "The plan has a sign for each seat, and no numbers: seats were counted from the left.");
+    }
+    PlanColours colours = new PlanColours(numbered == null ? lines : numbered, fills);
     colours.meanings().forEach(categories::addColour);
     CellPlan plan = colours.plan();
     List<Place> places = plan.places();

@@ -20,6 +20,9 @@ final class CellText {
   /** Programs write 12 as 12.0 where they have counted with it. */
   private static final Pattern WHOLE = Pattern.compile("^(\\d+)[.,]0$");
 
+  /** Or as 1.20E+01. Larger numbers have lost digits that way. */
+  private static final Pattern SCIENTIFIC = Pattern.compile("\\d[.,]\\d{2,20}[eE]\\+0[0-2]");
+
   /** No spreadsheet takes more characters in a cell. */
   static final int LONGEST_CELL = 32_767;
 
@@ -35,6 +38,9 @@ final class CellText {
     String text = Normalizer.normalize(narrow(seen), Normalizer.Form.NFC);
     text = SPACES.matcher(text).replaceAll(" ").strip();
     text = FORMULA.matcher(text).replaceFirst("$1");
+    if (SCIENTIFIC.matcher(text).matches()) {
+      return new BigDecimal(text.replace(',', '.')).stripTrailingZeros().toPlainString();
+    }
     return WHOLE.matcher(text).replaceFirst("$1");
   }
 

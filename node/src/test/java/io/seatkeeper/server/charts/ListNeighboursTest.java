@@ -129,6 +129,12 @@ class ListNeighboursTest {
     assertThat(Lists.neighbours(imported)).isEqualTo("A 1 2 3");
   }
 
+  @Test
+  void shouldReadNumbersThatAProgramHasWrittenWithAnExponent() {
+    assertThat(Lists.neighbours(Lists.imported("Row,Seat\nA,9.00E+00\nA,1.00E+01\n")))
+        .isEqualTo("A 9 10");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"Row,Seat|A,1-4|B,1-4", "STAGE|A,1,2,3,4|B,1,2,3,4"})
   void shouldStandAsFarApartAsInATheatre(String list) {

@@ -61,9 +61,9 @@ class PlanColoursTest {
           """
           %s : Yellow | Blue | Seats
           %s//,#y,Gold/,#b,Silver : Gold | Silver | Seats
-          %s//#y,Gold,€45/#b,VIP,30 : Gold €45 | VIP 30 | Seats
+          %s//#y,Gold,€45/#b,VIP,30 : Gold | VIP | Seats
           %s//45#y/30#b : 45 | 30 | Seats
-          %s//Gold#y,45/VIP#b,30 : Gold 45 | VIP 30 | Seats
+          %s//Gold#y,45/VIP#b,30 : Gold | VIP | Seats
           ,Gold#y,,Silver#b/,,STAGE#g/%s : Gold | Silver | Seats
           A,1#y,2#y,3#y,4#y,,#y,45/B,1#b,2#b,3#b,4,,#b,30 : 45 | 30 | Seats
           A#y,1#y,2#y,3#y,4#y/B#b,1#b,2#b,3#b,4#n : Yellow | Blue | Blue 2
@@ -79,10 +79,10 @@ class PlanColoursTest {
 
   @Test
   void shouldKeepTheColoursAndPricesOfTheKey() throws IOException {
-    Imported imported = imported(ROWS + "//#y,Class 1,€45/#b,Class 2");
+    Imported imported = imported(ROWS + "//#y,Class 1,45/#b,Class 2 (€30)");
 
     assertThat(imported.venue().categories().getFirst().color()).isEqualTo("#ffc000");
-    assertThat(imported.prices()).isEqualTo(Map.of("Class 1 €45", "€45"));
+    assertThat(imported.prices()).isEqualTo(Map.of("Class 1", "45", "Class 2 (€30)", "€30"));
   }
 
   @Test

@@ -29,6 +29,7 @@ class PlanInCellsTest {
           1,2,3,4/5,6,7,8 : 1 1 2 3 4 | 2 5 6 7 8
           ,1,2,3,4/A,1,2,3,4/B,1,2,3,4 : A 1 2 3 4 | B 1 2 3 4
           A,1,,2,,3,,,,4/B,1,,2,,3,,4 : A 1 2 3 | A 4 | B 1 2 3 4
+          1,x,x,x,,x,x,x,1/2,x,x,x,x,x,x,,2/3,x,x,x,x,x,,,3 : 1 1 2 3 | 1 4 5 6 | 2 1 2 3 4 5 6 | 3 1 2 3 4 5
           Stalls/A,1,2,3,4/Circle/A,1,2,3,4 : Stalls-A 1 2 3 4 | Circle-A 1 2 3 4
           Stalls,A,1,2,3,4/,B,1,2,3/Circle,A,1,2,3 : Stalls-A 1 2 3 4 | Stalls-B 1 2 3 | Circle-A 1 2 3
           ,Left,,,,Right/A,1,2,3,,1,2/B,1,2,3,,1,2 : Left-A 1 2 3 | Left-B 1 2 3 | Right-A 1 2 | Right-B 1 2

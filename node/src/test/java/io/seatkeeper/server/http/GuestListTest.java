@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,7 +32,7 @@ class GuestListTest {
   private static TestServer server;
 
   private final String event = "show" + EVENTS.incrementAndGet();
-  private final TestShop shop = TestShop.open(server, event);
+  private TestShop shop;
 
   @BeforeAll
   static void start() {
@@ -39,6 +40,11 @@ class GuestListTest {
     server =
         TestServer.start(
             TestServer.config(directory).withMail(post.settings("https://tickets.example")));
+  }
+
+  @BeforeEach
+  void openTheShow() {
+    shop = TestShop.open(server, event);
   }
 
   @AfterAll

@@ -34,7 +34,7 @@ class OwnCodesTest {
   @TempDir static Path directory;
   @AutoClose private static TestServer server;
 
-  private final TestShop shop = TestShop.open(server, "show-" + EVENTS.incrementAndGet());
+  private TestShop shop;
 
   @BeforeAll
   static void start() {
@@ -43,6 +43,7 @@ class OwnCodesTest {
 
   @BeforeEach
   void makeTheList() {
+    shop = TestShop.open(server, "show-" + EVENTS.incrementAndGet());
     sound(put(LIST, "{'name':'Members','codes':0,'terms':{'percent':10}}"));
   }
 
@@ -116,6 +117,7 @@ class OwnCodesTest {
           """
           2031-03-02 ; 2031-03-02T23:00:00Z
           2031-03-02 00:00:00 ; 2031-03-02T23:00:00Z
+          47909 ; 2031-03-02T23:00:00Z
           2.3.31 ; 2031-03-02T23:00:00Z
           31/07/2031 ; 2031-07-31T22:00:00Z
           7/31/2031 6:30 PM ; 2031-07-31T16:30:00Z
@@ -167,11 +169,11 @@ class OwnCodesTest {
   @Test
   void shouldSayWhatItLeavesOut() {
     Response brought =
-        sound(bring("Our members|Code,Name,Town|M-1001,A member,Here|M-1001,,|,No code,"));
+        sound(bring("Our members|Code,Name,Town|M-1001,A member,Here|M-1001,,|,No code,|Total,2,"));
 
     assertThat(brought.list("notes"))
         .containsExactly(
-            "Left out, because no code is in them: line 5.",
+            "Left out, because no code is in them: line 5, line 6.",
             "These codes stand twice, and count once: M-1001 (line 4).",
             "These columns were not read: Town.");
   }

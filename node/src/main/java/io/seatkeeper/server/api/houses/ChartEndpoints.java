@@ -260,8 +260,10 @@ public final class ChartEndpoints {
           Problem.of(
                   ProblemCode.CHART_FAULTY,
                   "The drawing cannot be sold from: it has "
-                      + faults.size()
-                      + " faults, each listed with its place. Correct them and send it again.")
+                      + (faults.size() == 1
+                          ? "a fault, listed with its place. Correct it"
+                          : faults.size() + " faults, each listed with its place. Correct them")
+                      + " and send it again.")
               .with(listed)
               .asking(question)
               .thrown();

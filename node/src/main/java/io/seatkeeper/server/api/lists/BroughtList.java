@@ -39,6 +39,9 @@ final class BroughtList {
   /** A title and some remarks may stand above the headers. */
   private static final int HEADERS_WITHIN = 30;
 
+  /** Chats put it around a table. */
+  private static final String FENCE = "```";
+
   private static final int MOST_UNREAD = 30;
 
   private static final Set<String> NOTHING_THERE = Set.of("nan", "n/a", "null", "none", "-");
@@ -60,7 +63,8 @@ final class BroughtList {
     lines =
         sheet.stream()
             .skip(header + 1L)
-            .filter(line -> !line.cells().equals(headers.cells()))
+            .filter(
+                line -> !line.cells().equals(headers.cells()) && !line.cell(0).startsWith(FENCE))
             .toList();
     columns.putAll(columnsOf(headers, form));
   }
@@ -87,6 +91,9 @@ final class BroughtList {
               "Send the list as .xlsx, .ods or CSV, with the header Content-Type: text/csv.")
           .about("Content-Type")
           .thrown();
+    }
+    if (exchange.body().isEmpty()) {
+      throw Problem.of(ProblemCode.BODY_EMPTY, "The file is empty. Send the list.").thrown();
     }
     try {
       byte[] bytes = TableFile.bytes(exchange.body().open());

@@ -73,8 +73,8 @@ final class GuestReader {
   private static final Set<String> PAID =
       Set.of(
           ("paid sold booked confirmed complete completed valid active ok attending checkedin"
-               + " bezahlt verkauft gebucht bestatigt paye payee vendu confirme pagado vendido"
-               + " confirmado pagato venduto confermato")
+                  + " bezahlt verkauft gebucht bestatigt paye payee vendu confirme pagado vendido"
+                  + " confirmado pagato venduto confermato")
               .split(" ", -1));
 
   private static final int LONGEST_NAME = 200;
@@ -118,6 +118,10 @@ final class GuestReader {
               + " Mail, Section, Row and Seat above them.",
           null);
     }
+    if (list.lines().isEmpty()) {
+      throw ListFindings.refusal(
+          "", Fault.Code.MISSING_FIELD, "The list has nothing below its headers.", null);
+    }
     linesOf(show).forEach(this::take);
     gone.note(findings::note, "Left out, because they were cancelled");
     empty.note(findings::note, "Left out, because neither a person nor a place is in them");
@@ -143,7 +147,7 @@ final class GuestReader {
       last = named.isEmpty() ? last : named;
       shows.computeIfAbsent(last, _ -> new ArrayList<>()).add(line);
     }
-    if (shows.size() < 2 && (show.isEmpty() || shows.isEmpty() || shows.containsKey(""))) {
+    if (shows.size() < 2 && (show.isEmpty() || shows.containsKey(""))) {
       return list.lines();
     }
     List<SheetLine> its = show.isEmpty() ? null : shows.get(show);
@@ -208,6 +212,10 @@ final class GuestReader {
           "A name has %d characters at most, and an order's number %d."
               .formatted(LONGEST_NAME, Limits.SHOP_REFERENCE_CHARACTERS));
     }
+    String spoiled = SpoiledCell.told(name, "name", false);
+    if (spoiled != null) {
+      fault(line, name, Fault.Code.BAD_VALUE, spoiled);
+    }
     String who = reference.isEmpty() ? TypedText.fold(name + "\n" + mail) : "\n\n" + reference;
     Party party =
         parties.computeIfAbsent(
@@ -250,7 +258,7 @@ final class GuestReader {
           named.isBlank()
               ? "This line names no place. Write a seat or a standing area."
               : "The hall has no such place, or several. Write section, row and seat as the hall"
-                    + " has them, such as "
+                  + " has them, such as "
                   + venue.drawn(0).label()
                   + ".";
       fault(line, named.strip(), Fault.Code.PLACE_UNKNOWN, spoiled == null ? unknown : spoiled);

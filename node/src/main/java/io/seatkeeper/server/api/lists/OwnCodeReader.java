@@ -105,7 +105,7 @@ final class OwnCodeReader {
               ? line.cell(line.width() - 1)
               : list.cell(line, list.has(CODE) ? CODE : MEMBER);
       String fault = code.isEmpty() ? null : faultOf(code, elsewhere);
-      if (code.isEmpty()) {
+      if (code.isEmpty() || line.isTotal()) {
         without.add(() -> "line " + line.number());
       } else if (fault != null) {
         findings.fault(line.number(), code, Fault.Code.BAD_VALUE, fault);
@@ -168,7 +168,7 @@ final class OwnCodeReader {
     }
     if (SHORTENED.matcher(code).matches()) {
       return "The spreadsheet has shortened this number. Format the column as text, and write it"
-                 + " again.";
+          + " again.";
     }
     if (code.length() > SaleRequests.CODE
         || KeptCodes.plain(code).length() < SaleRequests.LEAST_CODE) {
@@ -210,7 +210,7 @@ final class OwnCodeReader {
           (before.code().equals(code)
                   ? "Line %d has %s too, with other uses or dates. Keep one of them."
                   : "Line %d has %s, which is the same without capitals, blanks and dashes. Add a"
-                        + " letter or zeros to one of them.")
+                      + " letter or zeros to one of them.")
               .formatted(firstLines.get(plain), before.code()));
     }
   }
