@@ -44,6 +44,8 @@ public final class ListColumns {
   /** By column, where it stands; a section may have its name in several columns. */
   private final Map<Column, List<Integer>> columns;
 
+  private final List<Column> all;
+
   /** What a column can have. */
   public enum Column {
     SECTION(
@@ -110,6 +112,7 @@ public final class ListColumns {
 
   private ListColumns(Map<Column, List<Integer>> columns) {
     this.columns = columns;
+    this.all = List.copyOf(columns.keySet());
   }
 
   /** The columns that a line names; null when it is no header of a seat list. */
@@ -196,7 +199,8 @@ public final class ListColumns {
 
   /** Where a column stands first; -1 for nowhere. */
   public int at(Column column) {
-    return columns.getOrDefault(column, List.of(-1)).getFirst();
+    List<Integer> at = columns.get(column);
+    return at == null ? -1 : at.getFirst();
   }
 
   /** What a line has there; empty for nothing. */
@@ -213,20 +217,19 @@ public final class ListColumns {
             .collect(Collectors.joining(" "));
   }
 
-  /** Gives a line the text of the one above where it has none. */
-  public void inherit(List<String> cells, SheetLine above, Column column) {
+  /** A line with the text of the one above where it has none; most are not copied for that. */
+  public SheetLine inherit(SheetLine line, SheetLine above, Column column) {
+    SheetLine whole = line;
     for (int at : columns.getOrDefault(column, List.of())) {
-      while (cells.size() <= at) {
-        cells.add("");
-      }
-      if (cells.get(at).isEmpty()) {
-        cells.set(at, above.cell(at));
+      if (line.cell(at).isEmpty() && !above.cell(at).isEmpty()) {
+        whole = whole.with(at, above.cell(at));
       }
     }
+    return whole;
   }
 
   public List<Column> all() {
-    return List.copyOf(columns.keySet());
+    return all;
   }
 
   /** What each column has, in the words of the option {@code columns}. */
@@ -255,9 +258,9 @@ public final class ListColumns {
           }
         });
     if (column != null) {
-      Set<Integer> all = new TreeSet<>(changed.getOrDefault(column, List.of()));
-      all.addAll(places);
-      changed.put(column, List.copyOf(all));
+      Set<Integer> its = new TreeSet<>(changed.getOrDefault(column, List.of()));
+      its.addAll(places);
+      changed.put(column, List.copyOf(its));
     }
     return new ListColumns(changed);
   }

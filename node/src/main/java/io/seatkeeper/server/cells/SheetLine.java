@@ -1,5 +1,7 @@
 package io.seatkeeper.server.cells;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -14,6 +16,7 @@ public record SheetLine(int number, List<String> cells) {
   private static final Set<String> TOTALS =
       Set.of("total", "totals", "sum", "summe", "gesamt", "somme", "totale", "suma", "totaux");
 
+  private static final String FIRST_LETTERS = "GSTgst";
   private static final int LONGEST_TOTAL = 8;
 
   public SheetLine {
@@ -23,6 +26,14 @@ public record SheetLine(int number, List<String> cells) {
   /** What stands in a column; empty for nothing, and for a column below 0. */
   public String cell(int column) {
     return column < 0 || column >= cells.size() ? "" : cells.get(column);
+  }
+
+  /** The same with a text in a column. */
+  public SheetLine with(int column, String text) {
+    List<String> changed = new ArrayList<>(cells);
+    changed.addAll(Collections.nCopies(Math.max(0, column + 1 - cells.size()), ""));
+    changed.set(column, text);
+    return new SheetLine(number, changed);
   }
 
   public boolean isEmpty() {
@@ -42,7 +53,7 @@ public record SheetLine(int number, List<String> cells) {
   public boolean isTotal() {
     for (String cell : cells) {
       if (!cell.isEmpty()) {
-        return Character.isLetter(cell.charAt(0))
+        return FIRST_LETTERS.indexOf(cell.charAt(0)) >= 0
             && cell.length() <= LONGEST_TOTAL
             && TOTALS.contains(cell.toLowerCase(Locale.ROOT).replace(":", ""));
       }

@@ -11,7 +11,6 @@ import io.seatkeeper.server.charts.Drawing.Position;
 import io.seatkeeper.server.charts.Drawing.Seat;
 import io.seatkeeper.server.charts.Drawing.Shape;
 import io.seatkeeper.server.sheets.LineIntake;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -139,9 +138,7 @@ final class SeatListReader {
       lastRow.aisle();
       return above;
     }
-    if (!NAMED.matcher(seat + capacity).find()
-        || NOTHING_THERE.contains(seat.toLowerCase(Locale.ROOT))
-        || line.isTotal()) {
+    if (namesNothing(seat, capacity) || line.isTotal()) {
       if (names.take(line, columns)) {
         return NOTHING;
       }
@@ -149,18 +146,12 @@ final class SeatListReader {
       return above;
     }
     notes.look(line);
-    List<String> cells = new ArrayList<>(line.cells());
-    columns.inherit(cells, above, Column.SECTION);
-    if (columns
-        .cell(above, Column.SECTION)
-        .equals(columns.cell(new SheetLine(line.number(), cells), Column.SECTION))) {
-      if (!seat.isEmpty()) {
-        columns.inherit(cells, above, Column.ROW);
-      }
-      columns.inherit(cells, above, Column.CATEGORY);
-      columns.inherit(cells, above, Column.PRICE);
+    SheetLine whole = columns.inherit(line, above, Column.SECTION);
+    if (columns.cell(above, Column.SECTION).equals(columns.cell(whole, Column.SECTION))) {
+      whole = seat.isEmpty() ? whole : columns.inherit(whole, above, Column.ROW);
+      whole = columns.inherit(whole, above, Column.CATEGORY);
+      whole = columns.inherit(whole, above, Column.PRICE);
     }
-    SheetLine whole = new SheetLine(line.number(), cells);
     if (isSpoiled(columns, whole)) {
       return whole;
     }
@@ -171,6 +162,12 @@ final class SeatListReader {
       seats(columns, whole, seat);
     }
     return whole;
+  }
+
+  private static boolean namesNothing(String seat, String capacity) {
+    return !SeatNames.isNumber(seat)
+        && (!NAMED.matcher(seat + capacity).find()
+            || NOTHING_THERE.contains(seat.toLowerCase(Locale.ROOT)));
   }
 
   /**

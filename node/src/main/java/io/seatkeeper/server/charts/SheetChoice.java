@@ -8,7 +8,6 @@ import io.seatkeeper.server.charts.ListQuestion.Code;
 import io.seatkeeper.server.sheets.LineIntake;
 import io.seatkeeper.server.sheets.NamedSheet;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 
@@ -107,16 +106,9 @@ final class SheetChoice {
       for (int at = Math.max(0, header); at < sheet.lines().size(); at++) {
         SheetLine line = sheet.lines().get(at);
         intake.count(line.number(), isSection ? width + 1 : line.width());
-        all.add(isSection ? with(line, width, at == header ? "Section" : sheet.name()) : line);
+        all.add(isSection ? line.with(width, at == header ? "Section" : sheet.name()) : line);
       }
     }
     return all;
-  }
-
-  private static SheetLine with(SheetLine line, int at, String name) {
-    List<String> cells = new ArrayList<>(line.cells());
-    cells.addAll(Collections.nCopies(Math.max(0, at + 1 - cells.size()), ""));
-    cells.set(at, name);
-    return new SheetLine(line.number(), cells);
   }
 }
