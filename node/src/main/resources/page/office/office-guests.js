@@ -1,6 +1,7 @@
 // @ts-check
 import { css, html, nothing } from 'lit';
 import './office-list-file.js';
+import { language } from './language.js';
 import { eventPath } from './office-desk.js';
 import { OfficePart } from './office-part.js';
 import { office } from './office-style.js';
@@ -43,7 +44,7 @@ export class OfficeGuests extends OfficePart {
   book() {
     return this.attempt(async () => {
       try {
-        const booked = await this.list.send({ mails: String(this.mails) });
+        const booked = await this.list.send({ mails: String(this.mails), language });
         await this.list.take(null);
         this.booked = booked;
       } catch (error) {

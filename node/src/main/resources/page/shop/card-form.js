@@ -1,4 +1,5 @@
 // @ts-check
+import { dropBankWords } from './later-cards.js';
 import { language } from './language.js';
 import { Refusal } from './shop-desk.js';
 import { textsOf } from './texts.js';
@@ -15,13 +16,9 @@ import { textsOf } from './texts.js';
 
 const text = textsOf('shop');
 const LOAD_MILLIS = 15_000;
-/** With less time left no payment begins: a little more than the node wants, which gets the card later. */
-const LEAST_MILLIS = 12_000;
 /** Stripe counts two decimals where ISO 4217 has none, and the other way round. */
 const WITH_DECIMALS = new Set(['ISK', 'UGX']);
 const WHOLE = new Set(['MGA']);
-/** What the bank's page adds to the address when it sends the buyer back; nobody may believe it. */
-const RETURNED = ['payment_intent', 'payment_intent_client_secret', 'redirect_status'];
 
 /** Takes a card by the provider's own form: neither this page nor the node sees it. */
 export class CardForm {
@@ -35,14 +32,11 @@ export class CardForm {
     this.key = key;
     this.script = script;
     this.order = '';
-    this.leastMillis = LEAST_MILLIS;
     /** @type {Promise<Stripe> | null} */
     this.loading = null;
     /** @type {Elements | null} */
     this.elements = null;
-    const address = new URL(location.href);
-    RETURNED.forEach((name) => address.searchParams.delete(name));
-    history.replaceState(history.state, '', address);
+    dropBankWords();
   }
 
   /** @returns {Promise<Stripe>} */

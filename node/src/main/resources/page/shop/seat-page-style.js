@@ -145,37 +145,15 @@ export const style = [placesStyle, css`
   .lines li { display: flex; justify-content: space-between; gap: 12px; }
   .lines small { display: block; color: var(--muted); font-size: 12.5px; }
   .lines em { font-style: normal; font-variant-numeric: tabular-nums; }
-  .pay { display: grid; gap: 10px; margin-bottom: 16px; }
   .pay label, .code label { font-size: 13px; color: var(--muted); }
-  .pay input { height: 44px; font-size: 16px; letter-spacing: .04em; font-variant-numeric: tabular-nums; }
   .ways { display: grid; gap: 8px; margin: 0; padding: 0; border: 0; }
   .ways legend { padding: 0 0 8px; font-size: 13px; color: var(--muted); }
-  .pay .ways label { display: flex; gap: 10px; align-items: center; min-height: 44px; padding: 0 14px; border-radius: 10px; font-size: 15px;
-    color: var(--text); box-shadow: inset 0 0 0 1px var(--line); cursor: pointer; }
-  .pay .ways label:has(:checked) { box-shadow: inset 0 0 0 2px var(--accent); }
-  .pay .ways input { width: 18px; height: 18px; margin: 0; accent-color: var(--accent); }
-  .pay details { font-size: 12.5px; color: var(--muted); }
-  .pay summary { cursor: pointer; }
-  .pay ul { margin: 8px 0 0; padding: 0; list-style: none; display: grid; gap: 3px; }
-  .pay code { font: 12px ui-monospace, monospace; color: var(--text); }
   .more { display: flex; gap: 12px; align-items: center; justify-content: space-between; margin: 0 0 14px; padding: 10px 10px 10px 14px;
     border-radius: 11px; background: var(--raised); box-shadow: inset 3px 0 0 var(--warn); }
   .more p { margin: 0; font-size: 13.5px; }
   .declined { margin: 0 0 14px; padding: 10px 14px; border-radius: 11px; background: var(--raised); box-shadow: inset 3px 0 0 var(--warn);
     font-size: 13.5px; }
   .more .other { flex: none; white-space: nowrap; background: var(--panel); }
-  .ended { padding: 14px 18px; border-radius: 14px; background: var(--raised); box-shadow: inset 3px 0 0 var(--warn); }
-  .ended b { color: var(--warn); font-weight: 640; }
-  .ended p { margin: 5px 0 0; font-size: 14px; }
-  :is(.ended, .bought) a { color: var(--text); }
-  .bought { margin: 8px 0 0; color: var(--muted); font-size: 14px; }
-  .ticket { padding: 20px 22px 18px; border-radius: 16px; background: var(--raised); box-shadow: inset 0 4px 0 var(--good), 0 0 0 1px var(--line); }
-  .ticket + .ticket { margin-top: 14px; }
-  .ticket .done { margin: 0; color: var(--good); font-weight: 650; }
-  .ticket .due { color: var(--warn); }
-  .ticket h2 { margin: 2px 0 16px; font-size: 23px; line-height: 1.2; font-weight: 680; letter-spacing: -.015em; text-transform: none; color: var(--text);
-    text-wrap: balance; }
-  .ticket > p:not(.done) { margin: 14px 0 0; color: var(--muted); font-size: 14px; }
   .doors { position: absolute; left: 50%; top: 50%; transform: translate(-50%, -50%); width: min(430px, calc(100% - 32px)); padding: 26px 30px;
     border-radius: 18px; background: var(--tip); box-shadow: var(--shadow), 0 0 0 1px var(--line); text-align: center; }
   .doors p { margin: 0; color: var(--muted); font-size: 13.5px; text-wrap: balance; }

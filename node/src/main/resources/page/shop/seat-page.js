@@ -1,6 +1,6 @@
 // @ts-check
 import { LitElement, html, nothing } from 'lit';
-import { CardForm } from './card-form.js';
+import { laterCards } from './later-cards.js';
 import { LaterModule } from './later-module.js';
 import { namesOf } from './map-words.js';
 import { renderAside } from './page-aside.js';
@@ -81,7 +81,7 @@ export class SeatPage extends LitElement {
     this.listing = false;
     this.search = new SeatSearch(this);
     this.focused = new PageFocus(this);
-    this.rest = new LaterModule('page-rest.js', () => rest.parts !== null, () => this.requestUpdate());
+    this.rest = new LaterModule('page-rest.js', () => rest.parts !== null, () => this.takeRest());
     /** @type {{text: string, tone: string} | null} */
     this.said = null;
     this.heard = { polite: '', urgent: '' };
@@ -99,7 +99,7 @@ export class SeatPage extends LitElement {
     this.rivals = 0;
     /** There is one before anything is shown. */
     this.shop = /** @type {Shop} */ (/** @type {unknown} */ (null));
-    /** @type {CardForm | null} */
+    /** @type {ReturnType<typeof laterCards> | null} */
     this.cards = null;
     /** What the panel showed last. */
     this.shown = '';
@@ -117,7 +117,7 @@ export class SeatPage extends LitElement {
     takeEntry(this.event, 'guest');
     const told = new URLSearchParams(location.hash.slice(1));
     this.rivals = Math.min(1_000_000, Number.parseInt(told.get('fans') ?? '', 10) || 0);
-    this.cards = this.cardScript ? new CardForm(this, this.cardKey, this.cardScript) : null;
+    this.cards = this.cardScript ? laterCards(() => this.cardForm()) : null;
     this.shop = this.openShop(told);
     this.clock = setInterval(() => this.beat(), 1000);
     this.recount = this.rivals > 0 ? setInterval(() => this.shop.terms.recount(), RECOUNT_MILLIS) : 0;
@@ -175,6 +175,20 @@ export class SeatPage extends LitElement {
     if (paying && order && order.total > 0 && ways.offered && ways.card) {
       this.cards?.show(order).catch((error) => this.say(error.message, 'warn'));
     }
+  }
+
+  takeRest() {
+    const sheet = rest.parts?.restStyle.styleSheet;
+    if (sheet) {
+      this.shadowRoot?.adoptedStyleSheets.push(sheet);
+    }
+    this.requestUpdate();
+  }
+
+  async cardForm() {
+    await this.rest.load();
+    const { CardForm } = /** @type {NonNullable<typeof rest.parts>} */ (rest.parts);
+    return new CardForm(this, this.cardKey, this.cardScript);
   }
 
   /** What page-rest.js brings; null while that is on its way. */

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,8 +43,14 @@ class BroughtListsTest {
     house = new RunningHouse(folder.resolve("house"), Mode.TEST);
   }
 
+  @BeforeEach
+  void arrive() {
+    clerk = new BoxOfficeClerk(browser, Look.LIGHT, house);
+  }
+
   private void enter(Look look, String event, String tab) throws IOException {
     house.putOnSale(event, "Hamlet", Files.readAllBytes(Path.of("../examples/playhouse.json")), "");
+    clerk.close();
     clerk = new BoxOfficeClerk(browser, look, house).logIn().go("event/" + event + "/" + tab);
   }
 
@@ -59,17 +66,19 @@ class BroughtListsTest {
   void shouldBookAListOnceItsFaultIsCorrected(boolean onAPhone) throws IOException {
     String event = "guests-" + onAPhone;
     String season =
-        "Event,Name,Section,Row,Seat,Barcode\n"
-            + "Faust,One,Stalls,A,1,7\n"
-            + "Hamlet,A guest,Stalls,A,%s,8\n";
+        """
+        Event,Name,Section,Row,Seat,Barcode
+        Faust,One,Stalls,A,1,7
+        Hamlet,A guest,Stalls,A,%s,8
+        """;
     enter(onAPhone ? Look.PHONE : Look.LIGHT, event, "orders");
     clerk.click("#guests");
 
-    choose(season.formatted("999"));
+    choose(season.replace("%s", "999"));
     clerk.find("#show").selectOption("Hamlet");
     clerk.awaitText("The hall has no such place");
     clerk.show("a guest list with a fault");
-    choose(season.formatted("1-2"));
+    choose(season.replace("%s", "1-2"));
     clerk.find("#show").selectOption("Hamlet");
     clerk.awaitText("1 new order, 2 places.");
     clerk.show("a guest list that is checked");
@@ -90,7 +99,7 @@ class BroughtListsTest {
     house.put(
         "/v1/events/members/prices",
         "{\"currency\":\"EUR\",\"feePerTicket\":0,\"feePerOrder\":0,\"ticketTypes\":[{\"key\":\"adult\",\"name\":\"Adult\"}],\"prices\":[{\"category\":\"stalls\",\"ticketType\":\"adult\",\"amount\":4000}]}");
-    clerk = new BoxOfficeClerk(browser, Look.DARK, house).logIn().go("event/members/codes");
+    clerk.logIn().go("event/members/codes");
 
     clerk.click("#own");
     clerk.fill("#name", "Members");
@@ -114,7 +123,7 @@ class BroughtListsTest {
 
   @Test
   void shouldOfferThePricesOfASeatList() {
-    clerk = new BoxOfficeClerk(browser, Look.LIGHT, house).logIn().go("new");
+    clerk.logIn().go("new");
 
     clerk.upload("priced.csv", HALL.getBytes(UTF_8));
 
@@ -124,7 +133,7 @@ class BroughtListsTest {
 
   @Test
   void shouldOpenTheDrawingTableWithAPlanInCells() {
-    clerk = new BoxOfficeClerk(browser, Look.LIGHT, house).logIn().go("new");
+    clerk.logIn().go("new");
 
     clerk.upload("cells.csv", ",,STAGE\nA,1,2,,3,4\nB,1,2,3,4,5\n".getBytes(UTF_8));
     clerk.awaitText("The sheet was read as a plan");
@@ -144,7 +153,7 @@ class BroughtListsTest {
 
   @Test
   void shouldLayAnSvgBelowTheFloor() {
-    clerk = new BoxOfficeClerk(browser, Look.DARK, house).logIn().go("new");
+    clerk.logIn().go("new");
 
     clerk.upload("old hall.svg", SVG.getBytes(UTF_8));
 

@@ -97,7 +97,7 @@ class GuestListTest {
     assertThat(order.json()).doesNotContainKeys("code", "saved");
     assertThat(server.get(shop.path("/orders.csv")).body())
         .contains("Stalls-A-1")
-        .doesNotContain("65.00", "130.00", " list");
+        .doesNotContain("65.00", "130.00");
   }
 
   @Test
@@ -112,6 +112,14 @@ class GuestListTest {
 
     Until.holds("all have tickets", () -> mailed().size() >= 3);
     assertThat(mailed()).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void shouldKeepTheLanguageOfALineOrElseThatOfTheList() {
+    sound(bring("?language=de", "Name,Seat,Language|One,A1,Français|Two,A2,"));
+
+    assertThat(server.get(pathOf("Stalls-A-1") + "/buyer").json("language")).isEqualTo("fr");
+    assertThat(server.get(pathOf("Stalls-A-2") + "/buyer").json("language")).isEqualTo("de");
   }
 
   @Test

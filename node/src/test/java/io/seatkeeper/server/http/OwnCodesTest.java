@@ -254,6 +254,34 @@ class OwnCodesTest {
   }
 
   @Test
+  void shouldComeBackWithADeletedEvent() {
+    sound(bring("Code,Name|M-1001,A member"));
+    sound(server.delete(shop.path("")));
+
+    sound(
+        server.send(
+            "PUT",
+            shop.path("").replace("/events/", "/deleted-events/"),
+            server.secretKey(),
+            "{\"deleted\":false}",
+            Map.of()));
+
+    assertThat(tried("M-1001")).isEqualTo("valid");
+    assertThat(table()).contains("A member");
+  }
+
+  @Test
+  void shouldTakeTheLongestKeysOfAnEventAndAList() {
+    shop = TestShop.open(server, "e".repeat(64));
+    String list = "/code-lists/" + "L".repeat(64);
+    sound(put(list, "{'name':'Members','codes':0,'terms':{'percent':10}}"));
+
+    sound(BroughtLists.send(shop, "PUT", list + "/codes", "Code\nM-1001".getBytes(UTF_8)));
+
+    assertThat(tried("M-1001")).isEqualTo("valid");
+  }
+
+  @Test
   void shouldOnlyCheckWhenAsked() {
     Response checked =
         BroughtLists.send(

@@ -24,6 +24,7 @@ import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.sheets.TableFile;
 import java.util.ArrayList;
@@ -45,6 +46,7 @@ import java.util.stream.Stream;
  */
 final class GuestEndpoint {
   private static final String MAILS = "mails";
+  private static final String LANGUAGE = "language";
 
   /** So many orders are on their way at once: the log takes them in one entry. */
   private static final int AT_ONCE = 256;
@@ -67,6 +69,7 @@ final class GuestEndpoint {
         .taking(
             BroughtList.CHECK,
             MAILS,
+            LANGUAGE,
             GuestReader.WHICH_SHOW,
             BroughtList.SHEET,
             BroughtList.ENCODING);
@@ -120,7 +123,7 @@ final class GuestEndpoint {
       Exchange exchange, KnownEvent event, EventSettings settings, ListFindings findings) {
     BroughtList list = BroughtList.of(exchange, GuestReader.FORM, findings);
     List<Party> parties =
-        new GuestReader(list, event, findings)
+        new GuestReader(list, event, language(exchange), findings)
             .read(ListQuery.given(exchange, GuestReader.WHICH_SHOW));
     int most = Math.min(Limits.OBJECTS_PER_COMMAND, settings.objectsPerToken());
     List<Listed> all = new ArrayList<>();
@@ -143,6 +146,17 @@ final class GuestEndpoint {
         findings::note,
         "An order of this event is for " + most + " people at most, so these get several");
     return all;
+  }
+
+  private static String language(Exchange exchange) {
+    String said = ListQuery.given(exchange, LANGUAGE);
+    String language = GuestReader.languageIn(said);
+    if (language.isEmpty() && !said.isEmpty()) {
+      throw Problem.of(ProblemCode.QUERY_INVALID, "Say en, de, fr, es or it.")
+          .about(LANGUAGE)
+          .thrown();
+    }
+    return language;
   }
 
   /** Looks at a place, and counts it among those that the list wants. */

@@ -82,6 +82,7 @@ final class GuestReader {
 
   private final BroughtList list;
   private final ListFindings findings;
+  private final String usualLanguage;
   private final Venue venue;
   private final Prices prices;
   private final NamedPlaces places;
@@ -95,7 +96,8 @@ final class GuestReader {
   private final Set<String> strangeTypes = new LinkedHashSet<>();
   private @Nullable Party above;
 
-  GuestReader(BroughtList list, KnownEvent event, ListFindings findings) {
+  GuestReader(BroughtList list, KnownEvent event, String usualLanguage, ListFindings findings) {
+    this.usualLanguage = usualLanguage;
     this.list = list;
     this.findings = findings;
     this.venue = event.venue();
@@ -229,20 +231,29 @@ final class GuestReader {
     return party;
   }
 
-  /** As in {@code de}, {@code de-CH}, Deutsch or German; empty for any other. */
   private String language(SheetLine line) {
-    String said = list.cell(line, LANGUAGE).toLowerCase(Locale.ROOT);
-    return Stream.of("en", "de", "fr", "es", "it")
-        .map(Locale::of)
-        .filter(
-            each ->
-                said.split("[-_]", 2)[0].equals(each.getLanguage())
-                    || (!said.isEmpty()
-                        && (said.equalsIgnoreCase(each.getDisplayLanguage(each))
-                            || said.equalsIgnoreCase(each.getDisplayLanguage(Locale.ENGLISH)))))
-        .map(Locale::getLanguage)
-        .findFirst()
-        .orElse("");
+    String its = languageIn(list.cell(line, LANGUAGE));
+    return its.isEmpty() ? usualLanguage : its;
+  }
+
+  /**
+   * As in {@code de}, {@code de-CH}, Deutsch or German; empty for one in which no mail is written.
+   */
+  static String languageIn(String text) {
+    return text.isEmpty()
+        ? ""
+        : Stream.of("en", "de", "fr", "es", "it")
+            .map(Locale::of)
+            .filter(
+                each ->
+                    Stream.of(
+                            each.getLanguage(),
+                            each.getDisplayLanguage(each),
+                            each.getDisplayLanguage(Locale.ENGLISH))
+                        .anyMatch(text.split("[-_]", 2)[0]::equalsIgnoreCase))
+            .map(Locale::getLanguage)
+            .findFirst()
+            .orElse("");
   }
 
   private void addPlaces(SheetLine line, Party party) {

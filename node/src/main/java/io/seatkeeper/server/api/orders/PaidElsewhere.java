@@ -9,8 +9,8 @@ import java.util.List;
  * money is counted twice and none is returned that never came.
  */
 public final class PaidElsewhere {
-  /** No organiser's code has this name: theirs do not begin with a blank. */
-  public static final OrderCode CODE = new OrderCode(" list", 0, 100, 0, List.of());
+  /** No organiser's code has so short a name. */
+  public static final OrderCode CODE = new OrderCode("-", 0, 100, 0, List.of());
 
   private PaidElsewhere() {}
 
