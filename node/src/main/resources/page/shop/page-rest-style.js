@@ -1,8 +1,14 @@
 // @ts-check
 import { css } from 'lit';
+import { placesStyle } from './places-style.js';
 
 /** How the payment and the tickets look. It comes with them, after the page's own style. */
 export const restStyle = css`
+  ${placesStyle}
+  .lines { display: grid; gap: 6px; margin: 0 0 12px; padding: 0; list-style: none; font-size: 14px; }
+  .lines li { display: flex; justify-content: space-between; gap: 12px; }
+  .lines small { display: block; color: var(--muted); font-size: 12.5px; }
+  .lines em { font-style: normal; font-variant-numeric: tabular-nums; }
   .pay { display: grid; gap: 10px; margin-bottom: 16px; }
   .pay input { height: 44px; font-size: 16px; letter-spacing: .04em; font-variant-numeric: tabular-nums; }
   .pay .ways label { display: flex; gap: 10px; align-items: center; min-height: 44px; padding: 0 14px; border-radius: 10px; font-size: 15px;

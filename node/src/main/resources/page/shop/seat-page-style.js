@@ -1,9 +1,8 @@
 // @ts-check
 import { css } from 'lit';
-import { placesStyle } from './places-style.js';
 
 /** The page's own style; colours are the document's. */
-export const style = [placesStyle, css`
+export const style = css`
   :host { display: grid; grid-template-columns: minmax(0, 1fr) 372px; height: 100dvh; }
   * { box-sizing: border-box; }
   .house { position: relative; min-width: 0; min-height: 0; }
@@ -141,10 +140,6 @@ export const style = [placesStyle, css`
     font-variant-numeric: tabular-nums; }
   .sum dd { margin: 0; text-align: right; }
   .sum b { color: var(--text); font-size: 16px; }
-  .lines { display: grid; gap: 6px; margin: 0 0 12px; padding: 0; list-style: none; font-size: 14px; }
-  .lines li { display: flex; justify-content: space-between; gap: 12px; }
-  .lines small { display: block; color: var(--muted); font-size: 12.5px; }
-  .lines em { font-style: normal; font-variant-numeric: tabular-nums; }
   .pay label, .code label { font-size: 13px; color: var(--muted); }
   .ways { display: grid; gap: 8px; margin: 0; padding: 0; border: 0; }
   .ways legend { padding: 0 0 8px; font-size: 13px; color: var(--muted); }
@@ -257,4 +252,4 @@ export const style = [placesStyle, css`
     .tools, .legend, .told, .banner, .onward, .skip, .find, .acts, .drop, .presale, .choice .ways, form, language-choice { display: none !important; }
   }
   @media (prefers-reduced-motion: reduce) { *, *::before { transition: none !important; animation: none !important; } }
-`];
+`;

@@ -246,7 +246,7 @@ public final class CodePage {
         .collect(Collectors.joining(", "));
   }
 
-  /** JSON begins with an ASCII character, perhaps behind a byte order mark. */
+  /** The kind of Unicode of a text that begins with an ASCII character, or a byte order mark. */
   public static Charset unicodeOf(byte[] first) {
     if (first.length < 2) {
       return UTF_8;

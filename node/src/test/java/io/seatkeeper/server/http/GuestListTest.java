@@ -159,6 +159,25 @@ class GuestListTest {
   }
 
   @Test
+  void shouldNotBookStandingPlacesTwiceWhenTheirNumberChanges() {
+    sound(bring("", "Name,Section,Quantity|A class,Floor,4"));
+
+    Response again = sound(bring("", "Name,Section,Quantity|A class,Floor,5"));
+
+    assertThat(again.number("orders")).isZero();
+    assertThat(again.list("notes"))
+        .containsExactly(
+            "These orders are here for another number of people, and stay as they are: line 2.");
+  }
+
+  @Test
+  void shouldNotTakeTheNumberOfACustomerForTheName() {
+    sound(bring("", "Customer no.,Customer,Seat|4711,A buyer,A1"));
+
+    assertThat(server.get(pathOf("Stalls-A-1") + "/buyer").json("name")).isEqualTo("A buyer");
+  }
+
+  @Test
   void shouldOnlyCheckWhenAsked() {
     assertThat(sound(bring("?check=true", TWO)).number("people")).isEqualTo(3);
     assertThat(shop.status("Stalls-A-1")).isEqualTo("free");

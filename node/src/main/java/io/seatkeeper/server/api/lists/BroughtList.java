@@ -181,6 +181,11 @@ final class BroughtList {
     columns.remove(column);
   }
 
+  /** What the list calls a column. */
+  String header(ListHeader column) {
+    return FirstFew.cut(cell(headers, column));
+  }
+
   /** The lines below the headers. */
   List<SheetLine> lines() {
     return lines;
@@ -220,7 +225,7 @@ final class BroughtList {
           cell,
           Fault.Code.BAD_VALUE,
           "Under %s write a whole number from 1 to %d, or nothing."
-              .formatted(FirstFew.cut(cell(headers, column)), most));
+              .formatted(header(column), most));
     }
     return null;
   }

@@ -15,6 +15,7 @@ import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.command.TokenLease;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.state.OrderLine;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.people.PeopleChange;
@@ -41,7 +42,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Books the order of one party, by the steps that a buyer takes. Its reference follows from who and
- * where they are, so a list that comes again books only what is missing. Not for event loops.
+ * where they are, not how many, so a list that comes again books only what is missing. Not for
+ * event loops.
  */
 final class GuestBooker {
   private static final long HOLD_MILLIS = 120_000;
@@ -66,8 +68,9 @@ final class GuestBooker {
    * A party with its order.
    *
    * @param state null where there is none yet
+   * @param people for how many its order is; 0 for none
    */
-  record Listed(Party party, OrderKeys.Naming naming, @Nullable OrderState state) {
+  record Listed(Party party, OrderKeys.Naming naming, @Nullable OrderState state, int people) {
     /** Whether it is still to be booked; an open one was cut off half way. */
     boolean isMissing() {
       return state == null || state == OrderState.OPEN;
@@ -77,14 +80,14 @@ final class GuestBooker {
   /**
    * Finds what has become of a party. One whose order ran out gets the next reference.
    *
-   * @param twin how many parties of the list before it are the very same
+   * @param twin tells it from other parts of its party in the same area
    */
   Listed look(KnownEvent event, Party party, int twin) {
     String who =
         party.reference().isEmpty()
             ? TypedText.fold(party.name() + "\n" + party.mail())
             : party.reference();
-    String whole = event.key() + "\n" + who + "\n" + party.peopleByObject() + twin;
+    String whole = event.key() + "\n" + who + "\n" + party.peopleByObject().keySet() + twin;
     ByteBuffer hash = ByteBuffer.wrap(WorkspaceKeys.sha256().digest(whole.getBytes(UTF_8)));
     RequestKey identity = new RequestKey(hash.getLong(), hash.getLong(), 0, 0);
     for (int attempt = 0; ; attempt++) {
@@ -95,7 +98,13 @@ final class GuestBooker {
               && (order.state() == OrderState.EXPIRED
                   || !order.idempotencyId().equals(naming.idempotencyId()));
       if (!isTaken || attempt == MOST_ATTEMPTS) {
-        return new Listed(party, naming, order == null || isTaken ? null : order.state());
+        return order == null || isTaken
+            ? new Listed(party, naming, null, 0)
+            : new Listed(
+                party,
+                naming,
+                order.state(),
+                order.lines().stream().mapToInt(OrderLine::quantity).sum());
       }
     }
   }

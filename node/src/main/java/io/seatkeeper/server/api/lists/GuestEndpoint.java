@@ -34,6 +34,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
@@ -130,9 +131,10 @@ final class GuestEndpoint {
     Map<Integer, Integer> wanted = new HashMap<>();
     FirstFew large = new FirstFew();
     for (Party party : parties) {
-      Map<Map<Integer, Integer>, Integer> twins = new HashMap<>();
+      Map<Set<Integer>, Integer> twins = new HashMap<>();
       for (Party part : party.inParts(most)) {
-        all.add(booker.look(event, part, twins.merge(part.peopleByObject(), 1, Integer::sum)));
+        all.add(
+            booker.look(event, part, twins.merge(part.peopleByObject().keySet(), 1, Integer::sum)));
         if (all.getLast().state() == null) {
           part.places().forEach(place -> requireFree(event, place, wanted, findings));
         }
@@ -192,7 +194,7 @@ final class GuestEndpoint {
       case EventView.HELD ->
           "Somebody is choosing this place right now. Pause the sale, and try again in some"
               + " minutes.";
-      default -> "Somebody else has this place. Choose another, or cancel their order.";
+      default -> "This place is booked already. Choose another, or cancel that order.";
     };
   }
 
@@ -214,6 +216,7 @@ final class GuestEndpoint {
   private static void tell(List<Listed> all, Map<Listed, Refused> failed, ListFindings findings) {
     FirstFew cancelled = new FirstFew();
     FirstFew refused = new FirstFew();
+    FirstFew other = new FirstFew();
     for (Listed each : all) {
       OrderState state = each.state();
       Refused why = failed.get(each);
@@ -221,8 +224,12 @@ final class GuestEndpoint {
         refused.add(() -> "line " + each.party().line() + " (" + Problem.of(why).title() + ")");
       } else if (state != null && !each.isMissing() && !state.isBooked()) {
         cancelled.add(() -> "line " + each.party().line());
+      } else if (state != null && each.people() != each.party().people()) {
+        other.add(() -> "line " + each.party().line());
       }
     }
+    other.note(
+        findings::note, "These orders are here for another number of people, and stay as they are");
     cancelled.note(findings::note, "These orders were cancelled here, and are not booked again");
     refused.note(
         findings::note, "These orders were not booked; send the list again to see what they need");

@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.lists;
 
 import io.seatkeeper.server.cells.HeaderWords;
 import io.seatkeeper.server.cells.ListColumns;
+import java.util.regex.Pattern;
 
 /** What a column of a list of codes or of people can have, and what people call that. */
 enum ListHeader {
@@ -51,12 +52,15 @@ enum ListHeader {
       "type tickettype pricetype tariff tarif ticketart kartenart typebillet tipo tipoentrada"
           + " tipobiglietto tariffa"),
   LANGUAGE("language locale sprache langue idioma lingua"),
-  STATUS("status state orderstatus paymentstatus statut etat estado stato"),
+  STATUS("status orderstatus paymentstatus statut etat estado stato"),
   SHOW(
       "event show performance veranstaltung vorstellung spectacle evenement representation evento"
           + " funcion spettacolo"),
   SHOW_DATE(
       "eventdate showdate performancedate subevent termin veranstaltungsdatum vorstellungsdatum");
+
+  private static final Pattern NUMBERED =
+      Pattern.compile("(nr|numero|no(?!m)).*|.+(no|nr|num|number|nummer)");
 
   private final String words;
 
@@ -76,6 +80,9 @@ enum ListHeader {
         };
     // "Member" is a name, and "Member no." is not: here no word of a header may be dropped.
     String word = this == MEMBER ? HeaderWords.joined(header) : HeaderWords.plain(header);
+    if (this == NAME && NUMBERED.matcher(HeaderWords.joined(header)).matches()) {
+      return false;
+    }
     return words.contains(" " + word + " ")
         || (ofSeats != null && ListColumns.called(header) == ofSeats);
   }

@@ -98,6 +98,8 @@ final class OwnCodeReader {
     List<SheetLine> lines = list.hasHeaders() ? list.lines() : bare();
     if (list.has(CODE)) {
       list.leave(MEMBER);
+    } else if (list.has(MEMBER)) {
+      findings.note("The codes are those in the column " + list.header(MEMBER) + ".");
     }
     for (SheetLine line : lines) {
       String code =
