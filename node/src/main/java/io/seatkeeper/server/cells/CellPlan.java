@@ -70,6 +70,7 @@ public final class CellPlan {
   private List<Cell> sections = List.of();
   private List<Cell> headings = List.of();
   private String title = "";
+  private String stage = "";
   private int stageLine = -1;
 
   private CellPlan() {}
@@ -172,6 +173,7 @@ public final class CellPlan {
       String word = HeaderWords.plain(cell.text());
       if (STAGE.contains(word)) {
         stageLine = line.number();
+        stage = cell.text();
         isStage = true;
       } else if (!WAYS.contains(word)) {
         texts.add(cell);
@@ -258,6 +260,11 @@ public final class CellPlan {
   /** What stands above everything; empty for nothing. */
   public String title() {
     return title;
+  }
+
+  /** What the plan calls its stage; empty for none. */
+  public String stage() {
+    return stage;
   }
 
   /** The line that has the stage; -1 for none. */

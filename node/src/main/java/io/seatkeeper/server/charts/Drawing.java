@@ -255,5 +255,16 @@ record Drawing(
    *
    * @param corners a polygon, or empty for a point
    */
-  record Shape(Position center, List<Position> corners) {}
+  record Shape(Position center, List<Position> corners) {
+    /** An upright rectangle that reaches so far from its middle. */
+    static Shape around(Position center, Position reach) {
+      return new Shape(
+          center,
+          List.of(
+              center.plus(new Position(-reach.x(), -reach.y())),
+              center.plus(new Position(reach.x(), -reach.y())),
+              center.plus(reach),
+              center.plus(new Position(-reach.x(), reach.y()))));
+    }
+  }
 }

@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Draws the house of a seat list: where the list says, else as {@link ListLayout} does. */
@@ -25,6 +24,9 @@ final class ListHouse {
   static final double SEAT_CENTIMETRES = 50;
 
   static final double ROW_CENTIMETRES = 90;
+
+  /** A standing area is as wide as so many seats at least. */
+  private static final int AREA_SEATS = 10;
 
   private final Map<String, Section> sections;
   private final ListCategories categories;
@@ -79,8 +81,8 @@ final class ListHouse {
     return new ListHouse(sections, categories, orders, new Position(0, -3.0 * ListLayout.PITCH));
   }
 
-  /** Draws it, with a stage where the house has said that there is one. */
-  Drawing drawing(String title, boolean showsStage) {
+  /** Draws it, with a stage where that has a name. */
+  Drawing drawing(String title, String stageName) {
     Map<String, Position> corners =
         ListLayout.place(
             sections.entrySet().stream()
@@ -124,11 +126,13 @@ final class ListHouse {
                 "",
                 focus,
                 parts,
-                showsStage && focus != null ? List.of(stageAt(focus, parts)) : List.of())));
+                !stageName.isEmpty() && focus != null
+                    ? List.of(stageAt(stageName, focus, parts))
+                    : List.of())));
   }
 
   /** Half as wide as the seats, and one row deep: that is the room that its cell has. */
-  private static Drawing.Scenery stageAt(Position middle, List<Part> parts) {
+  private static Drawing.Scenery stageAt(String name, Position middle, List<Part> parts) {
     DoubleSummaryStatistics seats =
         parts.stream()
             .flatMap(part -> part.rows().stream())
@@ -136,16 +140,8 @@ final class ListHouse {
             .mapToDouble(seat -> seat.at().x())
             .summaryStatistics();
     double across = Math.max(2 * SEAT_CENTIMETRES, (seats.getMax() - seats.getMin()) / 4);
-    double down = ROW_CENTIMETRES / 2;
-    List<Position> corners =
-        Stream.of(
-                new Position(-across, -down),
-                new Position(across, -down),
-                new Position(across, down),
-                new Position(-across, down))
-            .map(middle::plus)
-            .toList();
-    return new Drawing.Scenery("Stage", "", new Shape(middle, corners));
+    return new Drawing.Scenery(
+        name, "", Shape.around(middle, new Position(across, ROW_CENTIMETRES / 2)));
   }
 
   /** From the grid of the layout to centimetres, unless the house is then too large to be drawn. */
@@ -236,9 +232,12 @@ final class ListHouse {
   /** Of the longest row, in seats. */
   private int width(Section section) {
     RowOrders known = orders;
-    return known == null
-        ? 1
-        : section.rows.values().stream().mapToInt(row -> known.of(row).width()).max().orElse(1);
+    if (known == null) {
+      return 1;
+    }
+    int seats =
+        section.rows.values().stream().mapToInt(row -> known.of(row).width()).max().orElse(1);
+    return section.areas.isEmpty() && section.whole.isEmpty() ? seats : Math.max(seats, AREA_SEATS);
   }
 
   /** Areas behind the rows of a section, and behind so many others. */
@@ -246,23 +245,21 @@ final class ListHouse {
       Section section, int width, List<Area> areas, int others, UnaryOperator<Position> scale) {
     List<Area> drawn = new ArrayList<>();
     for (Area area : areas) {
-      int row = section.rows.size() + 2 * (others + drawn.size()) + 1;
-      Position at =
-          scale.apply(orders == null ? area.shape().center() : at((width - 1) / 2.0, row));
+      double row = section.rows.size() + 2 * (others + drawn.size()) + 0.75;
+      // Without an outline the map would let it grow over the seats.
+      Shape shape =
+          orders == null
+              ? new Shape(scale.apply(area.shape().center()), List.of())
+              : Shape.around(
+                  scale.apply(at((width - 1) / 2.0, row)), scale.apply(at(width / 2.0, 0.9)));
       drawn.add(
           new Area(
-              area.place(),
-              area.label(),
-              "",
-              area.categoryKey(),
-              false,
-              area.capacity(),
-              new Shape(at, List.of())));
+              area.place(), area.label(), "", area.categoryKey(), false, area.capacity(), shape));
     }
     return drawn;
   }
 
-  private static Position at(double column, int row) {
-    return new Position(column * ListLayout.PITCH, row * (double) ListLayout.PITCH);
+  private static Position at(double column, double row) {
+    return new Position(column * ListLayout.PITCH, row * ListLayout.PITCH);
   }
 }

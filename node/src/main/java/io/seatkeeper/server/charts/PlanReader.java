@@ -93,7 +93,7 @@ final class PlanReader {
     double middle = places.stream().mapToInt(Place::column).average().orElse(0) / across;
     int stage = plan.stageLine() < 0 ? lines.getFirst().number() - 3 : plan.stageLine();
     return ListHouse.placed(sections, categories, new Position(middle, stage / down))
-        .drawing(plan.title().isEmpty() ? heading : plan.title(), plan.stageLine() >= 0);
+        .drawing(plan.title().isEmpty() ? heading : plan.title(), plan.stage());
   }
 
   /** The least step from cell to cell: some leave a narrow one empty between all seats or rows. */

@@ -35,8 +35,8 @@ final class PretixReader {
 
   private static final int FIELDS_TOLD = 30;
 
-  /** From row to row in the plans of its editor, twice. */
-  private static final int AREA_STEP = 60;
+  /** From the middle of an area that has no shape to its corner; seats are 25 apart. */
+  private static final Position AREA_REACH = new Position(150, 50);
 
   private final Set<String> unread = new LinkedHashSet<>();
   private final DrawingCursor cursor;
@@ -108,9 +108,9 @@ final class PretixReader {
     List<PretixArea> standing = areas.stream().filter(PretixArea::isForPeople).toList();
     Position behind = standing.isEmpty() ? Position.ORIGIN : behindTheSeats();
     for (PretixArea area : standing) {
-      Position at = behind.plus(new Position(0, AREA_STEP * (sold.size() + 1.0)));
+      Position at = behind.plus(new Position(0, 2.5 * AREA_REACH.y() * (sold.size() + 0.7)));
       boolean isPlaced = area.shape().center().isDrawable();
-      sold.add((isPlaced ? area : area.in(new Drawing.Shape(at, List.of()))).area());
+      sold.add((isPlaced ? area : area.in(Drawing.Shape.around(at, AREA_REACH))).area());
       if (area.category().isEmpty() && keys.add(area.name())) {
         categories.add(
             new DrawnCategory(area.place(), area.name(), area.name(), area.color(), false));

@@ -92,11 +92,11 @@ final class SeatListReader {
     categories.tell(columns, faults);
     String title = title(lines.subList(0, Math.max(0, head.header())));
     if (placed) {
-      return ListHouse.placed(sections, categories, null).drawing(title, false);
+      return ListHouse.placed(sections, categories, null).drawing(title, "");
     }
     RowOrders orders = new RowOrders(sections, options.order());
     orders.tell(faults, options.asks() && faults.isEmpty(), sample);
-    return ListHouse.laid(sections, categories, orders).drawing(title, false);
+    return ListHouse.laid(sections, categories, orders).drawing(title, "");
   }
 
   private void below(SheetLine line, ListColumns columns, ListOptions options) {

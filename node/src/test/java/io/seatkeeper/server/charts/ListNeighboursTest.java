@@ -144,4 +144,14 @@ class ListNeighboursTest {
     assertThat(venue.object(venue.indexOf("A-2")).x() - venue.object(0).x()).isEqualTo(500);
     assertThat(venue.object(venue.indexOf("B-1")).y() - venue.object(0).y()).isEqualTo(900);
   }
+
+  @Test
+  void shouldKeepAStandingAreaBehindTheSeats() {
+    Venue venue =
+        Lists.imported("Section,Row,Seat,Capacity\nStalls,A,1-4,\nStalls,Terrace,,500\n").venue();
+
+    assertThat(venue.outlines().getFirst().points())
+        .hasSize(4)
+        .allMatch(corner -> corner.y() > venue.object(0).y());
+  }
 }

@@ -234,7 +234,9 @@ class PretixPlanTest {
     ImportResult.Imported imported = Drawings.imported(plan);
 
     Venue venue = imported.venue();
-    assertThat(venue.object(venue.indexOf("Terrace")).y()).isGreaterThan(venue.object(0).y());
+    assertThat(venue.outlines().getFirst().points())
+        .hasSize(4)
+        .allMatch(corner -> corner.y() > venue.object(0).y());
     assertThat(imported.notes())
         .containsExactly(
             "These fields of the plan were not read: standing.available.",

@@ -99,7 +99,7 @@ final class OwnCodeReader {
     if (list.has(CODE)) {
       list.leave(MEMBER);
     } else if (list.has(MEMBER)) {
-      findings.note("The codes are those in the column " + list.header(MEMBER) + ".");
+      findings.note("The column \"" + list.header(MEMBER) + "\" has the codes.");
     }
     for (SheetLine line : lines) {
       String code =
