@@ -14,6 +14,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
+import java.util.function.LongSupplier;
 
 /**
  * The shard's audit trails: entries come from the thread that applies, a thread of its own writes
@@ -118,7 +119,17 @@ public final class AuditTrails implements AutoCloseable {
 
   /** Reads the trails. */
   public AuditReader reader() {
-    return new TrailReader(root, this);
+    return reader(() -> 0);
+  }
+
+  /**
+   * Reads the trails of a state that goes on. It shows an entry a moment before that is appended
+   * here: who follows changes would pass over the entry for good.
+   *
+   * @param changedIndex the last entry with changes that the state shows
+   */
+  public AuditReader reader(LongSupplier changedIndex) {
+    return new TrailReader(root, this, changedIndex);
   }
 
   /** Reads what deleted events have left behind. */
@@ -147,7 +158,12 @@ public final class AuditTrails implements AutoCloseable {
 
   /** Waits until everything appended before this call is in the files; false when it takes long. */
   boolean awaitWritten(long nanos) throws InterruptedException {
-    long target = enqueuedIndex;
+    return awaitWritten(0, nanos);
+  }
+
+  /** The same up to an entry with changes, which may be appended only later. */
+  boolean awaitWritten(long index, long nanos) throws InterruptedException {
+    long target = Math.max(index, enqueuedIndex);
     long deadline = System.nanoTime() + nanos;
     synchronized (writtenLock) {
       while (writtenIndex < target) {

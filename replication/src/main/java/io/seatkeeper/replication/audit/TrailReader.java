@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Reads pages of trails. A page looks at a bounded number of segments. */
@@ -22,8 +23,10 @@ final class TrailReader implements AuditReader {
 
   private final Path root;
   private final AuditTrails trails;
+  private final LongSupplier changedIndex;
 
-  TrailReader(Path root, AuditTrails trails) {
+  TrailReader(Path root, AuditTrails trails, LongSupplier changedIndex) {
+    this.changedIndex = changedIndex;
     this.root = root;
     this.trails = trails;
   }
@@ -55,7 +58,7 @@ final class TrailReader implements AuditReader {
 
   private void awaitWritten() {
     try {
-      if (!trails.awaitWritten(WAIT_NANOS)) {
+      if (!trails.awaitWritten(changedIndex.getAsLong(), WAIT_NANOS)) {
         throw new ShardUnavailableException(
             "The audit trail is being written and not complete yet. Try again in a second.");
       }

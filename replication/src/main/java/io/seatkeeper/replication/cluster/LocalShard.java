@@ -264,7 +264,7 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
 
   @Override
   public AuditReader audit() {
-    return audit.get().reader();
+    return audit.get().reader(applied::changedIndex);
   }
 
   @Override

@@ -32,6 +32,7 @@ public final class AppliedShard implements OwnCommands.AppliedState {
   private ReplicatedState state;
   private SnapshotId appliedEntry;
   private volatile long index;
+  private volatile long changedIndex;
   private volatile long logMillis;
   private volatile long wallMillis;
   private volatile long position;
@@ -81,6 +82,7 @@ public final class AppliedShard implements OwnCommands.AppliedState {
     lock.lock();
     try {
       state = newState;
+      changedIndex = 0;
       appliedEntry = newAppliedEntry;
       publish();
     } finally {
@@ -114,6 +116,9 @@ public final class AppliedShard implements OwnCommands.AppliedState {
       }
       takenLately = Math.clamp(taken, 0, MOST_TAKEN);
       deleted = state.takeDeleted();
+      if (!changes.isEmpty()) {
+        changedIndex = entry.index();
+      }
       appliedEntry = entry;
       publish();
     } finally {
@@ -122,6 +127,11 @@ public final class AppliedShard implements OwnCommands.AppliedState {
     observer.entryApplied(System.nanoTime() - beganNanos);
     return new Entry(
         entry.index(), reader.logMillis(), reader.wallMillis(), applied, changes, deleted);
+  }
+
+  /** The last entry with changes that can be read here; 0 for none since the state was loaded. */
+  public long changedIndex() {
+    return changedIndex;
   }
 
   private static boolean isTaken(Applied result) {

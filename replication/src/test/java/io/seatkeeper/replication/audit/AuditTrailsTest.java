@@ -13,6 +13,7 @@ import io.seatkeeper.replication.AuditReader.AuditPage;
 import io.seatkeeper.replication.AuditReader.AuditQuery;
 import io.seatkeeper.replication.AuditReader.AuditRecord;
 import io.seatkeeper.replication.AuditReader.Direction;
+import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -22,6 +23,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssertAlternative;
@@ -91,6 +93,23 @@ class AuditTrailsTest {
           .isEqualTo(from(LAST_VERSION - newestFirst.size() + 1, newestFirst.size()));
       assertThat(oldestFirst).hasSize((int) Math.min(most, LAST_VERSION));
       assertThat(newestFirst).hasSameSizeAs(oldestFirst);
+    }
+  }
+
+  @Test
+  void shouldWaitForAnEntryThatTheStateShowsAlready() throws Exception {
+    long shown = ENTRIES + 1;
+    try (AuditTrails trails = open()) {
+      FutureTask<List<Integer>> changed =
+          new FutureTask<>(() -> trails.reader(() -> shown).changedSince(shown));
+      Thread reader = Thread.ofPlatform().start(changed);
+      Until.holds(
+          "the reader waits, or has ended",
+          () -> changed.isDone() || reader.getState() == Thread.State.TIMED_WAITING);
+
+      trails.append(shown, shown * 10, shown * 100, changes(shown, EVENT));
+
+      assertThat(changed.get()).containsExactly(EVENT);
     }
   }
 
