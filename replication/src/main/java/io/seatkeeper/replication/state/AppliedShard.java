@@ -8,6 +8,7 @@ import io.seatkeeper.core.snapshot.GroupExport;
 import io.seatkeeper.core.state.DeletedEvent;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.ShardObserver;
+import io.seatkeeper.replication.audit.AuditTrails;
 import io.seatkeeper.replication.entry.EntryFormat;
 import io.seatkeeper.replication.entry.OwnCommands;
 import io.seatkeeper.replication.snapshot.FrameWriter;
@@ -32,7 +33,7 @@ public final class AppliedShard implements OwnCommands.AppliedState {
   private ReplicatedState state;
   private SnapshotId appliedEntry;
   private volatile long index;
-  private volatile long changedIndex;
+  private volatile long changedIndex = AuditTrails.NO_ENTRY;
   private volatile long logMillis;
   private volatile long wallMillis;
   private volatile long position;
@@ -82,7 +83,7 @@ public final class AppliedShard implements OwnCommands.AppliedState {
     lock.lock();
     try {
       state = newState;
-      changedIndex = 0;
+      changedIndex = AuditTrails.NO_ENTRY;
       appliedEntry = newAppliedEntry;
       publish();
     } finally {
@@ -129,7 +130,7 @@ public final class AppliedShard implements OwnCommands.AppliedState {
         entry.index(), reader.logMillis(), reader.wallMillis(), applied, changes, deleted);
   }
 
-  /** The last entry with changes that can be read here; 0 for none since the state was loaded. */
+  /** The last entry with changes that was applied since the state was loaded. */
   public long changedIndex() {
     return changedIndex;
   }

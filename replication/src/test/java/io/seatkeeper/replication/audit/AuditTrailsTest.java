@@ -114,6 +114,13 @@ class AuditTrailsTest {
   }
 
   @Test
+  void shouldNotWaitInALogThatHasNoEntryYet(@TempDir Path empty) throws IOException {
+    try (AuditTrails trails = AuditTrails.open(empty, List.of(), -1, _ -> {})) {
+      assertThat(trails.reader().changedSince(0)).isEmpty();
+    }
+  }
+
+  @Test
   void shouldResumeFromAnyPosition() throws IOException {
     try (AuditTrails trails = open()) {
       for (long version = 1; version <= LAST_VERSION; version += 37) {
