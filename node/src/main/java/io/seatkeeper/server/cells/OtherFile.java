@@ -45,17 +45,31 @@ public final class OtherFile {
               "This is a text document. Copy its table into a spreadsheet, and save that as"
                   + " .xlsx."));
 
+  private static final Kind JSON =
+      new Kind(
+          "(?:\\xEF\\xBB\\xBF)?[\\s\\[]*\\{\\s*\"",
+          "This is JSON, and no table. Send a drawing with Content-Type: application/json, or bring"
+              + " the seats as a list in .xlsx or CSV.");
+
   private OtherFile() {}
+
+  /** The same as {@link #told} where only a table will do. */
+  public static @Nullable String toldOfTable(byte[] bytes) {
+    return JSON.beginning().matcher(beginning(bytes)).lookingAt() ? JSON.told() : told(bytes);
+  }
 
   /** What to tell who has brought a file with this beginning; null for none of these kinds. */
   public static @Nullable String told(byte[] bytes) {
-    String beginning =
-        new String(bytes, 0, Math.min(bytes.length, TELLING_BYTES), StandardCharsets.ISO_8859_1);
+    String beginning = beginning(bytes);
     for (Kind kind : KINDS) {
       if (kind.beginning().matcher(beginning).lookingAt()) {
         return kind.told();
       }
     }
     return null;
+  }
+
+  private static String beginning(byte[] bytes) {
+    return new String(bytes, 0, Math.min(bytes.length, TELLING_BYTES), StandardCharsets.ISO_8859_1);
   }
 }

@@ -157,7 +157,8 @@ public final class DrawingImporter {
           Fault.Code.UNKNOWN_FORMAT,
           "The JSON is neither a drawing of Seatkeeper (an object with seatkeeperDrawing) nor of"
               + " Seats.io (with subChart or subChartFloors), nor a pretix seating plan (with a"
-              + " list of zones): export it again from one of the three.");
+              + " list of zones): export it again from one of the three, or bring the seats as a"
+              + " list in .xlsx or CSV.");
       return null;
     }
     try (JsonParser parser = parser(json.open())) {

@@ -31,10 +31,24 @@ final class PretixAnswer {
           return () -> new Excerpt(after(answer, start), end - start);
         }
         if (isLayout && value == JsonToken.VALUE_STRING) {
-          return () -> new Quoted(after(answer, start + 1));
+          RereadText text = () -> new Quoted(after(answer, start + 1));
+          return beginsAnObject(text) ? text : null;
         }
       }
       return null;
+    }
+  }
+
+  /** Other programs have a layout too, such as "grid". */
+  private static boolean beginsAnObject(RereadText text) throws IOException {
+    try (Reader reader = text.open()) {
+      char[] next = {' '};
+      while (Character.isWhitespace(next[0])) {
+        if (reader.read(next) < 0) {
+          return false;
+        }
+      }
+      return next[0] == '{';
     }
   }
 

@@ -67,7 +67,7 @@ public final class SeatListImporter {
   /** Null, with a fault, where it is not clear what the list says. */
   private static @Nullable Drawn draw(
       byte[] bytes, ListOptions options, Faults faults, KeptMarks kept) throws IOException {
-    String other = OtherFile.told(bytes);
+    String other = OtherFile.toldOfTable(bytes);
     if (other != null) {
       faults.add("", "", Fault.Code.UNKNOWN_FORMAT, other);
       return null;

@@ -188,6 +188,8 @@ class DrawingFaultsTest {
   @Test
   void shouldReportOtherJson() {
     assertFaults("{'zones':{},'rows':[]}", fault("", "", Fault.Code.UNKNOWN_FORMAT));
+    assertFaults("{'layout':'grid','rows':6}", fault("", "", Fault.Code.UNKNOWN_FORMAT));
+    assertFaults("{'layout':' '}", fault("", "", Fault.Code.UNKNOWN_FORMAT));
     assertFaults("[1,2]", fault("", "", Fault.Code.UNKNOWN_FORMAT));
     assertFaults("7", fault("", "", Fault.Code.UNKNOWN_FORMAT));
   }

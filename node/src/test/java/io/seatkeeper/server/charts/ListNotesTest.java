@@ -163,6 +163,11 @@ class ListNotesTest {
     assertThat(imported.notes()).isEmpty();
   }
 
+  @Test
+  void shouldNameJsonThatComesAsAList() {
+    assertThat(fault("[\n [ {\"code\": \"A1\"}]]".getBytes(UTF_8))).startsWith("This is JSON");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "%PDF-1.4, a PDF",

@@ -97,11 +97,12 @@ final class BroughtList {
     }
     try {
       byte[] bytes = TableFile.bytes(exchange.body().open());
-      if (OtherFile.told(bytes) != null) {
+      if (OtherFile.toldOfTable(bytes) != null) {
         throw ListFindings.refusal(
             "",
             Fault.Code.UNKNOWN_FORMAT,
-            "This is a document or a picture, and no table. Bring the list as .xlsx, .ods or CSV.",
+            "This is a document, a picture or JSON, and no table. Bring the list as .xlsx, .ods or"
+                + " CSV.",
             null);
       }
       return TableFile.read(bytes, ListQuery.encoding(exchange), _ -> SheetWatch.NONE);
