@@ -294,7 +294,8 @@ public final class Forwarder implements AutoCloseable {
     pause();
     Throwable cause =
         failure instanceof java.util.concurrent.CompletionException ? failure.getCause() : failure;
-    boolean certain = cause != null && !(cause instanceof PeerUnreachableException);
+    boolean certain =
+        cause instanceof PeerUnreachableException silent ? !silent.wasSent() : cause != null;
     for (Ask ask : asks) {
       ask.uncertain |= !certain;
       if (ask.uncertain && !ask.repeatable) {

@@ -220,6 +220,7 @@ final class Connection implements Carrier.Listener {
         NodeHealth.root(why) instanceof TimeoutException
             ? " in time: it may be busy"
             : ": " + NodeHealth.rootMessage(why);
-    return new PeerUnreachableException("The node at " + address + " does not answer" + words, why);
+    return new PeerUnreachableException(
+        "The node at " + address + " does not answer" + words, why, carrier != null);
   }
 }

@@ -7,9 +7,22 @@ import org.apache.ratis.thirdparty.io.netty.channel.ConnectTimeoutException;
 public final class PeerUnreachableException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** A failure to reach a peer. */
+  private final boolean sent;
+
+  /** A failure to reach a peer, to which the call may have been sent. */
   public PeerUnreachableException(String message, Throwable cause) {
+    this(message, cause, true);
+  }
+
+  /** The same, where it is known whether the call has left this node. */
+  public PeerUnreachableException(String message, Throwable cause, boolean sent) {
     super(message, cause);
+    this.sent = sent;
+  }
+
+  /** False when no connection was made: then nothing was carried out. */
+  public boolean wasSent() {
+    return sent;
   }
 
   /** Whether the peer's machine has said that nobody listens at the port. */

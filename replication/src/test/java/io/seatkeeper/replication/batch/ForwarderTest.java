@@ -6,11 +6,14 @@ import io.seatkeeper.replication.CommandTrace;
 import io.seatkeeper.replication.LapsedException;
 import io.seatkeeper.replication.NodeConfig.Batching;
 import io.seatkeeper.replication.Nodes;
+import io.seatkeeper.replication.OutcomeUnknownException;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.ShardUnavailableException;
 import io.seatkeeper.replication.Wanted;
 import io.seatkeeper.replication.batch.Forwarder.Carrier;
 import io.seatkeeper.replication.batch.Forwarder.Leader;
+import io.seatkeeper.replication.peer.PeerUnreachableException;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -47,6 +50,41 @@ class ForwarderTest {
           .withCauseInstanceOf(LapsedException.class);
       assertThat(sent).isEmpty();
       assertThat(forwarder.unanswered()).isZero();
+    }
+  }
+
+  @Test
+  void shouldSayThatNothingWasDoneWhenNothingWasSentToTheLeader() {
+    assertFailsAfter(false, ShardUnavailableException.class);
+  }
+
+  @Test
+  void shouldNotKnowWhatWasDoneWhenTheLeaderLeavesACallUnanswered() {
+    assertFailsAfter(true, OutcomeUnknownException.class);
+  }
+
+  /** Each call to the leader fails, while time runs fast. */
+  private static void assertFailsAfter(boolean sent, Class<? extends Exception> expected) {
+    AtomicLong nanos = new AtomicLong();
+    Carrier dead =
+        (commands, contexts) ->
+            CompletableFuture.failedFuture(
+                new PeerUnreachableException("n2 is gone", new IOException(), sent));
+    Supplier<@Nullable Leader> leader =
+        () -> {
+          nanos.addAndGet(Duration.ofSeconds(1).toNanos());
+          return new Leader("n2", dead);
+        };
+    try (Forwarder forwarder = new Forwarder("main", ONE_COMMAND, leader, nanos::get)) {
+      CompletableFuture<Reply> reply =
+          forwarder.submit(new byte[100], true, false, CommandTrace.NONE, Wanted.ALWAYS);
+
+      forwarder.start();
+
+      assertThat(reply)
+          .failsWithin(Duration.ofSeconds(Nodes.SECONDS))
+          .withThrowableOfType(ExecutionException.class)
+          .withCauseInstanceOf(expected);
     }
   }
 

@@ -124,9 +124,24 @@ final class PeerPortTest {
 
     peers.close();
 
-    assertThatThrownBy(call::join).hasCauseInstanceOf(PeerUnreachableException.class);
+    assertThatThrownBy(call::join)
+        .cause()
+        .isInstanceOfSatisfying(
+            PeerUnreachableException.class, why -> assertThat(why.wasSent()).isTrue());
     assertThatThrownBy(call(PeerMethod.FORWARD, WORD)::join)
         .hasCauseInstanceOf(PeerRefusedException.class);
+  }
+
+  @Test
+  void shouldKnowThatNothingWasSentToAClosedPort() {
+    String address = address();
+    port.close();
+    Until.holds("its port refuses", () -> isRefused(address));
+
+    assertThatThrownBy(peers.call(address, PeerMethod.FORWARD, WORD, PATIENCE.toMillis())::join)
+        .cause()
+        .isInstanceOfSatisfying(
+            PeerUnreachableException.class, why -> assertThat(why.wasSent()).isFalse());
   }
 
   @Test
