@@ -89,6 +89,14 @@ class GuestListTest {
   }
 
   @Test
+  void shouldNameJsonThatComesAsAList() {
+    Response brought = bring("", "[{\"name\":\"A guest\",\"seat\":\"Stalls-A-1\"}]");
+
+    assertThat(brought.status()).isEqualTo(422);
+    assertThat(brought.body()).contains("JSON, and no table");
+  }
+
+  @Test
   void shouldCountNeitherMoneyNorADiscount() {
     sound(bring("", TWO));
 

@@ -21,9 +21,6 @@ import java.util.function.LongSupplier;
  * them. When the disk falls behind, the applying thread waits.
  */
 public final class AuditTrails implements AutoCloseable {
-  /** Before every entry: the first of a log has the index 0. */
-  public static final long NO_ENTRY = -1;
-
   private static final int MOST_WAITING_CHANGES = 200_000;
   private static final long GATHER_MILLIS = 20;
 
@@ -120,16 +117,11 @@ public final class AuditTrails implements AutoCloseable {
     return heads;
   }
 
-  /** Reads the trails. */
-  public AuditReader reader() {
-    return reader(() -> NO_ENTRY);
-  }
-
   /**
    * Reads the trails of a state that goes on. It shows an entry a moment before that is appended
    * here: who follows changes would pass over the entry for good.
    *
-   * @param changedIndex the last entry with changes that the state shows, or {@link #NO_ENTRY}
+   * @param changedIndex the last entry with changes that the state shows
    */
   public AuditReader reader(LongSupplier changedIndex) {
     return new TrailReader(root, this, changedIndex);
@@ -161,7 +153,7 @@ public final class AuditTrails implements AutoCloseable {
 
   /** Waits until everything appended before this call is in the files; false when it takes long. */
   boolean awaitWritten(long nanos) throws InterruptedException {
-    return awaitWritten(NO_ENTRY, nanos);
+    return awaitWritten(enqueuedIndex, nanos);
   }
 
   /** The same up to an entry with changes, which may be appended only later. */

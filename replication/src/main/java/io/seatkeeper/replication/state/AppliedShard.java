@@ -8,7 +8,6 @@ import io.seatkeeper.core.snapshot.GroupExport;
 import io.seatkeeper.core.state.DeletedEvent;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.ShardObserver;
-import io.seatkeeper.replication.audit.AuditTrails;
 import io.seatkeeper.replication.entry.EntryFormat;
 import io.seatkeeper.replication.entry.OwnCommands;
 import io.seatkeeper.replication.snapshot.FrameWriter;
@@ -33,7 +32,7 @@ public final class AppliedShard implements OwnCommands.AppliedState {
   private ReplicatedState state;
   private SnapshotId appliedEntry;
   private volatile long index;
-  private volatile long changedIndex = AuditTrails.NO_ENTRY;
+  private volatile long changedIndex;
   private volatile long logMillis;
   private volatile long wallMillis;
   private volatile long position;
@@ -71,6 +70,7 @@ public final class AppliedShard implements OwnCommands.AppliedState {
   public AppliedShard(SnapshotContents.Restored restored) {
     this.state = restored.state();
     this.appliedEntry = restored.after();
+    this.changedIndex = appliedEntry.index();
     publish();
   }
 
@@ -83,7 +83,7 @@ public final class AppliedShard implements OwnCommands.AppliedState {
     lock.lock();
     try {
       state = newState;
-      changedIndex = AuditTrails.NO_ENTRY;
+      changedIndex = newAppliedEntry.index();
       appliedEntry = newAppliedEntry;
       publish();
     } finally {
@@ -130,7 +130,7 @@ public final class AppliedShard implements OwnCommands.AppliedState {
         entry.index(), reader.logMillis(), reader.wallMillis(), applied, changes, deleted);
   }
 
-  /** The last entry with changes that was applied since the state was loaded. */
+  /** The last entry with changes, or the one after which the state was loaded if that is later. */
   public long changedIndex() {
     return changedIndex;
   }

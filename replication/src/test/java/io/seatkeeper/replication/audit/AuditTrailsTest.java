@@ -13,6 +13,9 @@ import io.seatkeeper.replication.AuditReader.AuditPage;
 import io.seatkeeper.replication.AuditReader.AuditQuery;
 import io.seatkeeper.replication.AuditReader.AuditRecord;
 import io.seatkeeper.replication.AuditReader.Direction;
+import io.seatkeeper.replication.state.AppliedShard;
+import io.seatkeeper.replication.state.SeatState;
+import io.seatkeeper.replication.state.SnapshotContents;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -115,8 +118,11 @@ class AuditTrailsTest {
 
   @Test
   void shouldNotWaitInALogThatHasNoEntryYet(@TempDir Path empty) throws IOException {
-    try (AuditTrails trails = AuditTrails.open(empty, List.of(), -1, _ -> {})) {
-      assertThat(trails.reader().changedSince(0)).isEmpty();
+    SnapshotContents.Restored nothing = new SnapshotContents(1, SeatState.FACTORY).nothing();
+    AppliedShard applied = new AppliedShard(nothing);
+    try (AuditTrails trails =
+        AuditTrails.open(empty, List.of(), nothing.after().index(), _ -> {})) {
+      assertThat(trails.reader(applied::changedIndex).changedSince(0)).isEmpty();
     }
   }
 
@@ -127,10 +133,10 @@ class AuditTrailsTest {
         AuditQuery onwards = query(Direction.OLDEST_FIRST, version, 3);
         AuditQuery backwards = query(Direction.NEWEST_FIRST, version, 3);
 
-        assertThat(versions(trails.reader().read(onwards)))
+        assertThat(versions(trails.reader(() -> 0).read(onwards)))
             .isEqualTo(from(version + 1, Math.min(3, LAST_VERSION - version)));
         long oldest = Math.max(1, version - 3);
-        assertThat(versions(trails.reader().read(backwards)).reversed())
+        assertThat(versions(trails.reader(() -> 0).read(backwards)).reversed())
             .isEqualTo(from(oldest, version - oldest));
       }
     }
@@ -161,7 +167,7 @@ class AuditTrailsTest {
   @Test
   void shouldKnowNothingOfAnotherEvent() throws IOException {
     try (AuditTrails trails = open()) {
-      AuditPage page = trails.reader().read(AuditQuery.afterIndex(EVENT + 1, 0, 10));
+      AuditPage page = trails.reader(() -> 0).read(AuditQuery.afterIndex(EVENT + 1, 0, 10));
 
       assertThat(page).isEqualTo(new AuditPage(List.of(), 0));
     }
@@ -312,7 +318,7 @@ class AuditTrailsTest {
     AuditQuery query = first;
     AuditPage page;
     do {
-      page = trails.reader().read(query);
+      page = trails.reader(() -> 0).read(query);
       assertThat(page.records()).hasSizeLessThanOrEqualTo(query.limit());
       versions.addAll(versions(page));
       query = query.next(page);
