@@ -7,6 +7,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
@@ -39,11 +40,16 @@ public final class Loop implements Executor {
     this.context = context;
   }
 
-  /** Runs {@code task} on the loop, soon. Any thread may call. */
+  /** Runs {@code task} on the loop, soon; never, once it has ended. Any thread may call. */
   public void post(Runnable task) {
     mailbox.add(task);
     if (awake.compareAndSet(false, true)) {
-      context.runOnContext(_ -> drain());
+      try {
+        context.runOnContext(_ -> drain());
+      } catch (RejectedExecutionException _) {
+        // The node stops, and its connections are closed. The log's thread, which may be the one
+        // that posts, must go on to its last snapshot.
+      }
     }
   }
 

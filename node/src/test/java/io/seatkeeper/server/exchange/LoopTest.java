@@ -1,6 +1,7 @@
 package io.seatkeeper.server.exchange;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -28,5 +29,14 @@ class LoopTest {
         });
 
     assertThat(next.get(30, TimeUnit.SECONDS)).isEqualTo("done");
+  }
+
+  @Test
+  void shouldNotFailWhoPostsAfterItHasEnded() {
+    Vertx stopped = Vertx.vertx();
+    Loop loop = new Loop(stopped.getOrCreateContext());
+    stopped.close().await();
+
+    assertThatCode(() -> loop.post(() -> {})).doesNotThrowAnyException();
   }
 }
