@@ -1,5 +1,7 @@
 package io.seatkeeper.replication;
 
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param cluster how it takes part in a cluster; null for a node that is alone for good
  * @param forgetMillis how old personal data that is to be forgotten gets in the log before it is
  *     cleaned
+ * @param scheduler runs the node's periodic tasks, and has its time source
  */
 public record NodeConfig(
     Path dataDirectory,
@@ -21,7 +24,8 @@ public record NodeConfig(
     Upkeep upkeep,
     Patience patience,
     @Nullable ClusterConfig cluster,
-    long forgetMillis) {
+    long forgetMillis,
+    Scheduler scheduler) {
   /** How long it may take until what is to be forgotten has left the disks. */
   public static final long FORGET_MILLIS = Duration.ofHours(4).toMillis();
 
@@ -34,7 +38,14 @@ public record NodeConfig(
   /** A node with the usual patience. */
   public NodeConfig(
       Path dataDirectory, Batching batching, Upkeep upkeep, @Nullable ClusterConfig cluster) {
-    this(dataDirectory, batching, upkeep, Patience.DEFAULT, cluster, FORGET_MILLIS);
+    this(
+        dataDirectory,
+        batching,
+        upkeep,
+        Patience.DEFAULT,
+        cluster,
+        FORGET_MILLIS,
+        new Scheduler(TimeSource.SYSTEM));
   }
 
   /** A node that is alone for good. */
@@ -49,32 +60,45 @@ public record NodeConfig(
 
   /** The same with other batching. */
   public NodeConfig withBatching(Batching other) {
-    return new NodeConfig(dataDirectory, other, upkeep, patience, cluster, forgetMillis);
+    return new NodeConfig(dataDirectory, other, upkeep, patience, cluster, forgetMillis, scheduler);
   }
 
   /** The same with other upkeep. */
   public NodeConfig withUpkeep(Upkeep other) {
-    return new NodeConfig(dataDirectory, batching, other, patience, cluster, forgetMillis);
+    return new NodeConfig(
+        dataDirectory, batching, other, patience, cluster, forgetMillis, scheduler);
   }
 
   /** The same with other patience. */
   public NodeConfig withPatience(Patience other) {
-    return new NodeConfig(dataDirectory, batching, upkeep, other, cluster, forgetMillis);
+    return new NodeConfig(dataDirectory, batching, upkeep, other, cluster, forgetMillis, scheduler);
   }
 
   /** The same with another time until what is to be forgotten has left the disks. */
   public NodeConfig withForgetMillis(long other) {
-    return new NodeConfig(dataDirectory, batching, upkeep, patience, cluster, other);
+    return new NodeConfig(dataDirectory, batching, upkeep, patience, cluster, other, scheduler);
+  }
+
+  /** The same with another time source, and a scheduler that runs by it. */
+  public NodeConfig withTime(TimeSource other) {
+    return new NodeConfig(
+        dataDirectory, batching, upkeep, patience, cluster, forgetMillis, new Scheduler(other));
+  }
+
+  /** The node's time source. */
+  public TimeSource time() {
+    return scheduler.time();
   }
 
   /** The same in another directory. */
   public NodeConfig at(Path other) {
-    return new NodeConfig(other, batching, upkeep, patience, cluster, forgetMillis);
+    return new NodeConfig(other, batching, upkeep, patience, cluster, forgetMillis, scheduler);
   }
 
   /** The same in a cluster. */
   public NodeConfig inCluster(@Nullable ClusterConfig other) {
-    return new NodeConfig(dataDirectory, batching, upkeep, patience, other, forgetMillis);
+    return new NodeConfig(
+        dataDirectory, batching, upkeep, patience, other, forgetMillis, scheduler);
   }
 
   /**

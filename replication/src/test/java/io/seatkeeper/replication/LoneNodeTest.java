@@ -99,6 +99,7 @@ final class LoneNodeTest {
         member.upkeep(),
         member.patience(),
         null,
-        member.forgetMillis());
+        member.forgetMillis(),
+        member.scheduler());
   }
 }

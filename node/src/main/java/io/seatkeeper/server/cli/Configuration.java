@@ -6,6 +6,8 @@ import io.seatkeeper.replication.NodeConfig.Batching;
 import io.seatkeeper.replication.NodeConfig.Patience;
 import io.seatkeeper.replication.NodeConfig.Upkeep;
 import io.seatkeeper.replication.backup.BackupSettings;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.setup.OutsideSettings;
 import io.seatkeeper.server.certificate.AcmeSettings;
 import io.seatkeeper.server.exchange.AllowedOrigins;
@@ -102,7 +104,8 @@ public record Configuration(
             upkeep(log),
             patience(log),
             ClusterSettings.read(root, itself),
-            log.number("forget-millis", NodeConfig.FORGET_MILLIS, 1_000, DAY_MILLIS / 2));
+            log.number("forget-millis", NodeConfig.FORGET_MILLIS, 1_000, DAY_MILLIS / 2),
+            new Scheduler(TimeSource.SYSTEM));
     boolean gatewayOnly = GatewaySettings.isGatewayOnly(itself);
     itself.end();
     log.end();
