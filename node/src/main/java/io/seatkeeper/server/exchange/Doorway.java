@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * loop only.
  */
 public final class Doorway {
-  static final String HOLD_TOKENS = "/v1/hold-tokens";
+  public static final String HOLD_TOKENS = "/v1/hold-tokens";
   private static final String HOLDS = "/holds";
 
   /** What Vert.x calls its own handler, before which requests wait. */

@@ -1,5 +1,7 @@
 package io.seatkeeper.server.exchange;
 
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.auth.HoldToken;
 import io.seatkeeper.server.exchange.MeasuredAdmission.Ended;
 import io.seatkeeper.server.exchange.Route.Step;
 import io.seatkeeper.server.metrics.Meters;
@@ -64,6 +66,15 @@ final class Entrance {
         throw asked(exchange, e);
       }
       exchange.entered(nowNanos);
+    }
+  }
+
+  /** Reports the age of an admitted hold's token, by the catalogue's elapsed time. */
+  void sawToken(Exchange exchange, HoldToken token, ShardRouter shards) {
+    Exchange.Entry entry = exchange.entryOrNull();
+    if (measured != null && entry != null) {
+      long leftMillis = token.lease().deadlineLogMillis() - shards.catalogue().logMillis();
+      measured.sawToken(entry.nanos(), token.holdMillis() - leftMillis, token.holdMillis());
     }
   }
 

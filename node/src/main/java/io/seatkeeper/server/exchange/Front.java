@@ -43,6 +43,7 @@ public final class Front implements Reception {
 
   private final RouteTable table;
   private final KeyRing keys;
+  private final ShardRouter shards;
   private final CausalReads causes;
   private final Meters meters;
   private final HttpBounds bounds;
@@ -85,6 +86,7 @@ public final class Front implements Reception {
       @Nullable Handler<HttpServerRequest> otherPaths) {
     this.table = table;
     this.keys = keys;
+    this.shards = shards;
     this.causes = new CausalReads(shards, Duration.ofMillis(bounds.causalMillis()));
     this.meters = meters;
     this.bounds = bounds;
@@ -140,7 +142,7 @@ public final class Front implements Reception {
   }
 
   private void begin(Exchange exchange) {
-    if (isSupervision(exchange)) {
+    if (isSupervision(exchange.request().path())) {
       inProgress.takeAnyway(1);
     } else if (!inProgress.take(1)) {
       Problem problem = Problems.overloaded(1);
@@ -253,6 +255,7 @@ public final class Front implements Reception {
     Credential credential = exchange.credential();
     HoldToken token = credential.tokens().verify(text);
     turnstiles.pass(exchange, token, credential);
+    entrance.sawToken(exchange, token, shards);
     return token;
   }
 
@@ -284,7 +287,7 @@ public final class Front implements Reception {
   }
 
   <T> void offload(Exchange exchange, Callable<T> work, Consumer<T> then) {
-    boolean supervision = isSupervision(exchange);
+    boolean supervision = isSupervision(exchange.request().path());
     Budget places = supervision ? scrapes : blocking;
     Route route = exchange.routeOrNull();
     if (places.take(1, supervision || (route != null && route.goesFirst()))) {
@@ -396,8 +399,7 @@ public final class Front implements Reception {
    * Whether somebody asks how the node is. That is answered however full it is: a supervisor that
    * hears nothing would kill a node that only has much to do.
    */
-  private static boolean isSupervision(Exchange exchange) {
-    String path = exchange.request().path();
+  public static boolean isSupervision(@Nullable String path) {
     return path != null && (path.startsWith("/health/") || path.equals("/metrics"));
   }
 

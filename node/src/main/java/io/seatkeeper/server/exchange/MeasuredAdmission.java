@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It looks at one group after another: those who are let in for a while, and how many of them
  * have an answer in time. Only then is it decided whether more or fewer are let in, and the next
- * group shows what came of it. Safe for concurrent use.
+ * group shows what came of it.
+ *
+ * <p>A queue in front of the node, such as a busy load balancer, does not show in response times.
+ * It shows in the age of hold tokens: see {@link #sawToken}. Safe for concurrent use.
  */
 public final class MeasuredAdmission {
   /** Nine of ten answers are to take no longer. */
@@ -40,6 +43,9 @@ public final class MeasuredAdmission {
 
   /** A request that lay unread for longer came in a crowd. */
   private static final long UNREAD_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+  /** A token is stale after a fifth of its lifetime: the hold and the booking are still to come. */
+  private static final int STALE_DIVISOR = 5;
 
   private static final long GROUP_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
   private static final int SMALLEST_GROUP = 10;
@@ -76,6 +82,9 @@ public final class MeasuredAdmission {
   private long fullNanos;
   private int expected;
   private long expectedSinceNanos;
+  private long preparedNanos;
+  private int staleInARow;
+  private boolean queuedUpstream;
   private final int[] entered = new int[SECONDS_KNOWN];
 
   /** When the last one was let in: callers tell a time that may be a little older by now. */
@@ -133,6 +142,7 @@ public final class MeasuredAdmission {
     this.quickestSinceNanos = nowNanos;
     this.expectedSinceNanos = nowNanos;
     this.fullNanos = nowNanos - CROWD_NANOS;
+    this.preparedNanos = fullNanos;
     this.lastNanos = nowNanos;
     this.second = TimeUnit.NANOSECONDS.toSeconds(nowNanos);
   }
@@ -196,6 +206,22 @@ public final class MeasuredAdmission {
     return 0;
   }
 
+  /**
+   * A hold that was admitted has a token of this age. One stale token is a buyer who took their
+   * time. If new tokens are being issued and yet none arrives fresh, they wait in a queue upstream,
+   * and more of them would only expire there.
+   */
+  synchronized void sawToken(long nowNanos, long ageMillis, long lifetimeMillis) {
+    if (ageMillis <= lifetimeMillis / STALE_DIVISOR) {
+      staleInARow = 0;
+    } else if (nowNanos - preparedNanos < CROWD_NANOS && ++staleInARow >= SMALLEST_GROUP) {
+      queuedUpstream = true;
+      fullNanos = nowNanos;
+      // Its arrival must not make room for another token.
+      expected++;
+    }
+  }
+
   synchronized int secondsToPrepare(long nowNanos, long waitedNanos) {
     look(nowNanos);
     boolean crowded = waitedNanos > UNREAD_NANOS || nowNanos - fullNanos < CROWD_NANOS;
@@ -204,7 +230,10 @@ public final class MeasuredAdmission {
       return secondsToReturn(nowNanos);
     }
     int seconds = secondsToPlace(nowNanos);
-    expected += seconds == 0 ? 1 : 0;
+    if (seconds == 0) {
+      expected++;
+      preparedNanos = nowNanos;
+    }
     return seconds;
   }
 
@@ -277,6 +306,7 @@ public final class MeasuredAdmission {
       decide();
       group = new Group(Math.max(nowNanos, group.closedNanos));
       full = false;
+      queuedUpstream = false;
       mostInside = inside;
     }
     if (nowNanos - quickestSinceNanos > QUICKEST_NANOS) {
@@ -287,7 +317,7 @@ public final class MeasuredAdmission {
   }
 
   private void decide() {
-    if (group.members - group.inTime > group.members * LATE_SHARE) {
+    if (queuedUpstream || group.members - group.inTime > group.members * LATE_SHARE) {
       places = Math.max(LEAST_PLACES, Math.min(places, mostInside) * FEWER);
       more = MORE;
     } else if (full) {

@@ -272,14 +272,14 @@ public final class Listeners implements AutoCloseable {
     }
 
     private Handler<HttpConnection> came(Loop loop) {
-      Newcomers newcomers = new Newcomers(vertx);
       Doorway doorway = front.doorway(loop);
+      Newcomers newcomers = new Newcomers(vertx, doorway == null);
       return connection -> {
         rules.came(connection);
+        newcomers.came(connection);
         if (doorway != null && connection instanceof ConnectionBase base) {
           doorway.came(base.channel());
         }
-        newcomers.came(connection);
       };
     }
   }

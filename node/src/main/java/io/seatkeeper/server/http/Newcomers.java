@@ -1,6 +1,12 @@
 package io.seatkeeper.server.http;
 
-import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.util.ReferenceCountUtil;
+import io.seatkeeper.server.exchange.Doorway;
+import io.seatkeeper.server.exchange.Front;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.net.impl.ConnectionBase;
@@ -9,9 +15,11 @@ import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The new connections of one event loop, which it begins to read a few at a time. When thousands
- * come at once they would otherwise all be served before whoever is in the middle of a purchase; so
- * they wait, unread, as long as the loop needs for the others. On the loop only.
+ * Paces the new connections of one event loop, so that thousands of them do not get ahead of buyers
+ * who are in the middle of a purchase. On the loop only.
+ *
+ * <p>A connection's first request decides whether it waits. Behind a load balancer a booking or a
+ * health check often arrives on a new connection, and must not queue behind the crowd.
  */
 final class Newcomers {
   private static final long TURN_MILLIS = 10;
@@ -19,29 +27,54 @@ final class Newcomers {
   private static final int FEWEST = 2;
   private static final int MOST = 256;
 
+  /** What Vert.x calls its own handler. */
+  private static final String NEXT = "handler";
+
   private final Vertx vertx;
-  private final Queue<Channel> waiting = new ArrayDeque<>();
+  private final boolean pacesHoldTokens;
+  private final Queue<Runnable> waiting = new ArrayDeque<>();
   private int aTurn = 32;
   private int left = aTurn;
   private boolean turning;
   private long turnedNanos;
 
-  Newcomers(Vertx vertx) {
+  /**
+   * @param pacesHoldTokens false where admission control queues and rejects them itself
+   */
+  Newcomers(Vertx vertx, boolean pacesHoldTokens) {
     this.vertx = vertx;
+    this.pacesHoldTokens = pacesHoldTokens;
   }
 
   /** A connection was made, and nothing of it was read yet. */
   void came(HttpConnection connection) {
-    if (left > 0) {
-      left--;
-    } else if (connection instanceof ConnectionBase base) {
-      base.channel().config().setAutoRead(false);
-      waiting.add(base.channel());
+    if (connection instanceof ConnectionBase base) {
+      base.channel().pipeline().addBefore(NEXT, "first-request", new FirstRequest());
     }
+  }
+
+  /** Reads and joins of a waiting room are paced; so is HTTP/2, which is not decoded yet. */
+  private boolean isPaced(Object message) {
+    if (!(message instanceof HttpRequest request)) {
+      return true;
+    }
+    String uri = request.uri();
+    if (request.method().equals(HttpMethod.GET) || request.method().equals(HttpMethod.HEAD)) {
+      return !Front.isSupervision(uri);
+    }
+    return uri.endsWith("/line") || (pacesHoldTokens && uri.equals(Doorway.HOLD_TOKENS));
+  }
+
+  private boolean takeTurn() {
     if (!turning) {
       turning = true;
       next();
     }
+    if (left == 0) {
+      return false;
+    }
+    left--;
+    return true;
   }
 
   private void next() {
@@ -60,11 +93,49 @@ final class Newcomers {
     left = aTurn;
     while (left > 0 && !waiting.isEmpty()) {
       left--;
-      waiting.remove().config().setAutoRead(true);
+      waiting.remove().run();
     }
     turning = left < aTurn;
     if (turning) {
       next();
+    }
+  }
+
+  /** Buffers what a connection has sent until its turn, then leaves the pipeline. */
+  private final class FirstRequest extends ChannelInboundHandlerAdapter {
+    private final Queue<Object> buffered = new ArrayDeque<>(2);
+
+    @Override
+    public void channelRead(ChannelHandlerContext here, Object message) {
+      if (!buffered.isEmpty()) {
+        buffered.add(message);
+      } else if (isPaced(message) && !takeTurn()) {
+        buffered.add(message);
+        here.channel().config().setAutoRead(false);
+        waiting.add(() -> resume(here));
+      } else {
+        here.pipeline().remove(this);
+        here.fireChannelRead(message);
+      }
+    }
+
+    private void resume(ChannelHandlerContext here) {
+      if (buffered.isEmpty()) {
+        return;
+      }
+      here.pipeline().remove(this);
+      here.channel().config().setAutoRead(true);
+      while (!buffered.isEmpty()) {
+        here.fireChannelRead(buffered.remove());
+      }
+      here.fireChannelReadComplete();
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext here) {
+      buffered.forEach(ReferenceCountUtil::release);
+      buffered.clear();
+      here.fireChannelInactive();
     }
   }
 }

@@ -12,7 +12,8 @@ import java.util.List;
  * client's to ask again, with its key. The feed of a map does not end, and a node says something on
  * it every ten seconds. How many connections fit HAProxy finds out by itself: a number above what
  * the machine allows would keep it from starting. Watchers get three quarters of what fits, so that
- * buyers are always answered.
+ * buyers are always answered. Connections to the nodes are reused in a crowd too, for the reason
+ * that {@code deploy/haproxy/haproxy.cfg} gives.
  */
 final class HaproxyConfig {
   /** Where nobody says how many files a process may open. */
@@ -32,8 +33,14 @@ final class HaproxyConfig {
     StringBuilder text = new StringBuilder();
     text.append(
         """
+        global
+          tune.pool-low-fd-ratio 80
+          tune.pool-high-fd-ratio 90
+
         defaults
           mode http
+          http-reuse always
+          timeout check 1s
           timeout connect 1s
           timeout http-request 30s
           timeout client 60s

@@ -26,8 +26,9 @@ final class Crowd implements AutoCloseable {
   Crowd(OnSaleOptions options) {
     this.options = options;
     this.nodes = new ClusterNodes(options.urls(), options.secretKey());
+    // A pool of that size would hand each request another, long idle connection.
     this.shared =
-        options.connections() == OnSaleOptions.ONE_EACH
+        options.connections() == OnSaleOptions.ONE_EACH || options.connections() >= options.fans()
             ? null
             : new ConnectionPool(options.urls(), options.secretKey(), options.connections());
   }
