@@ -114,6 +114,35 @@ class LauncherTest {
   }
 
   @Test
+  void shouldStartTheDemoWithoutLintOrStartupCache() throws Exception {
+    Run run = launch("jdk", "demo");
+
+    assertThat(builds()).singleElement().asString().contains("-Dlint.skip=true");
+    assertThat(run.err()).doesNotContain("preparing fast starts");
+    assertThat(run.out()).doesNotContain("AOTCache").endsWith("<demo>\n");
+  }
+
+  @Test
+  void shouldNotStartTheDemoWithTheCacheOfAnEarlierBuild() throws Exception {
+    launch("jdk", "serve");
+    FileTime later = FileTime.from(Instant.now().plusSeconds(5));
+    Files.setLastModifiedTime(project.resolve("server/target/packaged"), later);
+
+    assertThat(launch("jdk", "demo").out()).doesNotContain("AOTCache");
+  }
+
+  @Test
+  void shouldLeaveItsClassesToTheLintOfTheNextBuild() throws Exception {
+    Path status =
+        project.resolve("node/target/maven-status/maven-compiler-plugin/compile/default-compile");
+    Path compiled = Files.createFile(Files.createDirectories(status).resolve("inputFiles.lst"));
+
+    launch("jdk", "demo");
+
+    assertThat(compiled).doesNotExist();
+  }
+
+  @Test
   void shouldHaveTheJdkKeepTheClassesOfEachBuild() throws Exception {
     launch("jdk", "serve");
     Path source = Files.createFile(project.resolve("node/src/main/java/Changed.java"));
