@@ -4,6 +4,7 @@ import io.seatkeeper.testsupport.RequiredProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +13,13 @@ import java.util.stream.Stream;
 /** A project of the examples or the tests, copied out of the sources and installed by npm. */
 record NpmProject(Path folder) {
   private static final Path ROOT = Path.of("..");
+
+  /**
+   * Apart from the projects, because {@code npm install} there would add the checksums of our own
+   * packages, which change with each build.
+   */
+  private static final Path LOCK_FILES = Path.of("src/test/resources/npm-locks");
+
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   /**
@@ -23,7 +31,11 @@ record NpmProject(Path folder) {
     RequiredProgram.npm().path();
     NpmProject installed = new NpmProject(into.resolve(project));
     copy(ROOT.resolve(project), installed.folder);
-    installed.run("npm install --prefer-offline --ignore-scripts --no-audit --no-fund");
+    Files.copy(
+        LOCK_FILES.resolve(installed.folder.getFileName() + ".json"),
+        installed.folder.resolve("package-lock.json"),
+        StandardCopyOption.REPLACE_EXISTING);
+    installed.run("npm ci --prefer-offline --ignore-scripts --no-audit --no-fund");
     return installed;
   }
 
