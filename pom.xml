@@ -24,6 +24,7 @@
     <module>simulation</module>
     <module>ticket-reader</module>
     <module>page-bundles</module>
+    <module>checks</module>
     <module>node</module>
     <module>testbed</module>
     <module>server</module>
@@ -82,6 +83,7 @@
     <ratis.version>3.3.0</ratis.version>
     <slf4j.version>2.0.18</slf4j.version>
     <snakeyaml-engine.version>3.1</snakeyaml-engine.version>
+    <surefire.version>3.5.4</surefire.version>
     <teavm.version>0.16.0</teavm.version>
     <vertx.version>5.2.3</vertx.version>
     <pdfbox.version>3.0.8</pdfbox.version>
@@ -113,9 +115,42 @@
     <!-- How many test classes run at a time. Most tests wait, so modules may say more; those that measure or need the whole machine are @Isolated. -->
     <seatkeeper.tests.at-once>2</seatkeeper.tests.at-once>
 
-    <!-- Tests with the tag "slow" need browsers or whole clusters, and kill nothing: mvn verify -Pslow adds them, as .ci/run does.
-         -Plong adds those with the tag "long", too, which take minutes each. Naming a test adds it. -->
+    <!-- The tiers, by JUnit tag (docs/CONTRIBUTING.md). mvn test runs the tests without a tag, mvn verify adds "integration",
+         -Pslow adds "slow", and -Plong adds "long" too. -Dtest=Name runs a test whatever its tags are. -->
+    <seatkeeper.tests.not-unit>integration,slow,long</seatkeeper.tests.not-unit>
+    <seatkeeper.tests.integration>integration,slow,long</seatkeeper.tests.integration>
     <seatkeeper.tests.left-out>slow,long</seatkeeper.tests.left-out>
+
+    <!-- Modules that have only integration tests move these steps to later phases, and -Pafter-test leaves them out. -->
+    <seatkeeper.phase.compile>compile</seatkeeper.phase.compile>
+    <seatkeeper.phase.process-classes>process-classes</seatkeeper.phase.process-classes>
+    <seatkeeper.phase.test-compile>test-compile</seatkeeper.phase.test-compile>
+    <seatkeeper.phase.test>test</seatkeeper.phase.test>
+
+    <!-- For a test without a @Timeout of its own, and for all tests of one module. -->
+    <seatkeeper.tests.timeout>5 m</seatkeeper.tests.timeout>
+    <seatkeeper.tests.fork-timeout-seconds>3600</seatkeeper.tests.fork-timeout-seconds>
+
+    <!-- A failed test keeps its temporary directories, with the nodes' logs and data. Classes with an @Order run first. -->
+    <seatkeeper.tests.junit>
+      junit.jupiter.execution.parallel.enabled = true
+      junit.jupiter.execution.parallel.mode.default = same_thread
+      junit.jupiter.execution.parallel.mode.classes.default = concurrent
+      junit.jupiter.execution.parallel.config.strategy = fixed
+      junit.jupiter.execution.parallel.config.fixed.parallelism = ${seatkeeper.tests.at-once}
+      junit.jupiter.execution.parallel.config.fixed.max-pool-size = ${seatkeeper.tests.at-once}
+      junit.jupiter.execution.parallel.config.executor-service = worker_thread_pool
+      junit.jupiter.execution.timeout.threaddump.enabled = true
+      junit.jupiter.execution.timeout.mode = disabled_on_debug
+      junit.jupiter.tempdir.cleanup.mode.default = on_success
+      junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
+    </seatkeeper.tests.junit>
+
+    <!-- Only failures and totals are printed. What tests and their nodes log is in target/surefire-reports and target/failsafe-reports. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <surefire.printSummary>false</surefire.printSummary>
+    <failsafe.printSummary>false</failsafe.printSummary>
+    <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
 
     <!-- -Dformat.skip leaves the format check out; -Pformat rewrites the sources instead of checking them. The script
          ./format names those that have changed. -->
@@ -635,6 +670,16 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.14.1</version>
+          <executions>
+            <execution>
+              <id>default-compile</id>
+              <phase>${seatkeeper.phase.compile}</phase>
+            </execution>
+            <execution>
+              <id>default-testCompile</id>
+              <phase>${seatkeeper.phase.test-compile}</phase>
+            </execution>
+          </executions>
           <configuration>
             <release>${java.version}</release>
             <fork>true</fork>
@@ -645,55 +690,51 @@
             <compilerArgs>
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+              <arg>-J-Xmn400m</arg>
+              <arg>-J-Xms1g</arg>
               <arg>-Xlint:all,-processing,-serial,-classfile</arg>
-              <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-(test-)?sources/.* -XepOpt:NullAway:AnnotatedPackages=io.seatkeeper -Xep:NullAway:ERROR ${errorprone.for-others}</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
             </compilerArgs>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${errorprone.version}</version>
-              </path>
-              <path>
-                <groupId>com.uber.nullaway</groupId>
-                <artifactId>nullaway</artifactId>
-                <version>${nullaway.version}</version>
-              </path>
-            </annotationProcessorPaths>
           </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>${surefire.version}</version>
+          <executions>
+            <execution>
+              <id>default-test</id>
+              <phase>${seatkeeper.phase.test}</phase>
+            </execution>
+          </executions>
           <configuration>
             <argLine>${seatkeeper.jvm.options} ${seatkeeper.tests.jvm} -XX:+EnableDynamicAgentLoading -Djava.awt.headless=true</argLine>
-            <trimStackTrace>false</trimStackTrace>
-            <excludedGroups>${seatkeeper.tests.left-out}</excludedGroups>
+            <excludedGroups>${seatkeeper.tests.not-unit}</excludedGroups>
+            <forkedProcessTimeoutInSeconds>${seatkeeper.tests.fork-timeout-seconds}</forkedProcessTimeoutInSeconds>
             <properties>
-              <!-- The longest class first, where classes have an @Order. -->
               <configurationParameters>
-                junit.jupiter.execution.parallel.enabled = true
-                junit.jupiter.execution.parallel.mode.default = same_thread
-                junit.jupiter.execution.parallel.mode.classes.default = concurrent
-                junit.jupiter.execution.parallel.config.strategy = fixed
-                junit.jupiter.execution.parallel.config.fixed.parallelism = ${seatkeeper.tests.at-once}
-                junit.jupiter.execution.parallel.config.fixed.max-pool-size = ${seatkeeper.tests.at-once}
-                junit.jupiter.execution.parallel.config.executor-service = worker_thread_pool
-                junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
+                ${seatkeeper.tests.junit}
+                junit.jupiter.execution.timeout.default = ${seatkeeper.tests.timeout}
+              </configurationParameters>
+            </properties>
+            <includes>
+              <include>**/*Test.java</include>
+            </includes>
+          </configuration>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-failsafe-plugin</artifactId>
+          <version>${surefire.version}</version>
+          <configuration>
+            <argLine>${seatkeeper.jvm.options} ${seatkeeper.tests.jvm} -XX:+EnableDynamicAgentLoading -Djava.awt.headless=true</argLine>
+            <groups>${seatkeeper.tests.integration}</groups>
+            <excludedGroups>${seatkeeper.tests.left-out}</excludedGroups>
+            <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+            <forkedProcessTimeoutInSeconds>${seatkeeper.tests.fork-timeout-seconds}</forkedProcessTimeoutInSeconds>
+            <properties>
+              <configurationParameters>
+                ${seatkeeper.tests.junit}
+                junit.jupiter.execution.timeout.default = ${seatkeeper.tests.timeout}
               </configurationParameters>
             </properties>
             <includes>
@@ -724,74 +765,16 @@
           </execution>
         </executions>
       </plugin>
-
-      <!-- google-java-format must itself run on JDK 25, so it runs in the toolchain's java: once, over every module's sources. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-antrun-plugin</artifactId>
-        <inherited>false</inherited>
+        <artifactId>maven-failsafe-plugin</artifactId>
         <executions>
           <execution>
-            <id>list-sources</id>
-            <phase>process-sources</phase>
+            <id>integration-tests</id>
             <goals>
-              <goal>run</goal>
+              <goal>integration-test</goal>
+              <goal>verify</goal>
             </goals>
-            <configuration>
-              <skip>${format.skip}</skip>
-              <target>
-                <mkdir dir="${project.build.directory}" />
-                <pathconvert pathsep="${line.separator}" property="format.sources">
-                  <fileset dir="${project.basedir}" includes="${format.files}" />
-                </pathconvert>
-                <echo encoding="UTF-8" file="${project.build.directory}/format-sources.txt" message="${format.sources}" />
-              </target>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <version>3.6.2</version>
-        <inherited>false</inherited>
-        <dependencies>
-          <dependency>
-            <groupId>com.google.googlejavaformat</groupId>
-            <artifactId>google-java-format</artifactId>
-            <version>${google-java-format.version}</version>
-          </dependency>
-        </dependencies>
-        <executions>
-          <execution>
-            <id>check-format-or-run-the-format-script</id>
-            <phase>process-sources</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <skip>${format.skip}</skip>
-              <executable>java</executable>
-              <includeProjectDependencies>false</includeProjectDependencies>
-              <includePluginDependencies>true</includePluginDependencies>
-              <arguments>
-                <argument>-XX:+UseSerialGC</argument>
-                <argument>-XX:TieredStopAtLevel=1</argument>
-                <argument>--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</argument>
-                <argument>--add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</argument>
-                <argument>--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</argument>
-                <argument>--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</argument>
-                <argument>--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</argument>
-                <argument>--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</argument>
-                <argument>--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</argument>
-                <argument>-classpath</argument>
-                <classpath />
-                <argument>com.google.googlejavaformat.java.Main</argument>
-                <argument>${format.mode}</argument>
-                <argument>${format.exit}</argument>
-                <argument>@${project.build.directory}/format-sources.txt</argument>
-              </arguments>
-            </configuration>
           </execution>
         </executions>
       </plugin>
@@ -820,6 +803,66 @@
         </dependency>
       </dependencies>
     </profile>
+    <!-- Error Prone and NullAway take most of the compiler's time. ./seatkeeper builds without them: -Dlint.skip. -->
+    <profile>
+      <id>lint</id>
+      <activation>
+        <property>
+          <name>!lint.skip</name>
+        </property>
+      </activation>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <compilerArgs combine.children="append">
+                  <arg>-XDcompilePolicy=simple</arg>
+                  <arg>--should-stop=ifError=FLOW</arg>
+                  <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                  <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-(test-)?sources/.* -XepOpt:NullAway:AnnotatedPackages=io.seatkeeper -Xep:NullAway:ERROR ${errorprone.for-others}</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
+                  <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+                  <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+                </compilerArgs>
+                <annotationProcessorPaths>
+                  <path>
+                    <groupId>com.google.errorprone</groupId>
+                    <artifactId>error_prone_core</artifactId>
+                    <version>${errorprone.version}</version>
+                  </path>
+                  <path>
+                    <groupId>com.uber.nullaway</groupId>
+                    <artifactId>nullaway</artifactId>
+                    <version>${nullaway.version}</version>
+                  </path>
+                </annotationProcessorPaths>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+    <!-- mvn verify -Pafter-test: only what mvn test has left to do, on the classes that it has compiled. -->
+    <profile>
+      <id>after-test</id>
+      <properties>
+        <format.skip>true</format.skip>
+        <seatkeeper.phase.compile>none</seatkeeper.phase.compile>
+        <seatkeeper.phase.process-classes>none</seatkeeper.phase.process-classes>
+        <seatkeeper.phase.test-compile>none</seatkeeper.phase.test-compile>
+        <seatkeeper.phase.test>none</seatkeeper.phase.test>
+      </properties>
+    </profile>
     <profile>
       <id>slow</id>
       <properties>
@@ -830,6 +873,16 @@
       <id>long</id>
       <properties>
         <seatkeeper.tests.left-out />
+        <seatkeeper.tests.fork-timeout-seconds>14400</seatkeeper.tests.fork-timeout-seconds>
+      </properties>
+    </profile>
+    <!-- mvn verify -Plong-only: the tests that -Pslow leaves out, and no others. -->
+    <profile>
+      <id>long-only</id>
+      <properties>
+        <seatkeeper.phase.test>none</seatkeeper.phase.test>
+        <seatkeeper.tests.left-out>!long</seatkeeper.tests.left-out>
+        <seatkeeper.tests.fork-timeout-seconds>14400</seatkeeper.tests.fork-timeout-seconds>
       </properties>
     </profile>
     <!-- mvn -Dtest=Name verify: whoever names a test wants it. -->
@@ -838,6 +891,23 @@
       <activation>
         <property>
           <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <seatkeeper.tests.not-unit />
+        <seatkeeper.tests.timeout>1 h</seatkeeper.tests.timeout>
+        <skipITs>true</skipITs>
+        <!-- Some tests are measurements, and print their figures. -->
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
+        <surefire.printSummary>true</surefire.printSummary>
+      </properties>
+    </profile>
+    <!-- The same for Failsafe's way of naming a test. -->
+    <profile>
+      <id>named-integration</id>
+      <activation>
+        <property>
+          <name>it.test</name>
         </property>
       </activation>
       <properties>

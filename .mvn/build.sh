@@ -54,7 +54,7 @@ show_progress() {
   done
 }
 
-# Runs Maven with the JDK that was found, on two modules at a time. The first argument is the file for what it says, the
+# Runs Maven with the JDK that was found. The first argument is the file for what it says, the
 # second the reason; when it fails, this shows the end of the file and exits.
 run_maven() {
   maven_log=$1 reason=$2
@@ -63,7 +63,7 @@ run_maven() {
   rm -f "$maven_log.failed"
   command -v java >/dev/null || [ -n "${JAVA_HOME:-}" ] || export JAVA_HOME="$jdk"
   {
-    (cd "${root:?}" && JAVA25_HOME="$jdk" mvn -B -T2 "-Dseatkeeper.jdk=[$jdk_version,$((jdk_version + 1)))" "$@" 2>&1) ||
+    (cd "${root:?}" && JAVA25_HOME="$jdk" mvn -B "-Dseatkeeper.jdk=[$jdk_version,$((jdk_version + 1)))" "$@" 2>&1) ||
       : >"$maven_log.failed"
   } | tee "$maven_log" | show_progress
   if [ -f "$maven_log.failed" ]; then

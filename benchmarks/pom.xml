@@ -81,6 +81,21 @@
   </build>
 
   <profiles>
+    <!-- Every test here is an integration test: mvn test neither compiles nor runs them, unless -Dtest names one. -->
+    <profile>
+      <id>integration</id>
+      <activation>
+        <property>
+          <name>!test</name>
+        </property>
+      </activation>
+      <properties>
+        <seatkeeper.phase.compile>prepare-package</seatkeeper.phase.compile>
+        <seatkeeper.phase.test-compile>pre-integration-test</seatkeeper.phase.test-compile>
+        <seatkeeper.phase.test>none</seatkeeper.phase.test>
+        <seatkeeper.tests.integration />
+      </properties>
+    </profile>
     <!-- ./try compiles without the compiler's plugin, which has its annotation processors apart. -->
     <profile>
       <id>try</id>

@@ -155,6 +155,12 @@
         <seatkeeper.coverage.skip>true</seatkeeper.coverage.skip>
       </properties>
     </profile>
+    <profile>
+      <id>long-only</id>
+      <properties>
+        <seatkeeper.coverage.skip>true</seatkeeper.coverage.skip>
+      </properties>
+    </profile>
     <!-- mvn -Pmutation -pl core verify: how many small faults in the engine and its state core's own tests notice (docs/CHECKING.md). -->
     <profile>
       <id>mutation</id>

@@ -107,4 +107,22 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <!-- Every test here is an integration test: mvn test neither compiles nor runs them, unless -Dtest names one. -->
+    <profile>
+      <id>integration</id>
+      <activation>
+        <property>
+          <name>!test</name>
+        </property>
+      </activation>
+      <properties>
+        <seatkeeper.phase.compile>prepare-package</seatkeeper.phase.compile>
+        <seatkeeper.phase.test-compile>pre-integration-test</seatkeeper.phase.test-compile>
+        <seatkeeper.phase.test>none</seatkeeper.phase.test>
+        <seatkeeper.tests.integration />
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -55,7 +55,7 @@
         <executions>
           <execution>
             <id>make-bundles</id>
-            <phase>process-classes</phase>
+            <phase>${seatkeeper.phase.process-classes}</phase>
             <goals>
               <goal>exec</goal>
             </goals>

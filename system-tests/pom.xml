@@ -81,4 +81,38 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <!-- Every test here is an integration test: mvn test neither compiles nor runs them, unless -Dtest names one. -->
+    <profile>
+      <id>integration</id>
+      <activation>
+        <property>
+          <name>!test</name>
+        </property>
+      </activation>
+      <properties>
+        <seatkeeper.phase.compile>prepare-package</seatkeeper.phase.compile>
+        <seatkeeper.phase.test-compile>pre-integration-test</seatkeeper.phase.test-compile>
+        <seatkeeper.phase.test>none</seatkeeper.phase.test>
+        <seatkeeper.tests.integration />
+      </properties>
+      <dependencies>
+        <!-- Only for the order of a parallel build: the nodes of both modules would compete for the processors. -->
+        <dependency>
+          <groupId>io.seatkeeper</groupId>
+          <artifactId>seatkeeper-deployment-tests</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

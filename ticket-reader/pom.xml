@@ -42,7 +42,7 @@
         <executions>
           <execution>
             <id>make-page-module</id>
-            <phase>process-classes</phase>
+            <phase>${seatkeeper.phase.process-classes}</phase>
             <goals>
               <goal>compile</goal>
             </goals>

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** A node that dies in the middle of a sale, again and again, under fans who do not give up. */
 @Isolated
 @Timeout(240)
-@Tag("long")
+@Tag("slow")
 class KillRestartTest {
   private static final TestHouse HOUSE = new TestHouse(60, 50, 20, 10, 400);
   private static final int KILLS = 4;

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  */
 @Isolated
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("long")
+@Tag("slow")
 @Timeout(180)
 class NetworkCutTest {
   /** A request whose fate is not known is given up sooner than usual: the test waits for it. */
@@ -127,6 +127,7 @@ class NetworkCutTest {
   }
 
   @Test
+  @Tag("long")
   void shouldSellOnWhileLeaderAndFollowerDoNotHearEachOther() {
     String leader = cluster.leader();
     String follower = cluster.others(leader).getFirst();
@@ -137,6 +138,7 @@ class NetworkCutTest {
   }
 
   @Test
+  @Tag("long")
   void shouldSellOnWhileFollowersDoNotHearEachOther() {
     List<String> followers = cluster.others(cluster.leader());
 
@@ -146,6 +148,7 @@ class NetworkCutTest {
   }
 
   @Test
+  @Tag("long")
   void shouldSellOnWhileAFollowerDoesNotHearTheLeader() {
     String leader = cluster.leader();
 
@@ -155,6 +158,7 @@ class NetworkCutTest {
   }
 
   @Test
+  @Tag("long")
   void shouldSellOnWhileTheLeaderDoesNotHearAFollower() {
     String leader = cluster.leader();
 
@@ -164,6 +168,7 @@ class NetworkCutTest {
   }
 
   @Test
+  @Tag("long")
   void shouldSellOnWhileTheLeaderHearsNobodyThoughAllHearIt() {
     String leader = cluster.leader();
 
@@ -173,6 +178,7 @@ class NetworkCutTest {
   }
 
   @Test
+  @Tag("long")
   void shouldSellOnWhileBuyersCannotReachTheLeader() {
     String leader = cluster.leader();
     List<String> others = cluster.others(leader);
@@ -217,6 +223,7 @@ class NetworkCutTest {
 
   /** Of the two that are left the one with the longer log led a moment ago: it must stand again. */
   @Test
+  @Tag("long")
   void shouldSellOnSoonWhenTheNextLeaderIsLostToo() throws Exception {
     String first = cluster.leader();
     String second;
@@ -232,6 +239,7 @@ class NetworkCutTest {
   }
 
   @Test
+  @Tag("long")
   void shouldSellSoonAfterNobodyHeardAnybodyForLong() throws Exception {
     lab.nodes().forEach(lab::isolate);
     Thread.sleep(LONG_CUT);
@@ -241,6 +249,7 @@ class NetworkCutTest {
   }
 
   @Test
+  @Tag("long")
   void shouldShowOperatorsThatTheNodesAreTheSame() {
     buyers.whileTheyWait(
         () -> {

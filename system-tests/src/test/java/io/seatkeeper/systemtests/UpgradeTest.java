@@ -19,20 +19,21 @@ import org.junit.jupiter.api.parallel.Isolated;
  * build that was really made before; without it the same program plays the older one.
  */
 @Isolated
-@Tag("long")
+@Tag("slow")
 @Timeout(600)
 class UpgradeTest {
   private static final Duration PATIENCE = Duration.ofSeconds(500);
   private static final String SECONDS = "45";
+  private static final String FEW_SECONDS = "15";
 
   @TempDir private Path folder;
 
-  private JsonObject rehearse(int exitCode, String... more) throws Exception {
+  private JsonObject rehearse(String seconds, int exitCode, String... more) throws Exception {
     Path json = folder.resolve("out.json");
     String[] arguments = {
       "rehearse",
       "--seconds",
-      SECONDS,
+      seconds,
       "--seed",
       "1",
       "--json",
@@ -63,8 +64,18 @@ class UpgradeTest {
   }
 
   @Test
+  @Tag("long")
   void shouldUpgradeAClusterThatSellsWithoutLosingAnythingAcknowledged() throws Exception {
-    JsonObject report = rehearse(0, "--upgrade-from", previous().toString());
+    assertUpgradesDuringASaleOf(SECONDS);
+  }
+
+  @Test
+  void shouldUpgradeAClusterDuringAShortSale() throws Exception {
+    assertUpgradesDuringASaleOf(FEW_SECONDS);
+  }
+
+  private void assertUpgradesDuringASaleOf(String seconds) throws Exception {
+    JsonObject report = rehearse(seconds, 0, "--upgrade-from", previous().toString());
 
     JsonObject upgrade = report.getJsonObject("upgrade");
     assertThat(upgrade.getString("result")).isEqualTo("upgraded");
@@ -73,11 +84,13 @@ class UpgradeTest {
   }
 
   @Test
+  @Tag("long")
   void shouldGoBackByItselfWhenTheFirstNodeDoesNotBecomeReady() throws Exception {
     Path broken = OtherBuild.thatNeverServes(folder.resolve("next/seatkeeper-server.jar"));
 
     JsonObject report =
-        rehearse(1, "--upgrade-from", previous().toString(), "--upgrade-to", broken.toString());
+        rehearse(
+            SECONDS, 1, "--upgrade-from", previous().toString(), "--upgrade-to", broken.toString());
 
     JsonObject upgrade = report.getJsonObject("upgrade");
     assertThat(upgrade.getString("result")).isEqualTo("rolled back");

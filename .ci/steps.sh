@@ -1,0 +1,66 @@
+# shellcheck shell=bash
+# The steps that .ci/run and .ci/long share.
+
+# Installs the programs that integration tests use. From then on a test whose program is missing fails instead of being skipped.
+install_programs() {
+  packages=(chromium-headless-shell chromium fonts-dejavu-core util-linux iproute2 nftables faketime haproxy nginx systemd
+    bubblewrap curl git prometheus prometheus-alertmanager podman runc postgresql redis-server pebble)
+  command -v npm >/dev/null || packages+=(npm)
+
+  missing=()
+  for package in "${packages[@]}"; do
+    state=$(dpkg-query -W -f='${db:Status-Status}' "$package" 2>/dev/null || true)
+    [[ $state == installed ]] || missing+=("$package")
+  done
+
+  if ((${#missing[@]} > 0)); then
+    as_root=()
+    ((EUID == 0)) || as_root=(sudo -n)
+    "${as_root[@]}" apt-get update -qq
+    "${as_root[@]}" env DEBIAN_FRONTEND=noninteractive apt-get install -qq -y --no-install-recommends "${missing[@]}"
+  fi
+
+  # Helm is in no Debian package; conda-forge builds it. It is kept between runs.
+  helm_version=4.2.0
+  helm_folder=${XDG_CACHE_HOME:-$HOME/.cache}/seatkeeper/kubernetes-helm-$helm_version
+
+  if [[ ! -x $helm_folder/bin/helm ]]; then
+    command -v micromamba >/dev/null || { echo "install micromamba: the tests of the chart need helm" >&2; exit 1; }
+    rm -rf "$helm_folder"
+    micromamba create --yes --quiet --prefix "$helm_folder" --override-channels --channel conda-forge \
+      "kubernetes-helm=$helm_version"
+  fi
+  export PATH="$helm_folder/bin:$PATH"
+  export SEATKEEPER_REQUIRE_PROGRAMS=true
+}
+
+maven_log=target/ci.log
+
+forget_reports() {
+  rm -rf ./*/target/{surefire,failsafe}-reports "$maven_log"
+  mkdir -p target
+}
+
+# Maven goes on after a failed test, so that one run shows the failures of all modules. report_tests decides at the end.
+maven() {
+  mvn -B --no-transfer-progress -Dmaven.test.failure.ignore "$@" 2>&1 | tee -a "$maven_log"
+}
+
+# Prints the slowest test classes and the totals. Fails if a test failed, its JVM crashed or timed out, or no test ran.
+report_tests() {
+  local reports
+  mapfile -t reports < <(find ./*/target -maxdepth 2 -path '*-reports/TEST-*.xml')
+  ((${#reports[@]} > 0)) || { echo "No test ran." >&2; return 1; }
+
+  echo "The slowest test classes, in seconds:"
+  sed -n 's/^<testsuite .* name="[^"]*\.\([^".]*\)" time="\([0-9]*\).*/\2 \1/p' "${reports[@]}" | sort -rn | sed -n '1,15s/^/  /p'
+  awk '/^  <testcase /             { tests++; counted = 0 }
+       /^    <(failure|error)[ >]/ { failed += !counted++ }
+       /^    <skipped[ \/>]/       { skipped++ }
+       END { printf "%d passed, %d failed, %d skipped\n", tests - failed - skipped, failed, skipped; exit failed > 0 }' \
+    "${reports[@]}" && ! grep -q '^\[ERROR\]' "$maven_log" && return
+
+  echo "Failures of all modules. Logs and thread dumps are in */target/surefire-reports and */target/failsafe-reports." >&2
+  grep -E '^\[ERROR\] (  [A-Za-z]|.*(fork|[Tt]imeout))' "$maven_log" | cut -c 1-300 >&2
+  return 1
+}
