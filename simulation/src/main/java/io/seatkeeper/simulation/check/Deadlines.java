@@ -16,16 +16,21 @@ import io.seatkeeper.core.outcome.Outcome.ObjectsHeld;
 import io.seatkeeper.core.outcome.Outcome.OrderOpened;
 import io.seatkeeper.core.outcome.Outcome.TokenExtended;
 import io.seatkeeper.core.state.TokenView;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * When tokens and open orders end, as it was answered: I4. A token's deadline only moves when it is
  * extended, an order is opened on it, a waiting room gives more time, or something it holds was
  * stopped for a while; after it nothing of the token's is booked.
+ *
+ * <p>An ended token stays as a tombstone until its deadline. Every group that moves carries the
+ * source shard's tombstones, so their deadlines also move when a group arrives.
  */
 final class Deadlines {
   private static final long AFTER_ORDER_MILLIS = 60_000;
@@ -33,11 +38,23 @@ final class Deadlines {
   private final Map<Long, Long> tokens = new LinkedHashMap<>();
   private final Map<PayBy, Long> orders = new LinkedHashMap<>();
 
+  /** The tokens that are tombstones now. */
+  private final Set<Long> ended = new LinkedHashSet<>();
+
+  /** The latest deadline of each expired tombstone: an export may have been taken before it. */
+  private final Map<Long, Long> expiredTombstones = new LinkedHashMap<>();
+
   /** No deadline is before this time. */
   private long first = Long.MAX_VALUE;
 
   /** An open order. */
   record PayBy(long token, String group, String order) {}
+
+  /**
+   * Bounds on the time that a moving tombstone has left. An export can be taken at any time after
+   * the freeze, so {@code least} is 0 for a tombstone that it may have missed.
+   */
+  record Tombstone(long token, long least, long most) {}
 
   private static boolean isNew(Applied applied) {
     return applied.changes().stream()
@@ -84,7 +101,12 @@ final class Deadlines {
             first = Math.min(first, deadline);
           }
         });
-    tokens.keySet().removeAll(passed);
+    for (long token : passed) {
+      Long deadline = tokens.remove(token);
+      if (deadline != null && ended.remove(token)) {
+        expiredTombstones.put(token, deadline);
+      }
+    }
     orders.values().removeIf(deadline -> deadline <= logMillis);
     orders.values().forEach(deadline -> first = Math.min(first, deadline));
     return passed;
@@ -115,7 +137,7 @@ final class Deadlines {
         && book.token() != 0
         && applied.outcome() instanceof ObjectsBooked booked
         && booked.objects() > 0
-        && !tokens.containsKey(book.token())) {
+        && (!tokens.containsKey(book.token()) || ended.contains(book.token()))) {
       faults.add("I4: booked after the hold's deadline: " + book);
     }
   }
@@ -126,11 +148,22 @@ final class Deadlines {
     first = Math.min(first, token.deadlineLogMillis());
   }
 
-  /** A waiting room has given a token more time: no more than it was asked for. */
+  /** A token was ended, which leaves its deadline as it is. */
+  void end(TokenView token, List<String> faults) {
+    Long known = tokens.get(token.token());
+    if (known != null && known != token.deadlineLogMillis()) {
+      faults.add("I4: ending a token moved its deadline from " + known + ": " + token);
+    }
+    learn(token);
+    ended.add(token.token());
+  }
+
+  /** A waiting room has given more time: no more than asked for, and none to an ended token. */
   void addTime(TokenView token, long millis, List<String> faults) {
     Long known = tokens.get(token.token());
     long deadline = token.deadlineLogMillis();
-    if (known != null && (deadline < known || deadline - known > millis)) {
+    long allowed = ended.contains(token.token()) ? 0 : millis;
+    if (known != null && (deadline < known || deadline - known > allowed)) {
       faults.add("I4: " + millis + " more moved a deadline from " + known + " to " + deadline);
     }
     postpone(token.token(), deadline);
@@ -146,7 +179,7 @@ final class Deadlines {
     if (!tokens.containsKey(held.token()) && held.deadlineLogMillis() > leased) {
       faults.add("I4: held for longer than the lease allows: " + held);
     }
-    if (held.deadlineLogMillis() <= logMillis) {
+    if (held.deadlineLogMillis() <= logMillis || ended.contains(held.token())) {
       faults.add("I4: held for a token that has ended: " + held);
     }
     Long known = tokens.putIfAbsent(held.token(), held.deadlineLogMillis());
@@ -196,6 +229,60 @@ final class Deadlines {
   void giveToken(long token, long remaining, long logMillis) {
     tokens.merge(token, logMillis + remaining, Math::max);
     first = Math.min(first, logMillis + remaining);
+  }
+
+  /** The deadline of every tombstone. */
+  Map<Long, Long> tombstones() {
+    Map<Long, Long> tombstones = new LinkedHashMap<>(tokens);
+    tombstones.keySet().retainAll(ended);
+    return tombstones;
+  }
+
+  /**
+   * The tombstones that a group which leaves now must or may carry.
+   *
+   * @param atFreeze what {@link #tombstones()} returned when the group was frozen
+   * @param since the log time of the freeze
+   */
+  List<Tombstone> leavingTombstones(Map<Long, Long> atFreeze, long since, long logMillis) {
+    Map<Long, Long> latest = new LinkedHashMap<>(expiredTombstones);
+    latest.putAll(tombstones());
+    List<Tombstone> leaving = new ArrayList<>();
+    latest.forEach(
+        (token, deadline) -> {
+          long frozen = atFreeze.getOrDefault(token, since);
+          if (deadline > since) {
+            long least = frozen > logMillis ? frozen - since : 0;
+            leaving.add(new Tombstone(token, least, deadline - since));
+          }
+        });
+    return leaving;
+  }
+
+  /**
+   * A group has arrived: its tombstone keeps the time it had left, unless the token lives longer
+   * here.
+   *
+   * @param token as the shard shows it after the activation
+   */
+  void arrive(Tombstone tombstone, @Nullable TokenView token, long logMillis, List<String> faults) {
+    if (token == null || !token.ended()) {
+      if (tombstone.least() > 0) {
+        faults.add("I4: a move forgot that token " + tombstone.token() + " was ended");
+      }
+      return;
+    }
+    long known = tokens.getOrDefault(token.token(), logMillis);
+    long earliest = Math.max(known, logMillis + tombstone.least());
+    long latest = Math.max(known, logMillis + tombstone.most());
+    long deadline = token.deadlineLogMillis();
+    if (deadline < earliest || deadline > latest) {
+      faults.add(
+          "I4: a move left an ended token's deadline outside %d to %d: %s"
+              .formatted(earliest, latest, token));
+    }
+    giveToken(token.token(), deadline - logMillis, logMillis);
+    ended.add(token.token());
   }
 
   /** Lets open orders go on with the time they had left. */

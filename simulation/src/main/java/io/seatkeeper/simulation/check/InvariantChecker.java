@@ -85,7 +85,7 @@ public final class InvariantChecker {
     int own = firstOwn(applied);
     followTime(applied.changes().subList(0, own), view, areas, tokens);
     if (!applied.repeated()) {
-      stops.before(applied, logMillis);
+      stops.before(applied, view, faults);
     }
     purchases.before(request);
     for (Change change : applied.changes().subList(own, applied.changes().size())) {
@@ -94,6 +94,7 @@ public final class InvariantChecker {
     if (!applied.repeated()) {
       deadlines.note(request, applied, group == null ? "" : group, logMillis, faults);
       followRoom(request, applied, view);
+      followEnd(request, applied, view);
       String stopped = Stops.groupOf(request);
       stops.after(request, applied, stopped == null ? Set.of() : eventsOf(stopped), logMillis);
       promises.note(request, applied, view, faults);
@@ -162,6 +163,7 @@ public final class InvariantChecker {
     Departure.Stopped stopped = stops.take(group);
     return new Departure(
         stopped,
+        deadlines.leavingTombstones(stopped.tombstones(), stopped.since(), logMillis),
         shadows,
         promises.take(numbers),
         answers.take(group, stopped.since()),
@@ -198,6 +200,16 @@ public final class InvariantChecker {
         if (token != null) {
           deadlines.addTime(token, millis, faults);
         }
+      }
+    }
+  }
+
+  private void followEnd(Request request, Applied applied, ShardView view) {
+    if (request.command() instanceof EndToken end && applied.outcome() instanceof Outcome.Done) {
+      TokenView token = view.token(end.lease().token());
+      if (token != null) {
+        expect(token.ended(), "I4: a token lives on after it was ended: ", token);
+        deadlines.end(token, faults);
       }
     }
   }

@@ -8,6 +8,8 @@ import io.seatkeeper.core.outcome.Outcome.GroupActivated;
 import io.seatkeeper.core.outcome.Outcome.GroupForgotten;
 import io.seatkeeper.core.outcome.Outcome.GroupFrozen;
 import io.seatkeeper.core.outcome.Outcome.GroupUnfrozen;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.simulation.check.Deadlines.Tombstone;
 import io.seatkeeper.simulation.check.Departure.Parked;
 import io.seatkeeper.simulation.check.Departure.Stopped;
 import java.util.ArrayList;
@@ -50,7 +52,8 @@ final class Stops {
   }
 
   /** After what time ended, and before a request's own changes: lets a group go on. */
-  void before(Applied applied, long logMillis) {
+  void before(Applied applied, ShardView view, List<String> faults) {
+    long logMillis = view.logMillis();
     if (applied.outcome() instanceof GroupUnfrozen unfrozen) {
       Stopped here = stopped.remove(unfrozen.group());
       if (here != null) {
@@ -58,6 +61,9 @@ final class Stops {
       }
     } else if (applied.outcome() instanceof GroupActivated && arriving != null) {
       goOn(arriving.stopped, logMillis);
+      for (Tombstone tombstone : arriving.tombstones) {
+        deadlines.arrive(tombstone, view.token(tombstone.token()), logMillis, faults);
+      }
       arriving = null;
     }
   }
@@ -94,7 +100,8 @@ final class Stops {
                 token, purchases.buyerOf(token), deadlines.remaining(token, logMillis), taken));
       }
     }
-    return new Stopped(logMillis, parked, deadlines.takeOrders(group, logMillis));
+    return new Stopped(
+        logMillis, parked, deadlines.takeOrders(group, logMillis), deadlines.tombstones());
   }
 
   private void goOn(Stopped group, long logMillis) {

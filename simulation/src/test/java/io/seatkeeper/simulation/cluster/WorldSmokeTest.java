@@ -1,0 +1,27 @@
+package io.seatkeeper.simulation.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.simulation.cluster.World.Options;
+import io.seatkeeper.simulation.cluster.World.Result;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A few whole seeds, as {@code simulate} runs them. {@link WorldTest} runs many more. */
+class WorldSmokeTest {
+  @ParameterizedTest
+  @ValueSource(longs = {1, 3})
+  void shouldAgreeWithTheModelOnOneShard(long seed) {
+    assertThat(World.run(Options.USUAL, seed).faults()).isEmpty();
+  }
+
+  /** A group returns with the tombstone of a token in its waiting room, which then adds time. */
+  @Test
+  void shouldFollowAnEndedTokenThroughTwoMoves() {
+    Result result = World.run(Options.USUAL, 82);
+
+    assertThat(result.faults()).isEmpty();
+    assertThat(result.happened().get(Happening.MOVE)).isGreaterThanOrEqualTo(2);
+  }
+}
