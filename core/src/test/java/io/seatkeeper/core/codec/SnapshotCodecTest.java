@@ -17,9 +17,12 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class SnapshotCodecTest {
+  private static @Nullable List<byte[]> longSnapshot;
+
   @Test
   void shouldRestoreAnEngineThatGoesOnTheSameWay() {
     Seeds.each(
@@ -235,8 +238,12 @@ class SnapshotCodecTest {
         .withMessageContaining("is of no workspace");
   }
 
-  private static List<byte[]> longSnapshot() throws IOException {
-    return frames(SnapshotCodec.capture(LargeHouse.sold(2, 100_000)));
+  /** Built once, as selling this house takes seconds. Tests must not change the frames. */
+  private static synchronized List<byte[]> longSnapshot() throws IOException {
+    if (longSnapshot == null) {
+      longSnapshot = List.copyOf(frames(SnapshotCodec.capture(LargeHouse.sold(2, 100_000))));
+    }
+    return longSnapshot;
   }
 
   private static SeatEngine engine(RandomSales sales, int steps) {
