@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.seatkeeper.simulation.broken.BrokenEngine.Edit;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Broken engines are made from core's sources as they are now. */
+@Tag("integration")
 class BrokenEngineTest {
   @Test
   void shouldBeFoundByName() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.fail;
 
 import io.seatkeeper.simulation.cluster.World.Options;
 import io.seatkeeper.simulation.cluster.World.Result;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
  * <p>{@code -Dseatkeeper.seeds=N} runs N seeds (24), {@code -Dseatkeeper.seed=S} begins with seed S
  * (1).
  */
+@Tag("integration")
 class WorldTest {
   private static final long FIRST = Long.getLong("seatkeeper.seed", 1);
   private static final int SEEDS =

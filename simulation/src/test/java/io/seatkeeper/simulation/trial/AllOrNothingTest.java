@@ -13,12 +13,14 @@ import io.seatkeeper.simulation.model.NaiveShard;
 import io.seatkeeper.simulation.world.Step;
 import io.seatkeeper.simulation.world.WorldGenerator;
 import java.util.EnumSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A refused request and a repeated one leave no trace: an engine that is given a tick instead of
  * each ends at the same state hash after every step.
  */
+@Tag("integration")
 class AllOrNothingTest {
   private static final int SEEDS = 30;
   private static final int COMMANDS = 1500;

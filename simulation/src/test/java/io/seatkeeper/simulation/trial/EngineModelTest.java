@@ -3,6 +3,7 @@ package io.seatkeeper.simulation.trial;
 import static org.assertj.core.api.Assertions.fail;
 
 import io.seatkeeper.simulation.trial.Campaign.FailedSeed;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
  * each (2,000), {@code -Dseatkeeper.seed=S} begins with seed S (1) and runs no other unless N is
  * given, too.
  */
+@Tag("integration")
 class EngineModelTest {
   private static final int COMMANDS = Integer.getInteger("seatkeeper.commands", 2000);
   private static final long FIRST = Long.getLong("seatkeeper.seed", 1);

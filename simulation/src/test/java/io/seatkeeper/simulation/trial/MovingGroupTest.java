@@ -10,6 +10,7 @@ import io.seatkeeper.core.state.TokensImage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
  * <p>{@code -Dseatkeeper.seeds=N} runs N seeds (30), {@code -Dseatkeeper.seed=S} begins with seed S
  * (1) and runs no other unless N is given, too.
  */
+@Tag("integration")
 class MovingGroupTest {
   private static final int COMMANDS = Integer.getInteger("seatkeeper.commands", 1000);
   private static final long FIRST = Long.getLong("seatkeeper.seed", 1);

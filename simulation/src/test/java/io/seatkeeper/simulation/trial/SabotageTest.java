@@ -26,12 +26,14 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Classic bugs, put between the engine and the checks: each is found within {@link #SEEDS} seeds,
  * by the promise it breaks. The promises are checked without the model's help.
  */
+@Tag("integration")
 class SabotageTest {
   private static final int SEEDS = 24;
   private static final int COMMANDS = 2000;

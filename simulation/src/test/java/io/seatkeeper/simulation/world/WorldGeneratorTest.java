@@ -22,11 +22,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * What the seeded worlds contain: a test against a world in which nothing happens shows nothing.
  */
+@Tag("integration")
 class WorldGeneratorTest {
   private static final int SEEDS = 100;
   private static final int COMMANDS = 2000;
