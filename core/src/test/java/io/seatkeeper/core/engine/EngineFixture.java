@@ -222,6 +222,13 @@ final class EngineFixture {
     return applied;
   }
 
+  /** Like {@link #apply(Command)}, but leaves the check of the whole state to the next command. */
+  Applied applyUnchecked(Command command) {
+    keys++;
+    Request request = new Request(command, new RequestKey(keys, keys, keys, keys));
+    return engine.apply(++index, now, 1_000_000 + now, request);
+  }
+
   /** Applies a command that must be carried out. */
   Done done(Command command) {
     Outcome outcome = apply(command).outcome();

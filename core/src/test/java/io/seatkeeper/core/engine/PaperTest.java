@@ -113,8 +113,10 @@ class PaperTest {
   void shouldTakeSoManyBytesOnly() {
     Bytes longest = Bytes.copyOf(new byte[Limits.PAPER_BYTES]);
     long papers = Limits.ALL_PAPER_BYTES / Limits.PAPER_BYTES;
+    // Hashing all papers after each one is quadratic: 16 GB. The sum is checked after the last.
     for (int paper = 0; paper < papers; paper++) {
-      store("picture/" + paper, 0, longest);
+      StorePaper store = new StorePaper(WORKSPACE, "picture/" + paper, 0, longest);
+      assertThat(house.applyUnchecked(store).outcome()).isInstanceOf(PaperStored.class);
     }
 
     house.refused(new StorePaper(WORKSPACE, NAME, 0, FIRST), Rejection.TOO_MUCH_STATE);
