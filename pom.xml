@@ -147,9 +147,7 @@
     </seatkeeper.tests.junit>
 
     <!-- Only failures and totals are printed. What tests and their nodes log is in target/surefire-reports and target/failsafe-reports. -->
-    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
-    <surefire.printSummary>false</surefire.printSummary>
-    <failsafe.printSummary>false</failsafe.printSummary>
+    <seatkeeper.tests.quiet>true</seatkeeper.tests.quiet>
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
 
     <!-- -Dformat.skip leaves the format check out; -Pformat rewrites the sources instead of checking them. The script
@@ -662,6 +660,11 @@
           <version>3.9.0</version>
         </plugin>
         <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>exec-maven-plugin</artifactId>
+          <version>3.6.2</version>
+        </plugin>
+        <plugin>
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
           <version>3.10.0</version>
@@ -709,6 +712,10 @@
           <configuration>
             <argLine>${seatkeeper.jvm.options} ${seatkeeper.tests.jvm} -XX:+EnableDynamicAgentLoading -Djava.awt.headless=true</argLine>
             <excludedGroups>${seatkeeper.tests.not-unit}</excludedGroups>
+            <redirectTestOutputToFile>${seatkeeper.tests.quiet}</redirectTestOutputToFile>
+            <statelessTestsetInfoReporter implementation="org.apache.maven.plugin.surefire.extensions.SurefireStatelessTestsetInfoReporter">
+              <disable>${seatkeeper.tests.quiet}</disable>
+            </statelessTestsetInfoReporter>
             <forkedProcessTimeoutInSeconds>${seatkeeper.tests.fork-timeout-seconds}</forkedProcessTimeoutInSeconds>
             <properties>
               <configurationParameters>
@@ -730,6 +737,10 @@
             <groups>${seatkeeper.tests.integration}</groups>
             <excludedGroups>${seatkeeper.tests.left-out}</excludedGroups>
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+            <redirectTestOutputToFile>${seatkeeper.tests.quiet}</redirectTestOutputToFile>
+            <statelessTestsetInfoReporter implementation="org.apache.maven.plugin.surefire.extensions.SurefireStatelessTestsetInfoReporter">
+              <disable>${seatkeeper.tests.quiet}</disable>
+            </statelessTestsetInfoReporter>
             <forkedProcessTimeoutInSeconds>${seatkeeper.tests.fork-timeout-seconds}</forkedProcessTimeoutInSeconds>
             <properties>
               <configurationParameters>
@@ -898,8 +909,7 @@
         <seatkeeper.tests.timeout>1 h</seatkeeper.tests.timeout>
         <skipITs>true</skipITs>
         <!-- Some tests are measurements, and print their figures. -->
-        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
-        <surefire.printSummary>true</surefire.printSummary>
+        <seatkeeper.tests.quiet>false</seatkeeper.tests.quiet>
       </properties>
     </profile>
     <!-- The same for Failsafe's way of naming a test. -->

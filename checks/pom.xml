@@ -43,7 +43,6 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.6.2</version>
         <dependencies>
           <dependency>
             <groupId>com.google.googlejavaformat</groupId>
