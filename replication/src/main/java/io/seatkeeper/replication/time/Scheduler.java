@@ -3,6 +3,7 @@ package io.seatkeeper.replication.time;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 /**
  * Runs a node's periodic tasks by its time source. Each task has a thread of its own, so one that
@@ -34,10 +35,18 @@ public final class Scheduler {
    * @param delay from the end of one run to the start of the next; zero for work that blocks itself
    */
   public ScheduledTask every(Duration delay, String name, Work work) {
-    ScheduledTask task = new ScheduledTask(time, delay, name, work, tasks::remove);
-    tasks.add(task);
+    ScheduledTask task = unstarted(() -> delay, name, work);
     task.start();
     return task;
+  }
+
+  /**
+   * The same as {@link #every}, but the caller starts the task.
+   *
+   * @param delay read at the start, and on the task's thread after each run
+   */
+  public ScheduledTask unstarted(Supplier<Duration> delay, String name, Work work) {
+    return new ScheduledTask(time, delay, name, work, tasks);
   }
 
   /**

@@ -1,0 +1,33 @@
+package io.seatkeeper.replication.time;
+
+import java.time.Duration;
+
+/**
+ * The period in which a peer's answer counts as recent. It runs in real time, like the network: an
+ * advance of a node's time does not make its healthy peers look silent.
+ */
+public final class Lease {
+  /** A lease that has run out. */
+  public static final Lease EXPIRED = startingNow(Duration.ZERO);
+
+  private final long startNanos;
+  private final long durationNanos;
+
+  private Lease(long startNanos, long durationNanos) {
+    this.startNanos = startNanos;
+    this.durationNanos = durationNanos;
+  }
+
+  public static Lease startingNow(Duration duration) {
+    return new Lease(TimeSource.SYSTEM.nanos(), duration.toNanos());
+  }
+
+  public boolean isValid() {
+    return ageNanos() < durationNanos;
+  }
+
+  /** The real time since it began. */
+  public long ageNanos() {
+    return TimeSource.SYSTEM.nanos() - startNanos;
+  }
+}
