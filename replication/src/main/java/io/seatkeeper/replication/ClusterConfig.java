@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param voters how many nodes of those that may vote do, at most; 1 to 7
  * @param repairAfterMillis how long a voter must be gone before another node takes its place
  * @param electionTimeoutMillis how long a leader must be silent before another one is elected
+ * @param firstElectionMillis the same from the node's start until it knows a leader
  * @param tls the files it speaks TLS with; null for plain text
  */
 public record ClusterConfig(
@@ -28,6 +29,7 @@ public record ClusterConfig(
     int voters,
     long repairAfterMillis,
     long electionTimeoutMillis,
+    long firstElectionMillis,
     @Nullable TlsFiles tls) {
   /** How many voters there are where nothing else is said. */
   public static final int VOTERS = 3;
@@ -41,6 +43,32 @@ public record ClusterConfig(
   public ClusterConfig {
     seeds = List.copyOf(seeds);
     port(address);
+  }
+
+  /** A node with one election timeout, from its start on. */
+  public ClusterConfig(
+      String name,
+      String region,
+      String address,
+      String listenHost,
+      List<String> seeds,
+      boolean votes,
+      int voters,
+      long repairAfterMillis,
+      long electionTimeoutMillis,
+      @Nullable TlsFiles tls) {
+    this(
+        name,
+        region,
+        address,
+        listenHost,
+        seeds,
+        votes,
+        voters,
+        repairAfterMillis,
+        electionTimeoutMillis,
+        electionTimeoutMillis,
+        tls);
   }
 
   /** A voting node with the defaults, in plain text. */
@@ -71,6 +99,7 @@ public record ClusterConfig(
         voters,
         repairAfterMillis,
         electionTimeoutMillis,
+        firstElectionMillis,
         files);
   }
 
@@ -86,6 +115,7 @@ public record ClusterConfig(
         voters,
         repairAfterMillis,
         electionTimeoutMillis,
+        firstElectionMillis,
         tls);
   }
 
@@ -101,6 +131,23 @@ public record ClusterConfig(
         voters,
         millis,
         electionTimeoutMillis,
+        firstElectionMillis,
+        tls);
+  }
+
+  /** The same with other election timeouts: until it knows a first leader, and from then on. */
+  public ClusterConfig withElectionTimeouts(long firstMillis, long laterMillis) {
+    return new ClusterConfig(
+        name,
+        region,
+        address,
+        listenHost,
+        seeds,
+        votes,
+        voters,
+        repairAfterMillis,
+        laterMillis,
+        firstMillis,
         tls);
   }
 

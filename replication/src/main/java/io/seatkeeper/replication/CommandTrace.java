@@ -1,11 +1,13 @@
 package io.seatkeeper.replication;
 
+import io.seatkeeper.replication.time.TimeSource;
+
 /**
  * Who is told of one command's way through the log, step by step.
  *
  * <p>It goes beside the command from thread to thread, and as a text to the node that leads; never
  * in a log entry, which is the same whether somebody listens or not. Times are those of {@link
- * System#nanoTime}. The shard's own threads call: what they call must be short and must not throw.
+ * TimeSource#nanos}. The shard's own threads call: what they call must be short and must not throw.
  */
 public interface CommandTrace {
   /** Nobody wants to know. */

@@ -178,15 +178,23 @@ public record NodeConfig(
    *
    * @param stuckMillis while entries wait to be applied, or to be written to its disk
    * @param standstillMillis while it follows, and hears that its leader is ahead
+   * @param hungDiskMillis how long a leader's disk may hang before it hands its leadership over
    */
-  public record Patience(long stuckMillis, long standstillMillis) {
+  public record Patience(long stuckMillis, long standstillMillis, long hungDiskMillis) {
+    private static final long HUNG_DISK_MILLIS = 1_000;
+
     /** The defaults. */
     public static final Patience DEFAULT = new Patience(30_000, 300_000);
 
     public Patience {
-      if (stuckMillis < 1 || standstillMillis < 1) {
+      if (stuckMillis < 1 || standstillMillis < 1 || hungDiskMillis < 1) {
         throw new IllegalArgumentException("patience must be at least 1");
       }
+    }
+
+    /** With the default for a hung disk. */
+    public Patience(long stuckMillis, long standstillMillis) {
+      this(stuckMillis, standstillMillis, HUNG_DISK_MILLIS);
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.seatkeeper.replication;
 
+import io.seatkeeper.replication.time.TimeSource;
 import java.time.Duration;
 
 /** Waiting for threads to end. */
@@ -11,10 +12,10 @@ public final class Threads {
   /** Waits, bounded, until a thread has ended; keeps the interrupt flag. */
   public static void join(Thread thread) {
     boolean interrupted = false;
-    long deadline = System.nanoTime() + LONGEST.toNanos();
-    while (thread.isAlive() && System.nanoTime() - deadline < 0) {
+    long deadline = TimeSource.SYSTEM.nanos() + LONGEST.toNanos();
+    while (thread.isAlive() && TimeSource.SYSTEM.nanos() - deadline < 0) {
       try {
-        thread.join(Duration.ofNanos(Math.max(1, deadline - System.nanoTime())));
+        thread.join(Duration.ofNanos(Math.max(1, deadline - TimeSource.SYSTEM.nanos())));
       } catch (InterruptedException e) {
         interrupted = true;
       }

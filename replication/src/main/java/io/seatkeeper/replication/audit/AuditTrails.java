@@ -4,6 +4,7 @@ import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.state.DeletedEvent;
 import io.seatkeeper.replication.AuditReader;
 import io.seatkeeper.replication.DeletedEvents;
+import io.seatkeeper.replication.time.TimeSource;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -159,10 +160,10 @@ public final class AuditTrails implements AutoCloseable {
   /** The same up to an entry with changes, which may be appended only later. */
   boolean awaitWritten(long index, long nanos) throws InterruptedException {
     long target = Math.max(index, enqueuedIndex);
-    long deadline = System.nanoTime() + nanos;
+    long deadline = TimeSource.SYSTEM.nanos() + nanos;
     synchronized (writtenLock) {
       while (writtenIndex < target) {
-        long left = deadline - System.nanoTime();
+        long left = deadline - TimeSource.SYSTEM.nanos();
         if (left <= 0 || ended) {
           return false;
         }

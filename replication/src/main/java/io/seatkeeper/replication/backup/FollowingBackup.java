@@ -7,13 +7,14 @@ import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.cluster.Replica;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.storage.ClosedFolder;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.TimeSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -34,17 +35,20 @@ public final class FollowingBackup implements AutoCloseable {
   private final BackupSettings settings;
   private final String name;
   private final CopiedCluster cluster;
-  private final CountDownLatch closing = new CountDownLatch(1);
-  private final Thread thread;
+  private final TimeSource time;
+  private final ScheduledTask task;
+  private final Thread lastRound;
   private volatile Map<Replica, LogCopy> copies = Map.of();
   private volatile String fault = "";
   private int life;
-  private long tidiedNanos = System.nanoTime() - TIDY_NANOS;
+  private long tidiedNanos;
 
   private FollowingBackup(Node node, BackupSettings settings, String name) {
     this.node = node;
     this.settings = settings;
     this.name = name;
+    this.time = node.scheduler().time();
+    this.tidiedNanos = time.nanos() - TIDY_NANOS;
     this.cluster = CopiedCluster.of(settings.folder(), node.identity());
     for (String group : node.identity().logs()) {
       Replica replica = node.replica(group);
@@ -53,7 +57,9 @@ public final class FollowingBackup implements AutoCloseable {
         replica.keepLogFor(() -> neededIndex(replica));
       }
     }
-    this.thread = Thread.ofPlatform().name("backup").daemon().unstarted(this::run);
+    Duration interval = Duration.ofMillis(settings.everyMillis());
+    this.task = node.scheduler().unstarted(() -> interval, "backup", this::round);
+    this.lastRound = Thread.ofPlatform().name("backup").daemon().unstarted(this::finish);
   }
 
   /**
@@ -63,7 +69,7 @@ public final class FollowingBackup implements AutoCloseable {
    */
   public static FollowingBackup start(Node node, BackupSettings settings, String name) {
     FollowingBackup backup = new FollowingBackup(node, settings, name);
-    backup.thread.start();
+    backup.task.startNow();
     return backup;
   }
 
@@ -108,16 +114,15 @@ public final class FollowingBackup implements AutoCloseable {
       Replica replica = node.replica(group);
       LogFolder folder = cluster.log(own, group);
       begun.put(
-          replica, new LogCopy(replica, folder, cluster.incarnation(), settings.keepMillis()));
+          replica,
+          new LogCopy(replica, folder, cluster.incarnation(), settings.keepMillis(), time));
     }
     copies = begun;
   }
 
-  private void run() {
+  private void finish() {
     try {
-      do {
-        round();
-      } while (!closing.await(settings.everyMillis(), TimeUnit.MILLISECONDS));
+      task.awaitEnd();
       round();
     } catch (InterruptedException _) {
       // The node does not wait any longer.
@@ -168,8 +173,8 @@ public final class FollowingBackup implements AutoCloseable {
         copy.getValue().follow();
       }
     }
-    if (System.nanoTime() - tidiedNanos >= TIDY_NANOS) {
-      tidiedNanos = System.nanoTime();
+    if (time.nanos() - tidiedNanos >= TIDY_NANOS) {
+      tidiedNanos = time.nanos();
       new GoneNodes(cluster, settings.keepMillis()).tidy(cluster.of(name, node.identity(), life));
     }
   }
@@ -179,8 +184,8 @@ public final class FollowingBackup implements AutoCloseable {
    * nobody leads, the copy gets older.
    */
   private void stamp(Replica replica) throws InterruptedException {
-    long silentMillis = System.currentTimeMillis() - replica.applied().wallMillis();
-    if (silentMillis < settings.everyMillis() || closing.getCount() == 0) {
+    long silentMillis = time.millis() - replica.applied().wallMillis();
+    if (silentMillis < settings.everyMillis() || task.isCancelled()) {
       return;
     }
     try {
@@ -196,7 +201,7 @@ public final class FollowingBackup implements AutoCloseable {
   }
 
   private void noteBackup() throws IOException {
-    if (System.currentTimeMillis() - node.backupWallMillis() > NOTED_MILLIS) {
+    if (time.millis() - node.backupWallMillis() > NOTED_MILLIS) {
       node.backedUp();
     }
   }
@@ -212,9 +217,14 @@ public final class FollowingBackup implements AutoCloseable {
   /** Copies what is left, if the folder answers soon. */
   @Override
   public void close() {
-    closing.countDown();
+    synchronized (lastRound) {
+      if (!task.isCancelled()) {
+        task.cancel();
+        lastRound.start();
+      }
+    }
     try {
-      if (!thread.join(PATIENCE)) {
+      if (!lastRound.join(PATIENCE)) {
         LOGGER.warn("{} does not answer: the last seconds are not copied", settings.folder());
       }
     } catch (InterruptedException _) {

@@ -8,6 +8,7 @@ import io.seatkeeper.replication.snapshot.SnapshotId;
 import io.seatkeeper.replication.snapshot.SnapshotStore;
 import io.seatkeeper.replication.storage.DurableFiles;
 import io.seatkeeper.replication.storage.GroupDirectory;
+import io.seatkeeper.replication.time.TimeSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,6 +41,8 @@ final class LogCopy {
   private final LogFolder folder;
   private final long incarnation;
   private final long keepMillis;
+  private final TimeSource time;
+
   private EntryFile.@Nullable Writer writer;
   private volatile long copied = -1;
   private long durable = Long.MAX_VALUE;
@@ -47,12 +50,13 @@ final class LogCopy {
   private long stateWallMillis;
   private volatile long copiedWallMillis;
 
-  LogCopy(Replica replica, LogFolder folder, long incarnation, long keepMillis) {
+  LogCopy(Replica replica, LogFolder folder, long incarnation, long keepMillis, TimeSource time) {
     this.replica = replica;
     this.source = replica.directory();
     this.folder = folder;
     this.incarnation = incarnation;
     this.keepMillis = keepMillis;
+    this.time = time;
   }
 
   /** The log's wall time up to which everything is copied; 0 for nothing. */
@@ -167,7 +171,7 @@ final class LogCopy {
         copiedWallMillis = wallMillis;
         bytes = 0;
         if (index < applied) {
-          Thread.sleep(PAUSE_MILLIS);
+          time.sleep(Duration.ofMillis(PAUSE_MILLIS));
         }
       }
     }
@@ -196,7 +200,7 @@ final class LogCopy {
 
   /** Personal data is to leave the folder as soon as it has left the node. */
   private boolean isStateDue() throws IOException {
-    boolean old = System.currentTimeMillis() - stateWallMillis >= DAY_MILLIS;
+    boolean old = time.millis() - stateWallMillis >= DAY_MILLIS;
     if (!old && replica.sells()) {
       return false;
     }
@@ -279,7 +283,7 @@ final class LogCopy {
    * so that nobody comes back who was deleted: only its newest state is kept.
    */
   private void forget() throws IOException {
-    long begin = System.currentTimeMillis() - keepMillis;
+    long begin = time.millis() - keepMillis;
     State oldest = null;
     for (State state : folder.states()) {
       if (oldest == null || !replica.sells() || state.wallMillis() <= begin) {

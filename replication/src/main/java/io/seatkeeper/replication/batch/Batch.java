@@ -9,6 +9,7 @@ import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.replication.Wanted;
 import io.seatkeeper.replication.entry.EntryFormat;
 import io.seatkeeper.replication.state.AppliedShard;
+import io.seatkeeper.replication.time.TimeSource;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -23,6 +24,7 @@ final class Batch {
   private final long callId;
   private final long submittedNanos;
   private final List<Waiting> commands;
+  private final TimeSource time;
   private final int callers;
   private final boolean traced;
   private long committedNanos;
@@ -101,10 +103,11 @@ final class Batch {
     }
   }
 
-  Batch(long callId, long submittedNanos, List<Waiting> commands) {
+  Batch(long callId, long submittedNanos, List<Waiting> commands, TimeSource time) {
     this.callId = callId;
     this.submittedNanos = submittedNanos;
     this.commands = commands;
+    this.time = time;
     this.callers = (int) commands.stream().filter(command -> command.caller() != null).count();
     this.traced = commands.stream().anyMatch(command -> command.trace().isHeard());
   }
@@ -142,14 +145,14 @@ final class Batch {
   /** The log is about to apply it. */
   void committed() {
     if (traced) {
-      committedNanos = System.nanoTime();
+      committedNanos = time.nanos();
     }
   }
 
   /** It is applied. */
   void applied() {
     if (traced) {
-      appliedNanos = System.nanoTime();
+      appliedNanos = time.nanos();
     }
   }
 
@@ -214,7 +217,7 @@ final class Batch {
   /** Answers the callers that there is no reply. */
   void fail(String shard, ShardException answer, CommandQueue queue) {
     if (traced) {
-      Interval commit = new Interval(submittedNanos, System.nanoTime());
+      Interval commit = new Interval(submittedNanos, time.nanos());
       for (Waiting command : commands) {
         command.traceQueued(shard, submittedNanos);
         command.trace().lost(shard, commit, answer);

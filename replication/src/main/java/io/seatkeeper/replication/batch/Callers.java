@@ -7,6 +7,7 @@ import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.replication.ShardUnavailableException;
 import io.seatkeeper.replication.batch.Batch.Waiting;
 import io.seatkeeper.replication.state.AppliedShard;
+import io.seatkeeper.replication.time.TimeSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class Callers implements AutoCloseable {
   private final String shard;
   private final CommandQueue queue;
+  private final TimeSource time;
   private final Replier replier;
 
   /**
@@ -22,9 +24,10 @@ final class Callers implements AutoCloseable {
    *
    * @param queue counts them until they are answered
    */
-  Callers(String shard, CommandQueue queue) {
+  Callers(String shard, CommandQueue queue, TimeSource time) {
     this.shard = shard;
     this.queue = queue;
+    this.time = time;
     this.replier = new Replier(shard);
   }
 
@@ -65,7 +68,7 @@ final class Callers implements AutoCloseable {
   void refuse(Waiting command, ShardException answer) {
     CompletableFuture<Reply> caller = command.caller();
     if (caller != null) {
-      command.traceQueued(shard, System.nanoTime());
+      command.traceQueued(shard, time.nanos());
       command
           .home()
           .execute(

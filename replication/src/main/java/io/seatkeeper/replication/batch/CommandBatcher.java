@@ -15,6 +15,7 @@ import io.seatkeeper.replication.entry.LogClock;
 import io.seatkeeper.replication.entry.OwnCommands;
 import io.seatkeeper.replication.entry.VoterClocks;
 import io.seatkeeper.replication.state.AppliedShard;
+import io.seatkeeper.replication.time.TimeSource;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,7 @@ public final class CommandBatcher implements AutoCloseable {
   private final Batching bounds;
   private final CommandQueue queue;
   private final ReturnWindow window;
+  private final TimeSource time;
   private final LogClock clock;
   private final OwnCommands ownCommands;
   private final EntryLog log;
@@ -92,6 +94,7 @@ public final class CommandBatcher implements AutoCloseable {
   public CommandBatcher(
       String shard,
       Batching bounds,
+      TimeSource time,
       LogClock clock,
       OwnCommands ownCommands,
       EntryLog log,
@@ -99,12 +102,13 @@ public final class CommandBatcher implements AutoCloseable {
     this.shard = shard;
     this.bounds = bounds;
     this.queue = new CommandQueue(bounds);
-    this.window = new ReturnWindow(queue::commands);
+    this.window = new ReturnWindow(queue::commands, time);
+    this.time = time;
     this.clock = clock;
     this.ownCommands = ownCommands;
     this.log = log;
     this.broken = broken;
-    this.callers = new Callers(shard, queue);
+    this.callers = new Callers(shard, queue, time);
     this.thread = Thread.ofPlatform().name(shard + "-batcher").daemon().unstarted(this::run);
   }
 
@@ -132,7 +136,7 @@ public final class CommandBatcher implements AutoCloseable {
     ShardException refusal =
         accepting && leading
             ? queue.offer(
-                new Waiting(command, caller, callers.orOwn(home), trace, wanted, System.nanoTime()))
+                new Waiting(command, caller, callers.orOwn(home), trace, wanted, time.nanos()))
             : Callers.unavailable();
     if (refusal != null) {
       caller.completeExceptionally(refusal);
@@ -227,7 +231,7 @@ public final class CommandBatcher implements AutoCloseable {
   /** The commands of an entry were applied: frees its place and has its callers answered. */
   public void applied(long callId, AppliedShard.Entry entry, CausalToken token) {
     Batch batch = inFlight.get(callId);
-    long tookNanos = batch == null ? 0 : System.nanoTime() - batch.submittedNanos();
+    long tookNanos = batch == null ? 0 : time.nanos() - batch.submittedNanos();
     // While other entries are in flight, this thread has them to apply.
     boolean waits =
         batch != null && inFlight.size() == 1 && window.open(batch.callers(), tookNanos);
@@ -260,7 +264,7 @@ public final class CommandBatcher implements AutoCloseable {
       return false;
     }
     try {
-      Batch next = nextBatch(System.nanoTime());
+      Batch next = nextBatch(time.nanos());
       if (next != null) {
         submit(next);
       }
@@ -299,7 +303,7 @@ public final class CommandBatcher implements AutoCloseable {
     if (abandoned) {
       answerAll();
     }
-    long now = System.nanoTime();
+    long now = time.nanos();
     if (leadershipIsNew) {
       beginLeadership();
     } else if (!leading) {
@@ -345,7 +349,7 @@ public final class CommandBatcher implements AutoCloseable {
     if (own != null) {
       commands.addFirst(Waiting.own(own, now));
     }
-    return commands.isEmpty() ? null : new Batch(nextCallId++, now, commands);
+    return commands.isEmpty() ? null : new Batch(nextCallId++, now, commands, time);
   }
 
   private List<Waiting> takeWanted() {
@@ -464,8 +468,8 @@ public final class CommandBatcher implements AutoCloseable {
   public void close() {
     accepting = false;
     refuseQueued();
-    long deadline = System.nanoTime() + CLOSE_NANOS;
-    while (leading && !abandoned && !inFlight.isEmpty() && System.nanoTime() - deadline < 0) {
+    long deadline = time.nanos() + CLOSE_NANOS;
+    while (leading && !abandoned && !inFlight.isEmpty() && time.nanos() - deadline < 0) {
       LockSupport.parkNanos(this, Duration.ofMillis(1).toNanos());
     }
     running = false;

@@ -117,11 +117,7 @@ public final class Forwarder implements AutoCloseable {
    *
    * @param leaders says who leads at the moment; null for nobody
    */
-  public Forwarder(String shard, NodeConfig.Batching bounds, Supplier<@Nullable Leader> leaders) {
-    this(shard, bounds, leaders, System::nanoTime);
-  }
-
-  Forwarder(
+  public Forwarder(
       String shard,
       NodeConfig.Batching bounds,
       Supplier<@Nullable Leader> leaders,

@@ -1,5 +1,6 @@
 package io.seatkeeper.replication.batch;
 
+import io.seatkeeper.replication.time.TimeSource;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntSupplier;
@@ -17,6 +18,8 @@ final class ReturnWindow {
   private static final int MOST_SKIPPED = 256;
 
   private final IntSupplier queued;
+  private final TimeSource time;
+
   private volatile @Nullable Thread waiter;
   private volatile int expected;
   private int answered;
@@ -27,8 +30,9 @@ final class ReturnWindow {
   /**
    * @param queued how many requests wait for the log
    */
-  ReturnWindow(IntSupplier queued) {
+  ReturnWindow(IntSupplier queued, TimeSource time) {
     this.queued = queued;
+    this.time = time;
   }
 
   /**
@@ -47,7 +51,7 @@ final class ReturnWindow {
     }
     answered = callers;
     expected = queued.getAsInt() + callers;
-    endNanos = System.nanoTime() + Math.min(LONGEST_NANOS, entryNanos * callers / expected);
+    endNanos = time.nanos() + Math.min(LONGEST_NANOS, entryNanos * callers / expected);
     waiter = Thread.currentThread();
     return true;
   }
@@ -55,7 +59,7 @@ final class ReturnWindow {
   /** Waits until as many have come as were answered, or the time is over. */
   void await() {
     long leftNanos;
-    while (queued.getAsInt() < expected && (leftNanos = endNanos - System.nanoTime()) > 0) {
+    while (queued.getAsInt() < expected && (leftNanos = endNanos - time.nanos()) > 0) {
       LockSupport.parkNanos(this, leftNanos);
     }
     waiter = null;

@@ -5,6 +5,7 @@ import io.seatkeeper.replication.raft.VoteSteps;
 import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.KnownAges;
 import io.seatkeeper.replication.storage.StopReason;
+import io.seatkeeper.replication.time.TimeSource;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
@@ -37,21 +38,29 @@ public final class AgeCheck implements VoteSteps.Step {
   private final KnownAges known;
   private final Set<String> heard = new HashSet<>();
   private final long ageAtStart;
-  private long keptNanos = System.nanoTime() - KEEP_NANOS;
+  private final TimeSource time;
+  private long keptNanos;
 
   /**
    * @param voters the ids of those who vote in a log
    */
-  AgeCheck(DataDirectory directory, NodeHealth health, Function<RaftGroupId, List<String>> voters) {
+  AgeCheck(
+      DataDirectory directory,
+      NodeHealth health,
+      Function<RaftGroupId, List<String>> voters,
+      TimeSource time) {
     this.directory = directory;
     this.health = health;
     this.voters = voters;
     this.known = directory.knownAges();
     this.ageAtStart = directory.age();
+    this.time = time;
+    this.keptNanos = time.nanos() - KEEP_NANOS;
   }
 
   /** The check of a node with its part in every log. */
-  public static AgeCheck of(DataDirectory directory, List<Replica> replicas, NodeHealth health) {
+  public static AgeCheck of(
+      DataDirectory directory, List<Replica> replicas, NodeHealth health, TimeSource time) {
     return new AgeCheck(
         directory,
         health,
@@ -62,7 +71,8 @@ public final class AgeCheck implements VoteSteps.Step {
                 .flatMap(replica -> replica.member().peers().stream())
                 .filter(Hello.Peer::voter)
                 .map(Hello.Peer::id)
-                .toList());
+                .toList(),
+        time);
   }
 
   /** What this node says of ages to a node that asks. */
@@ -120,10 +130,10 @@ public final class AgeCheck implements VoteSteps.Step {
   @Override
   public void beforeVote(RaftGroupId log) throws IOException {
     List<String> all = voters.apply(log);
-    long deadline = System.nanoTime() + HEAR_NANOS;
+    long deadline = time.nanos() + HEAR_NANOS;
     synchronized (heard) {
       while (all.stream().filter(heard::contains).count() < all.size() / 2) {
-        long left = Duration.ofNanos(deadline - System.nanoTime()).toMillis();
+        long left = Duration.ofNanos(deadline - time.nanos()).toMillis();
         if (left <= 0) {
           throw new IOException("too few other nodes have said how they know this one");
         }
@@ -142,7 +152,7 @@ public final class AgeCheck implements VoteSteps.Step {
 
   /** Keeps what is known of the others for the next start: names at once, ages now and then. */
   public void keep() {
-    long now = System.nanoTime();
+    long now = time.nanos();
     if (now - keptNanos < KEEP_NANOS && !known.hasNewNames()) {
       return;
     }

@@ -1,14 +1,14 @@
 package io.seatkeeper.replication.cluster;
 
-import io.seatkeeper.replication.Threads;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,14 +23,15 @@ public final class Candidacy implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(Candidacy.class);
 
   /** Far below what a follower waits for a word of its leader, which each such turn is. */
-  private static final long EVERY_MILLIS = 50;
+  private static final Duration INTERVAL = Duration.ofMillis(50);
 
   /** Who could lead better does so within that time, or cannot. */
   private static final long NOBODY_LEADS_NANOS = Duration.ofSeconds(3).toNanos();
 
   private final Map<GroupMember, Standing> groups = new HashMap<>();
-  private final CountDownLatch closed = new CountDownLatch(1);
-  private final Thread thread;
+
+  private final TimeSource time;
+  private final ScheduledTask task;
 
   /** Why a node does not ask to be elected. */
   private enum Reason {
@@ -51,10 +52,14 @@ public final class Candidacy implements AutoCloseable {
   /** How a node stands in one log. */
   private static final class Standing {
     private final Map<Reason, Boolean> against = new EnumMap<>(Reason.class);
-    private long ledNanos = System.nanoTime();
+    private long ledNanos;
 
     /** As the library was told last. It takes no orders while this node joins the log. */
     private boolean stands = true;
+
+    private Standing(long nowNanos) {
+      this.ledNanos = nowNanos;
+    }
 
     private boolean isAgainst(Reason reason) {
       return against.getOrDefault(reason, false);
@@ -65,28 +70,20 @@ public final class Candidacy implements AutoCloseable {
     }
   }
 
-  public Candidacy(List<GroupMember> groups) {
-    groups.forEach(group -> this.groups.put(group, new Standing()));
-    this.thread = Thread.ofPlatform().name("candidacy").daemon().unstarted(this::run);
+  public Candidacy(List<GroupMember> groups, Scheduler scheduler) {
+    this.time = scheduler.time();
+    groups.forEach(group -> this.groups.put(group, new Standing(time.nanos())));
+    this.task =
+        scheduler.unstarted(() -> INTERVAL, "candidacy", () -> this.groups.forEach(this::attend));
   }
 
   public void start() {
-    thread.start();
+    task.start();
   }
 
-  private void run() {
+  private void attend(GroupMember group, Standing standing) {
     try {
-      while (!closed.await(EVERY_MILLIS, TimeUnit.MILLISECONDS)) {
-        groups.forEach(Candidacy::attend);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
-  private static void attend(GroupMember group, Standing standing) {
-    try {
-      long now = System.nanoTime();
+      long now = time.nanos();
       if (group.leader() != null) {
         standing.ledNanos = now;
       }
@@ -133,7 +130,6 @@ public final class Candidacy implements AutoCloseable {
 
   @Override
   public void close() {
-    closed.countDown();
-    Threads.join(thread);
+    task.stop();
   }
 }

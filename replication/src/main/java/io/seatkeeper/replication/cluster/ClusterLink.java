@@ -4,6 +4,7 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Build;
 import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.LogVotes;
+import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.cluster.Neighbours.Neighbour;
 import io.seatkeeper.replication.entry.VoterClocks;
 import io.seatkeeper.replication.peer.PeerChannels;
@@ -15,6 +16,8 @@ import io.seatkeeper.replication.raft.MemberCalls;
 import io.seatkeeper.replication.raft.RaftNode;
 import io.seatkeeper.replication.state.AppliedShard;
 import io.seatkeeper.replication.storage.NodeIdentity;
+import io.seatkeeper.replication.time.Lease;
+import io.seatkeeper.replication.time.TimeSource;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,6 +25,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -40,6 +44,7 @@ public final class ClusterLink implements AutoCloseable {
 
   private final NodeIdentity identity;
   private final ClusterConfig cluster;
+  private final TimeSource time;
   private final List<Replica> replicas;
   private final PeerChannels peers;
   private final Neighbours neighbours;
@@ -58,7 +63,7 @@ public final class ClusterLink implements AutoCloseable {
 
   public ClusterLink(
       NodeIdentity identity,
-      ClusterConfig cluster,
+      NodeConfig config,
       RaftNode raft,
       List<Replica> replicas,
       PeerChannels peers,
@@ -66,25 +71,33 @@ public final class ClusterLink implements AutoCloseable {
       AgeCheck ages,
       MembershipStep.Listener steps) {
     this.identity = identity;
-    this.cluster = cluster;
+    this.cluster = Objects.requireNonNull(config.cluster());
+    this.time = config.time();
     this.replicas = List.copyOf(replicas);
     this.peers = peers;
     this.ages = ages;
     AskingNode self =
         new AskingNode(
             identity.cluster().toString(), identity.node().toString(), cluster.address());
-    this.neighbours = new Neighbours(peers, self, this::others, this::heard);
+    this.neighbours = new Neighbours(peers, self, this::others, config.scheduler(), this::heard);
     this.votes = new VoteCount(identity, cluster, replicas, neighbours, ages::nameOf);
     this.calls = raft.members();
     this.admission =
-        new MembershipUpkeep(identity, cluster, replicas, peers, neighbours, this::others);
+        new MembershipUpkeep(identity, cluster, replicas, peers, neighbours, this::others, time);
     List<GroupMember> groups = replicas.stream().map(Replica::member).toList();
-    this.membership = new Membership(raft, cluster, groups, neighbours, ages::nameOf, steps);
+    this.membership =
+        new Membership(raft, cluster, groups, neighbours, ages::nameOf, config.scheduler(), steps);
     this.removal = new Removal(replicas.getFirst(), membership, neighbours, this::nameOf, peers);
-    this.disk = new DiskWatch(groups, neighbours);
+    this.disk = new DiskWatch(groups, neighbours, config.patience().hungDiskMillis(), time);
     this.operator =
         new Operator(
-            identity.cluster().toString(), peers, service, neighbours, this::hello, this::members);
+            identity.cluster().toString(),
+            peers,
+            service,
+            neighbours,
+            this::hello,
+            this::members,
+            time);
     service.handle(PeerMethod.HELLO, this::answerHello);
     service.handleAside(PeerMethod.DRAIN, request -> drain(new PeerReader(request)));
     service.handleAside(PeerMethod.MOVE, request -> move(new PeerReader(request)));
@@ -159,7 +172,7 @@ public final class ClusterLink implements AutoCloseable {
         cluster.address(),
         cluster.votes(),
         draining,
-        System.currentTimeMillis(),
+        time.millis(),
         clocks(),
         logs,
         Build.own(),
@@ -170,12 +183,12 @@ public final class ClusterLink implements AutoCloseable {
 
   /** The node is open for requests from now on. */
   public void opened() {
-    openedNanos = System.nanoTime();
+    openedNanos = time.nanos();
   }
 
   private long openMillis() {
     Long opened = openedNanos;
-    return opened == null ? 0 : 1 + (System.nanoTime() - opened) / 1_000_000;
+    return opened == null ? 0 : 1 + (time.nanos() - opened) / 1_000_000;
   }
 
   /** A leader is one once it has applied what was there before it: the others go by it. */
@@ -263,7 +276,7 @@ public final class ClusterLink implements AutoCloseable {
     return addresses;
   }
 
-  private void heard(Hello hello, long askedNanos, boolean again) {
+  private void heard(Hello hello, long askedNanos, Lease sinceAsked, boolean again) {
     if (!isOwn(hello)) {
       // Another cluster stands where one of this one's nodes stood: its log times say nothing here.
       return;
@@ -276,7 +289,10 @@ public final class ClusterLink implements AutoCloseable {
       if (log.leads()) {
         for (Replica replica : replicas) {
           if (replica.group().equals(log.group())) {
-            replica.shard().time().heard(log.logMillis(), log.appliedIndex(), askedNanos);
+            replica
+                .shard()
+                .time()
+                .heard(log.logMillis(), log.appliedIndex(), askedNanos, sinceAsked);
           }
         }
       }

@@ -5,6 +5,7 @@ import io.seatkeeper.replication.peer.PeerReader;
 import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
 import io.seatkeeper.replication.peer.PeerWriter;
+import io.seatkeeper.replication.time.TimeSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -16,7 +17,7 @@ import java.util.function.Supplier;
  *
  * @param way how a node is asked
  */
-record ClusterOrders(Way way) {
+record ClusterOrders(Way way, TimeSource time) {
   private static final long TRANSFER_MILLIS = 10_000;
   private static final long DRAIN_MILLIS = 30_000;
   private static final long REMOVE_MILLIS = 90_000;
@@ -112,9 +113,9 @@ record ClusterOrders(Way way) {
   }
 
   /** Who leads a log; waits for that, as a leadership may just be handed over. */
-  private static Hello leader(Supplier<List<Hello>> look, String log) {
-    long began = System.nanoTime();
-    while (System.nanoTime() - began < LEADER_NANOS) {
+  private Hello leader(Supplier<List<Hello>> look, String log) {
+    long began = time.nanos();
+    while (time.nanos() - began < LEADER_NANOS) {
       for (Hello node : look.get()) {
         if (node.groups().stream().anyMatch(its -> its.group().equals(log) && its.leads())) {
           return node;

@@ -16,6 +16,7 @@ import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.storage.Stop;
 import io.seatkeeper.replication.storage.StopReason;
 import io.seatkeeper.replication.storage.StorageException;
+import io.seatkeeper.replication.time.TimeSource;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -62,7 +63,8 @@ public final class ClusterSetup implements AutoCloseable {
     this.orders =
         new ClusterOrders(
             (node, method, request, deadlineMillis) ->
-                peers.call(node.address(), method, request, deadlineMillis));
+                peers.call(node.address(), method, request, deadlineMillis),
+            config.time());
   }
 
   /** The name of the node that is set up. */
@@ -218,6 +220,10 @@ public final class ClusterSetup implements AutoCloseable {
       }
     }
     return Optional.empty();
+  }
+
+  TimeSource time() {
+    return config.time();
   }
 
   /** The connections it asks over. */

@@ -8,6 +8,7 @@ import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -74,18 +75,18 @@ public final class CopiedDirectory {
 
   /** Waits until somebody leads the cluster, which takes a majority of the others. */
   private static void awaitSale(NodeConfig config, NodeIdentity identity) {
-    long nextWordNanos = System.nanoTime();
+    long nextWordNanos = config.time().nanos();
     try (ClusterSetup cluster = new ClusterSetup(config)) {
       while (!isLed(cluster, identity)) {
-        if (System.nanoTime() - nextWordNanos >= 0) {
-          nextWordNanos = System.nanoTime() + WORD_NANOS;
+        if (config.time().nanos() - nextWordNanos >= 0) {
+          nextWordNanos = config.time().nanos() + WORD_NANOS;
           LOGGER.warn(
               "Waiting for a majority of the other nodes. Its log stays closed until then. Was the"
                   + " whole cluster stopped in order, and moved? Then stop all nodes and say so on"
                   + " each of them: seatkeeper admin moved. Were all of its disks put back to"
                   + " snapshots? Then: seatkeeper admin moved --put-back.");
         }
-        Thread.sleep(AGAIN_MILLIS);
+        config.time().sleep(Duration.ofMillis(AGAIN_MILLIS));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -1,14 +1,16 @@
 package io.seatkeeper.replication.cluster;
 
 import io.seatkeeper.replication.NodeHealth;
-import io.seatkeeper.replication.Threads;
 import io.seatkeeper.replication.cluster.Neighbours.Neighbour;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.apache.ratis.protocol.RaftPeer;
@@ -26,49 +28,51 @@ import org.slf4j.LoggerFactory;
  */
 final class DiskWatch implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(DiskWatch.class);
-  private static final long EVERY_MILLIS = 50;
-  private static final long HANGS_MILLIS = 1_000;
+  private static final Duration INTERVAL = Duration.ofMillis(50);
+
   private static final long PAUSED_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
   private static final long TRANSFER_MILLIS = 1_000;
+
+  /** A disk works no faster when the node's time is advanced. */
+  private static final TimeSource DISK_TIME = TimeSource.SYSTEM;
 
   private final Map<GroupMember, FlushPace> paces;
   private final Neighbours neighbours;
   private final DiskTrust trust = new DiskTrust();
   private final Set<GroupMember> handingOver = ConcurrentHashMap.newKeySet();
-  private final CountDownLatch closed = new CountDownLatch(1);
-  private final Thread thread;
 
-  DiskWatch(List<GroupMember> groups, Neighbours neighbours) {
+  private final long hungMillis;
+  private final TimeSource time;
+  private final ScheduledTask task;
+  private long lookedNanos;
+
+  DiskWatch(List<GroupMember> groups, Neighbours neighbours, long hungMillis, TimeSource time) {
     this.paces = groups.stream().collect(Collectors.toMap(group -> group, _ -> new FlushPace()));
     this.neighbours = neighbours;
-    this.thread = Thread.ofPlatform().name("disk-watch").daemon().unstarted(this::run);
+    this.hungMillis = hungMillis;
+    this.time = time;
+    this.task = new Scheduler(DISK_TIME).unstarted(() -> INTERVAL, "disk-watch", this::lookAtAll);
   }
 
   void start() {
-    thread.start();
+    lookedNanos = DISK_TIME.nanos();
+    task.start();
   }
 
   /** Whether the disk may carry sales. */
   boolean isTrusted() {
-    return trust.isGiven(System.nanoTime());
+    return trust.isGiven(time.nanos());
   }
 
-  private void run() {
-    try {
-      long lookedNanos = System.nanoTime();
-      while (!closed.await(EVERY_MILLIS, TimeUnit.MILLISECONDS)) {
-        if (System.nanoTime() - lookedNanos > PAUSED_NANOS) {
-          // This process stood still, and knows nothing of its disk.
-          paces.replaceAll((_, _) -> new FlushPace());
-        }
-        paces.forEach(this::look);
-        boolean trusted = isTrusted();
-        paces.keySet().forEach(group -> group.letOthersLead(!trusted));
-        lookedNanos = System.nanoTime();
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+  private void lookAtAll() {
+    if (DISK_TIME.nanos() - lookedNanos > PAUSED_NANOS) {
+      // This process stood still, and knows nothing of its disk.
+      paces.replaceAll((_, _) -> new FlushPace());
     }
+    paces.forEach(this::look);
+    boolean trusted = isTrusted();
+    paces.keySet().forEach(group -> group.letOthersLead(!trusted));
+    lookedNanos = DISK_TIME.nanos();
   }
 
   private void look(GroupMember group, FlushPace pace) {
@@ -76,12 +80,13 @@ final class DiskWatch implements AutoCloseable {
       RaftServer.Division division = group.division();
       long flushed = division.getRaftLog().getFlushIndex();
       TermIndex last = division.getRaftLog().getLastEntryTermIndex();
-      long now = System.nanoTime();
-      long stillMillis = pace.stillMillis(flushed, last == null ? flushed : last.getIndex(), now);
+      long now = time.nanos();
+      long stillMillis =
+          pace.stillMillis(flushed, last == null ? flushed : last.getIndex(), DISK_TIME.nanos());
       if (stillMillis >= DiskTrust.STEADY_MILLIS) {
         trust.stoodStill(now);
       }
-      if (stillMillis >= HANGS_MILLIS && last != null && division.getInfo().isLeader()) {
+      if (stillMillis >= hungMillis && last != null && division.getInfo().isLeader()) {
         List<RaftPeer> ready = group.votersWith(last.getIndex());
         if (2 * ready.size() > group.members().getCurrentPeers().size() && handingOver.add(group)) {
           trust.failed(now);
@@ -134,7 +139,6 @@ final class DiskWatch implements AutoCloseable {
 
   @Override
   public void close() {
-    closed.countDown();
-    Threads.join(thread);
+    task.stop();
   }
 }

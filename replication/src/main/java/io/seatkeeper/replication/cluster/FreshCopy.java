@@ -15,6 +15,7 @@ import io.seatkeeper.replication.state.SnapshotCourier;
 import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -53,7 +54,7 @@ public final class FreshCopy {
     for (String group : directory.begunLogs()) {
       while (!fetch(group)) {
         try {
-          Thread.sleep(AGAIN_MILLIS);
+          cluster.time().sleep(Duration.ofMillis(AGAIN_MILLIS));
         } catch (InterruptedException e) {
           Thread.currentThread().interrupt();
           throw new NodeStartException("The start was interrupted.", e);

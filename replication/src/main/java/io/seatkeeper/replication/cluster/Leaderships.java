@@ -6,6 +6,7 @@ import io.seatkeeper.replication.cluster.Neighbours.Neighbour;
 import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.raft.RaftNode;
 import io.seatkeeper.replication.storage.NodeIdentity;
+import io.seatkeeper.replication.time.TimeSource;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,7 +46,8 @@ final class Leaderships {
   private final Neighbours neighbours;
   private final UnaryOperator<String> names;
   private final Map<GroupMember, Long> leadsSinceNanos = new HashMap<>();
-  private long spreadNanos = System.nanoTime() - SPREAD_EVERY_NANOS;
+  private final TimeSource time;
+  private long spreadNanos;
 
   /**
    * @param names what a node with an id was called when it was heard last; empty if never
@@ -55,12 +57,15 @@ final class Leaderships {
       ClusterConfig cluster,
       List<GroupMember> groups,
       Neighbours neighbours,
-      UnaryOperator<String> names) {
+      UnaryOperator<String> names,
+      TimeSource time) {
     this.node = node;
     this.cluster = cluster;
     this.groups = List.copyOf(groups);
     this.neighbours = neighbours;
     this.names = names;
+    this.time = time;
+    this.spreadNanos = time.nanos() - SPREAD_EVERY_NANOS;
   }
 
   /**
@@ -150,7 +155,7 @@ final class Leaderships {
 
   /** This node leads a log, and nothing else is to be done for it: somebody else may take it. */
   void leads(GroupMember member) throws IOException {
-    long now = System.nanoTime();
+    long now = time.nanos();
     long since = leadsSinceNanos.computeIfAbsent(member, _ -> now);
     if (now - since > SPREAD_AFTER_NANOS && now - spreadNanos > SPREAD_EVERY_NANOS) {
       spread(member);
@@ -170,7 +175,7 @@ final class Leaderships {
     if (!member.isSelf(preferred)
         && canLead(member, preferred)
         && isItsTurn(ordinal, openMillis(preferred))) {
-      spreadNanos = System.nanoTime();
+      spreadNanos = time.nanos();
       leadsSinceNanos.put(member, spreadNanos);
       transfer(member, preferred.getId().toString(), HAND_OVER_MILLIS);
     }

@@ -83,6 +83,7 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
       CommandBatcher batcher,
       @Nullable Forwarder forwarder,
       LogClock clock,
+      ShardTime time,
       SnapshotKeeper snapshots,
       Supplier<AuditTrails> audit,
       NodeHealth health,
@@ -95,7 +96,7 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
     this.batcher = batcher;
     this.forwarder = forwarder;
     this.clock = clock;
-    this.time = new ShardTime(clock, applied, batcher);
+    this.time = time;
     this.snapshots = snapshots;
     this.audit = audit;
     this.health = health;

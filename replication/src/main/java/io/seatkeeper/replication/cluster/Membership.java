@@ -2,16 +2,18 @@ package io.seatkeeper.replication.cluster;
 
 import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.NodeHealth;
-import io.seatkeeper.replication.Threads;
 import io.seatkeeper.replication.cluster.Neighbours.Neighbour;
 import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.raft.RaftNode;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -30,7 +32,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Membership implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(Membership.class);
-  private static final long EVERY_MILLIS = 1_000;
+  private static final Duration INTERVAL = Duration.ofMillis(1_000);
   private static final long CHANGE_SECONDS = 30;
 
   private final RaftNode node;
@@ -40,9 +42,10 @@ final class Membership implements AutoCloseable {
   private final UnaryOperator<String> names;
   private final Leaderships leaderships;
   private final MembershipStep.Listener steps;
-  private final long startedNanos = System.nanoTime();
-  private final CountDownLatch closed = new CountDownLatch(1);
-  private final Thread thread;
+  private final TimeSource time;
+  private final long startedNanos;
+
+  private final ScheduledTask task;
 
   /**
    * @param names what a node with an id was called when it was heard last; empty if never
@@ -53,19 +56,23 @@ final class Membership implements AutoCloseable {
       List<GroupMember> groups,
       Neighbours neighbours,
       UnaryOperator<String> names,
+      Scheduler scheduler,
       MembershipStep.Listener steps) {
     this.node = node;
     this.cluster = cluster;
     this.groups = List.copyOf(groups);
     this.neighbours = neighbours;
     this.names = names;
-    this.leaderships = new Leaderships(node, cluster, groups, neighbours, names);
+    this.time = scheduler.time();
+    this.leaderships = new Leaderships(node, cluster, groups, neighbours, names, time);
     this.steps = steps;
-    this.thread = Thread.ofPlatform().name("membership").daemon().unstarted(this::run);
+    this.startedNanos = time.nanos();
+    this.task =
+        scheduler.unstarted(() -> INTERVAL, "membership", () -> this.groups.forEach(this::attend));
   }
 
   void start() {
-    thread.start();
+    task.start();
   }
 
   /**
@@ -75,7 +82,7 @@ final class Membership implements AutoCloseable {
    * @throws PeerRefusedException when this node does not lead the log, or the change did not happen
    */
   synchronized void admit(String group, RaftPeer peer, boolean votes) {
-    if (!thread.isAlive()) {
+    if (!task.isAlive()) {
       throw new PeerRefusedException("This node is starting. Ask it again in a second.");
     }
     GroupMember member = member(group);
@@ -194,16 +201,6 @@ final class Membership implements AutoCloseable {
             + (failure == null ? "no reason given" : NodeHealth.rootMessage(failure)));
   }
 
-  private void run() {
-    try {
-      while (!closed.await(EVERY_MILLIS, TimeUnit.MILLISECONDS)) {
-        groups.forEach(this::attend);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
   private void attend(GroupMember member) {
     try {
       if (!member.isOpen() || !member.division().getInfo().isLeaderReady()) {
@@ -312,7 +309,7 @@ final class Membership implements AutoCloseable {
   /** How long each voter but this node has been silent. */
   private List<SilentVoter> otherVoters(GroupMember member, Members members) throws IOException {
     Map<RaftPeerId, Long> logMillis = member.silentMillis();
-    long now = System.nanoTime();
+    long now = time.nanos();
     List<SilentVoter> others = new ArrayList<>();
     for (RaftPeer voter : members.voters()) {
       if (!member.isSelf(voter)) {
@@ -332,7 +329,6 @@ final class Membership implements AutoCloseable {
 
   @Override
   public void close() {
-    closed.countDown();
-    Threads.join(thread);
+    task.stop();
   }
 }

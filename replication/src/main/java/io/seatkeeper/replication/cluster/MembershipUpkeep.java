@@ -8,6 +8,7 @@ import io.seatkeeper.replication.peer.PeerChannels;
 import io.seatkeeper.replication.peer.PeerMethod;
 import io.seatkeeper.replication.peer.PeerWriter;
 import io.seatkeeper.replication.storage.NodeIdentity;
+import io.seatkeeper.replication.time.TimeSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -30,7 +31,8 @@ final class MembershipUpkeep {
   private final PeerChannels peers;
   private final Neighbours neighbours;
   private final Supplier<Collection<String>> others;
-  private long nextAskNanos = System.nanoTime();
+  private final TimeSource time;
+  private long nextAskNanos;
   private CompletableFuture<Void> asked = CompletableFuture.completedFuture(null);
 
   /**
@@ -42,13 +44,16 @@ final class MembershipUpkeep {
       List<Replica> replicas,
       PeerChannels peers,
       Neighbours neighbours,
-      Supplier<Collection<String>> others) {
+      Supplier<Collection<String>> others,
+      TimeSource time) {
     this.identity = identity;
     this.cluster = cluster;
     this.replicas = List.copyOf(replicas);
     this.peers = peers;
     this.neighbours = neighbours;
     this.others = others;
+    this.time = time;
+    this.nextAskNanos = time.nanos();
   }
 
   /** Whether every log that sells has this node as a member, at its address. */
@@ -106,10 +111,10 @@ final class MembershipUpkeep {
    * runs: a repair lets go of whom it does not hear.
    */
   synchronized void ask() {
-    if (!asked.isDone() || System.nanoTime() - nextAskNanos < 0) {
+    if (!asked.isDone() || time.nanos() - nextAskNanos < 0) {
       return;
     }
-    nextAskNanos = System.nanoTime() + ASK_AGAIN_NANOS;
+    nextAskNanos = time.nanos() + ASK_AGAIN_NANOS;
     for (Replica replica : replicas) {
       String leader = !replica.isBegun() || isMemberOf(replica) ? null : leaderOf(replica.group());
       if (leader != null) {

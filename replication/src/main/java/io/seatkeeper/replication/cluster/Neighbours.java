@@ -1,18 +1,19 @@
 package io.seatkeeper.replication.cluster;
 
-import io.seatkeeper.replication.Threads;
 import io.seatkeeper.replication.entry.VoterClocks;
 import io.seatkeeper.replication.peer.PeerChannels;
 import io.seatkeeper.replication.peer.PeerMethod;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
+import io.seatkeeper.replication.time.Lease;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -21,19 +22,21 @@ import org.slf4j.LoggerFactory;
 /** What this node hears of the others: it asks each of them twice a second how it is. */
 final class Neighbours implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(Neighbours.class);
-  private static final long EVERY_MILLIS = 500;
+  private static final Duration INTERVAL = Duration.ofMillis(500);
   private static final long DEADLINE_MILLIS = 1_000;
   private static final long NANOS_PER_MILLI = 1_000_000;
-  private static final long FRESH_NANOS = Duration.ofSeconds(3).toNanos();
+  private static final Duration FRESH = Duration.ofSeconds(3);
 
   private final PeerChannels peers;
   private final AskingNode self;
   private final Supplier<Collection<String>> addresses;
   private final Listener heard;
+  private final TimeSource time;
+
   private final Map<String, Neighbour> byAddress = new ConcurrentHashMap<>();
   private final Map<String, String> failures = new ConcurrentHashMap<>();
-  private final CountDownLatch closed = new CountDownLatch(1);
-  private final Thread thread;
+
+  private final ScheduledTask task;
 
   /**
    * What was heard of a node last.
@@ -42,10 +45,12 @@ final class Neighbours implements AutoCloseable {
    * @param clockOffsetMillis how far its wall clock is ahead of this node's
    * @param roundTripMillis how long asking took, which bounds the error of the offset
    * @param heardNanos when, by this process' monotonic clock
+   * @param fresh began when it was heard
    */
-  record Neighbour(Hello hello, long clockOffsetMillis, long roundTripMillis, long heardNanos) {
+  record Neighbour(
+      Hello hello, long clockOffsetMillis, long roundTripMillis, long heardNanos, Lease fresh) {
     boolean isFresh() {
-      return System.nanoTime() - heardNanos < FRESH_NANOS;
+      return fresh.isValid();
     }
 
     /** Its wall clock: read somewhere between the question and the answer. */
@@ -63,9 +68,10 @@ final class Neighbours implements AutoCloseable {
      *
      * @param askedNanos when it was asked, by this process' monotonic clock: what it says is not
      *     older
+     * @param sinceAsked began when it was asked
      * @param again whether it had been silent until then
      */
-    void heard(Hello hello, long askedNanos, boolean again);
+    void heard(Hello hello, long askedNanos, Lease sinceAsked, boolean again);
   }
 
   /**
@@ -74,16 +80,21 @@ final class Neighbours implements AutoCloseable {
    * @param heard gets every answer
    */
   Neighbours(
-      PeerChannels peers, AskingNode self, Supplier<Collection<String>> addresses, Listener heard) {
+      PeerChannels peers,
+      AskingNode self,
+      Supplier<Collection<String>> addresses,
+      Scheduler scheduler,
+      Listener heard) {
     this.peers = peers;
     this.self = self;
     this.addresses = addresses;
     this.heard = heard;
-    this.thread = Thread.ofPlatform().name("neighbours").daemon().unstarted(this::run);
+    this.time = scheduler.time();
+    this.task = scheduler.unstarted(() -> INTERVAL, "neighbours", this::askAll);
   }
 
   void start() {
-    thread.start();
+    task.startNow();
   }
 
   /** Everyone ever heard of, by what was heard last. */
@@ -104,25 +115,21 @@ final class Neighbours implements AutoCloseable {
     return failures.getOrDefault(address, "The node at " + address + " has not answered yet");
   }
 
-  private void run() {
-    try {
-      do {
-        for (String address : new ArrayList<>(addresses.get())) {
-          ask(address);
-        }
-      } while (!closed.await(EVERY_MILLIS, TimeUnit.MILLISECONDS));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+  private void askAll() {
+    for (String address : new ArrayList<>(addresses.get())) {
+      ask(address);
     }
   }
 
   private void ask(String address) {
-    long askedNanos = System.nanoTime();
-    long askedMillis = System.currentTimeMillis();
+    Lease sinceAsked = Lease.startingNow(FRESH);
+    long askedNanos = time.nanos();
+    long askedMillis = time.millis();
     var _ =
         peers
             .call(address, PeerMethod.HELLO, self.toBytes(), DEADLINE_MILLIS)
-            .thenAccept(answer -> note(address, Hello.of(answer), askedNanos, askedMillis))
+            .thenAccept(
+                answer -> note(address, Hello.of(answer), askedNanos, askedMillis, sinceAsked))
             .exceptionally(
                 failure -> {
                   Throwable cause = failure.getCause() == null ? failure : failure.getCause();
@@ -136,16 +143,22 @@ final class Neighbours implements AutoCloseable {
                 });
   }
 
-  private void note(String address, Hello hello, long askedNanos, long askedMillis) {
-    long now = System.nanoTime();
+  private void note(
+      String address, Hello hello, long askedNanos, long askedMillis, Lease sinceAsked) {
+    long now = time.nanos();
+    if (now - askedNanos > sinceAsked.ageNanos()) {
+      // Time was advanced meanwhile: nobody knows on which side of that the peer read its clocks.
+      return;
+    }
     long roundTripMillis = (now - askedNanos) / NANOS_PER_MILLI;
     long offset = hello.wallMillis() - (askedMillis + roundTripMillis / 2);
     failures.remove(address);
     Neighbour before = byId(hello.node());
     boolean again = before != null && !before.isFresh();
-    byAddress.put(address, new Neighbour(hello, offset, roundTripMillis, now));
+    byAddress.put(
+        address, new Neighbour(hello, offset, roundTripMillis, now, Lease.startingNow(FRESH)));
     forgetWhereItWas(hello);
-    heard.heard(hello, askedNanos, again);
+    heard.heard(hello, askedNanos, sinceAsked, again);
   }
 
   /** A node that has moved is not one more that is silent. */
@@ -160,7 +173,6 @@ final class Neighbours implements AutoCloseable {
 
   @Override
   public void close() {
-    closed.countDown();
-    Threads.join(thread);
+    task.stop();
   }
 }

@@ -7,6 +7,7 @@ import io.seatkeeper.replication.peer.PeerReader;
 import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.peer.PeerService;
 import io.seatkeeper.replication.peer.PeerWriter;
+import io.seatkeeper.replication.time.TimeSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -65,14 +66,15 @@ public final class Operator {
       PeerService service,
       Neighbours neighbours,
       Supplier<Hello> own,
-      Supplier<Collection<Hello.Peer>> members) {
+      Supplier<Collection<Hello.Peer>> members,
+      TimeSource time) {
     this.cluster = cluster;
     this.peers = peers;
     this.service = service;
     this.neighbours = neighbours;
     this.own = own;
     this.members = members;
-    this.orders = new ClusterOrders(this::ask);
+    this.orders = new ClusterOrders(this::ask, time);
     service.handle(PeerMethod.REPORT, this::report);
   }
 
@@ -86,12 +88,12 @@ public final class Operator {
     List<Seen> seen = new ArrayList<>();
     seen.add(new Seen(own.get(), true, true, 0));
     List<String> known = members.get().stream().map(Hello.Peer::id).toList();
-    long now = System.nanoTime();
+
     for (Neighbour neighbour : neighbours.all()) {
       Hello hello = neighbour.hello();
       boolean ours = hello.cluster().equals(cluster);
       if (ours && (neighbour.isFresh() || known.contains(hello.node()))) {
-        long silentMillis = Math.max(0, (now - neighbour.heardNanos()) / 1_000_000);
+        long silentMillis = neighbour.fresh().ageNanos() / 1_000_000;
         seen.add(new Seen(hello, false, neighbour.isFresh(), silentMillis));
       }
     }

@@ -2,12 +2,13 @@ package io.seatkeeper.replication.cluster;
 
 import io.seatkeeper.replication.NodeConfig.Patience;
 import io.seatkeeper.replication.NodeHealth;
-import io.seatkeeper.replication.Threads;
 import io.seatkeeper.replication.storage.StopReason;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.apache.ratis.server.RaftServer;
@@ -24,9 +25,8 @@ public final class ProgressWatch implements AutoCloseable {
   private final List<Watched> all;
   private final BooleanSupplier member;
   private final NodeHealth health;
-  private final long everyMillis;
-  private final CountDownLatch closed = new CountDownLatch(1);
-  private final Thread thread;
+
+  private final ScheduledTask task;
 
   /** A log with its four ways to stand still. */
   private record Watched(
@@ -57,7 +57,8 @@ public final class ProgressWatch implements AutoCloseable {
       List<Replica> replicas, BooleanSupplier member, Patience patience, NodeHealth health) {
     this.member = member;
     this.health = health;
-    this.everyMillis = Math.clamp(patience.stuckMillis() / 5, 1, MOST_EVERY_MILLIS);
+    long everyMillis = Math.clamp(patience.stuckMillis() / 5, 1, MOST_EVERY_MILLIS);
+    Duration interval = Duration.ofMillis(everyMillis);
     long stuckLooks = patience.stuckMillis() / everyMillis;
     long standstillLooks = patience.standstillMillis() / everyMillis;
     this.all =
@@ -71,23 +72,14 @@ public final class ProgressWatch implements AutoCloseable {
                         new Standstill(standstillLooks),
                         new Standstill(stuckLooks)))
             .toList();
-    this.thread = Thread.ofPlatform().name("progress").daemon().unstarted(this::run);
+    // Real time: a run for each advance of the node's time would count a short wait as a long one.
+    this.task =
+        new Scheduler(TimeSource.SYSTEM)
+            .unstarted(() -> interval, "progress", () -> all.forEach(this::look));
   }
 
   public void start() {
-    thread.start();
-  }
-
-  private void run() {
-    try {
-      while (!closed.await(everyMillis, TimeUnit.MILLISECONDS)) {
-        for (Watched watched : all) {
-          look(watched);
-        }
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    task.start();
   }
 
   private void look(Watched watched) {
@@ -168,7 +160,6 @@ public final class ProgressWatch implements AutoCloseable {
 
   @Override
   public void close() {
-    closed.countDown();
-    Threads.join(thread);
+    task.stop();
   }
 }

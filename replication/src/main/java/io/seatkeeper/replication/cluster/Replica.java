@@ -30,8 +30,10 @@ import io.seatkeeper.replication.storage.GroupDirectory;
 import io.seatkeeper.replication.storage.LogVerifier;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.storage.StopReason;
+import io.seatkeeper.replication.time.TimeSource;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.CountDownLatch;
@@ -57,6 +59,7 @@ public final class Replica implements ShardStateMachine.Restorer {
   private final String group;
   private final GroupDirectory directory;
   private final NodeHealth health;
+  private final TimeSource time;
   private final ReplicatedState.Factory states;
   private final @Nullable PeerChannels peers;
   private final AppliedShard applied;
@@ -89,9 +92,10 @@ public final class Replica implements ShardStateMachine.Restorer {
     this.group = directory.group();
     this.directory = directory;
     this.health = health;
+    this.time = config.time();
     this.peers = peers;
     this.states = states;
-    SnapshotStore store = SnapshotStore.open(directory.snapshots());
+    SnapshotStore store = SnapshotStore.open(directory.snapshots(), time);
     SnapshotContents contents = new SnapshotContents(identity.incarnation(), states);
     SnapshotId newest = store.newest();
     long logStart = StartCheck.check(directory, store);
@@ -100,16 +104,18 @@ public final class Replica implements ShardStateMachine.Restorer {
     }
     SnapshotContents.Restored restored =
         newest == null ? contents.nothing() : StartCheck.load(store, contents, newest, logStart);
-    this.applied = new AppliedShard(restored);
+    this.applied = new AppliedShard(restored, time::nanos);
     this.audit = openAudit(restored);
     this.snapshots =
-        new SnapshotKeeper(store, contents, () -> this.audit, config.upkeep(), health, newest);
+        new SnapshotKeeper(
+            store, contents, () -> this.audit, config.upkeep(), time, health, newest);
     this.courier = new SnapshotCourier(directory, store);
-    LogClock clock = new LogClock(System::nanoTime, System::currentTimeMillis);
+    LogClock clock = new LogClock(time::nanos, time::millis);
     this.batcher =
         new CommandBatcher(
             group,
             config.batching(),
+            time,
             clock,
             new OwnCommands(config.upkeep(), clock, applied, states::encode),
             (callId, entry) -> member().append(callId, entry),
@@ -123,8 +129,11 @@ public final class Replica implements ShardStateMachine.Restorer {
             states,
             applied,
             batcher,
-            peers == null ? null : new Forwarder(group, config.batching(), leaderCalls::leader),
+            peers == null
+                ? null
+                : new Forwarder(group, config.batching(), leaderCalls::leader, time::nanos),
             clock,
+            new ShardTime(clock, applied, batcher, time),
             snapshots,
             () -> this.audit,
             health,
@@ -165,7 +174,7 @@ public final class Replica implements ShardStateMachine.Restorer {
 
   /** Has the log keep what is not copied yet, as long as the disk has room. */
   public void keepLogFor(LongSupplier copiedIndex) {
-    snapshots.keepLogFor(new LogHold(copiedIndex, directory.log()));
+    snapshots.keepLogFor(new LogHold(copiedIndex, directory.log(), time));
   }
 
   /** Whether it is a log that sells: a node that starts waits for those. */
@@ -287,9 +296,9 @@ public final class Replica implements ShardStateMachine.Restorer {
    * waits until it is durable.
    */
   SnapshotId snapshotNow() throws IOException, InterruptedException {
-    long deadline = System.nanoTime() + SNAPSHOT_NANOS;
+    long deadline = time.nanos() + SNAPSHOT_NANOS;
     long from = -1;
-    while (System.nanoTime() - deadline < 0) {
+    while (time.nanos() - deadline < 0) {
       snapshots.request();
       try {
         Reply reply = batcher.submit(tick()).get();
@@ -303,7 +312,7 @@ public final class Replica implements ShardStateMachine.Restorer {
         if (newest != null && newest.index() >= from) {
           return newest;
         }
-        Thread.sleep(SNAPSHOT_PAUSE_MILLIS);
+        time.sleep(Duration.ofMillis(SNAPSHOT_PAUSE_MILLIS));
       }
     }
     throw new PeerRefusedException("No snapshot of " + group + " was written in time. Ask again.");

@@ -3,7 +3,8 @@ package io.seatkeeper.replication.cluster;
 import io.seatkeeper.replication.batch.CommandBatcher;
 import io.seatkeeper.replication.entry.LogClock;
 import io.seatkeeper.replication.state.AppliedShard;
-import java.time.Duration;
+import io.seatkeeper.replication.time.Lease;
+import io.seatkeeper.replication.time.TimeSource;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,23 +12,22 @@ import org.jspecify.annotations.Nullable;
  * leader said.
  */
 final class ShardTime {
-  private static final long FRESH_NANOS = Duration.ofSeconds(3).toNanos();
 
   private final LogClock clock;
   private final AppliedShard applied;
   private final CommandBatcher batcher;
+  private final TimeSource time;
+
   private volatile @Nullable Heard heard;
+  private volatile Lease fresh = Lease.EXPIRED;
   private volatile @Nullable Heard led;
 
   /** What a leader said between two moments of this process' monotonic clock. */
   private record Heard(long logMillis, long appliedIndex, long askedNanos, long heardNanos) {
-    boolean isFresh() {
-      return System.nanoTime() - askedNanos < FRESH_NANOS;
-    }
 
     /** The leader's time now at least, while it leads. */
-    long leastLogMillisNow() {
-      return logMillis + (System.nanoTime() - heardNanos) / 1_000_000;
+    long leastLogMillisAt(long nowNanos) {
+      return logMillis + (nowNanos - heardNanos) / 1_000_000;
     }
 
     /**
@@ -35,15 +35,16 @@ final class ShardTime {
      * millisecond more than it says. Never less than the leader's, however long the answer took: a
      * deadline reckoned from it would come too early.
      */
-    long logMillisNow() {
-      return logMillis + 1 + (System.nanoTime() - askedNanos) / 1_000_000;
+    long logMillisAt(long nowNanos) {
+      return logMillis + 1 + (nowNanos - askedNanos) / 1_000_000;
     }
   }
 
-  ShardTime(LogClock clock, AppliedShard applied, CommandBatcher batcher) {
+  ShardTime(LogClock clock, AppliedShard applied, CommandBatcher batcher, TimeSource time) {
     this.clock = clock;
     this.applied = applied;
     this.batcher = batcher;
+    this.time = time;
   }
 
   /** The time now; rather too much than too little where this node does not lead. */
@@ -55,7 +56,7 @@ final class ShardTime {
     // runs on from what is applied, and so from no more than that.
     Heard own = led;
     Heard last = own == null ? heard : own;
-    return Math.max(last == null ? 0 : last.logMillisNow(), applied.logMillis());
+    return Math.max(last == null ? 0 : last.logMillisAt(time.nanos()), applied.logMillis());
   }
 
   /** The same, rather too little than too much. */
@@ -63,7 +64,7 @@ final class ShardTime {
     Heard last = heard;
     return batcher.isLeading()
         ? ownLogMillis()
-        : Math.max(last == null ? 0 : last.leastLogMillisNow(), applied.logMillis());
+        : Math.max(last == null ? 0 : last.leastLogMillisAt(time.nanos()), applied.logMillis());
   }
 
   private long ownLogMillis() {
@@ -76,23 +77,26 @@ final class ShardTime {
    * How the log is at its leader, heard now and then on a node that does not lead.
    *
    * @param askedNanos when the leader was asked, by this process' monotonic clock
+   * @param valid for how long the answer counts as recent
    */
-  void heard(long logMillis, long appliedIndex, long askedNanos) {
-    heard = new Heard(logMillis, appliedIndex, askedNanos, System.nanoTime());
+  void heard(long logMillis, long appliedIndex, long askedNanos, Lease valid) {
+    heard = new Heard(logMillis, appliedIndex, askedNanos, time.nanos());
+    fresh = valid;
     led = null;
   }
 
   /** This node is about to lead no more, if it does. */
   void follows() {
     if (batcher.isLeading()) {
-      long nowNanos = System.nanoTime();
+      long nowNanos = time.nanos();
       led = new Heard(ownLogMillis(), applied.index(), nowNanos, nowNanos);
     }
   }
 
   /** What the leader said lately it has applied; -1 where this node leads or hears none. */
   long leadersIndex() {
+    boolean recent = fresh.isValid();
     Heard last = heard;
-    return batcher.isLeading() || last == null || !last.isFresh() ? -1 : last.appliedIndex();
+    return batcher.isLeading() || last == null || !recent ? -1 : last.appliedIndex();
   }
 }

@@ -3,21 +3,19 @@ package io.seatkeeper.replication.node;
 import io.seatkeeper.replication.NodeConfig.Upkeep;
 import io.seatkeeper.replication.NodeHealth;
 import io.seatkeeper.replication.NodeStartException;
-import io.seatkeeper.replication.Threads;
 import io.seatkeeper.replication.storage.StopReason;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 
 /** Renews the data directory's promises of how far its logs are durable. */
 final class MarkerKeeper implements AutoCloseable {
   private final List<Promise> promises;
   private final NodeHealth health;
-  private final Duration interval;
-  private final Thread thread;
-  private final CountDownLatch closed = new CountDownLatch(1);
+
+  private final ScheduledTask task;
 
   /** One log's promise. */
   @FunctionalInterface
@@ -26,11 +24,11 @@ final class MarkerKeeper implements AutoCloseable {
     void renew() throws IOException;
   }
 
-  MarkerKeeper(List<Promise> promises, Upkeep upkeep, NodeHealth health) {
+  MarkerKeeper(List<Promise> promises, Upkeep upkeep, Scheduler scheduler, NodeHealth health) {
     this.promises = List.copyOf(promises);
     this.health = health;
-    this.interval = Duration.ofMillis(upkeep.markerMillis());
-    this.thread = Thread.ofPlatform().name("marker").daemon().unstarted(this::run);
+    Duration interval = Duration.ofMillis(upkeep.markerMillis());
+    this.task = scheduler.unstarted(() -> interval, "marker", this::renewOrBreak);
   }
 
   /**
@@ -44,7 +42,7 @@ final class MarkerKeeper implements AutoCloseable {
     } catch (IOException | RuntimeException e) {
       throw new NodeStartException(complaint(e), e);
     }
-    thread.start();
+    task.start();
   }
 
   /** Renews every promise. */
@@ -54,14 +52,11 @@ final class MarkerKeeper implements AutoCloseable {
     }
   }
 
-  private void run() {
+  private void renewOrBreak() {
     try {
-      while (!closed.await(interval.toNanos(), TimeUnit.NANOSECONDS)) {
-        renew();
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+      renew();
     } catch (IOException | RuntimeException e) {
+      task.cancel();
       health.breaks(StopReason.DISK, complaint(e), e);
     }
   }
@@ -75,7 +70,6 @@ final class MarkerKeeper implements AutoCloseable {
 
   @Override
   public void close() {
-    closed.countDown();
-    Threads.join(thread);
+    task.stop();
   }
 }

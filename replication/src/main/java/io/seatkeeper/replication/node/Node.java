@@ -38,6 +38,7 @@ import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.storage.Stop;
 import io.seatkeeper.replication.storage.StopReason;
 import io.seatkeeper.replication.storage.StorageException;
+import io.seatkeeper.replication.time.Scheduler;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -120,7 +121,7 @@ public final class Node implements AutoCloseable {
     this.logs = new NodeLogs(replicas);
     health.onBreak(this::abandonCallers);
     PeerService service = new PeerService();
-    AgeCheck ages = AgeCheck.of(directory, replicas, health);
+    AgeCheck ages = AgeCheck.of(directory, replicas, health, config.time());
     this.raft =
         RaftNode.create(
             directory,
@@ -138,12 +139,12 @@ public final class Node implements AutoCloseable {
     this.link =
         cluster == null || peers == null
             ? null
-            : new ClusterLink(identity, cluster, raft, replicas, peers, service, ages, steps);
-    new NodeCalls(directory, health).answerAt(service);
+            : new ClusterLink(identity, config, raft, replicas, peers, service, ages, steps);
+    new NodeCalls(directory, health, config.time()).answerAt(service);
     this.standings = new Standings(replicas, link == null ? id -> id : link::nameOf);
     this.raftMeters = logs.meters();
     List<GroupMember> members = replicas.stream().map(Replica::member).toList();
-    this.candidacy = new Candidacy(members);
+    this.candidacy = new Candidacy(members, config.scheduler());
     this.election =
         cluster == null || peers == null
             ? null
@@ -156,11 +157,12 @@ public final class Node implements AutoCloseable {
             new PeopleFounding(identity, raft, logs.catalogue()),
             config.forgetMillis(),
             config.batching().batchBytes(),
+            config.scheduler(),
             health);
     List<MarkerKeeper.Promise> promises = new ArrayList<>();
     replicas.forEach(replica -> promises.add(replica::promise));
     promises.add(ages::keep);
-    this.marker = new MarkerKeeper(promises, config.upkeep(), health);
+    this.marker = new MarkerKeeper(promises, config.upkeep(), config.scheduler(), health);
   }
 
   /**
@@ -254,7 +256,7 @@ public final class Node implements AutoCloseable {
     raft.start();
     progress.start();
     if (link == null) {
-      new NodeOpening(logs, health).awaitLeadership();
+      new NodeOpening(logs, health, config.time()).awaitLeadership();
     } else {
       startAsMember(link, successors);
     }
@@ -279,14 +281,14 @@ public final class Node implements AutoCloseable {
     if (directory.identity().founder() && !directory.isFormed()) {
       // Until its logs have their first entries, it begins anew at its next start. Nobody is taken
       // in before.
-      new NodeOpening(logs, health).awaitLeadership();
+      new NodeOpening(logs, health, config.time()).awaitLeadership();
     }
     // From here on it may be asked to vote, and must remember that it was.
     startMarker();
     candidacy.start();
     Optional.ofNullable(election).ifPresent(EarlyElection::start);
     cluster.start();
-    new NodeOpening(logs, health).awaitMembership(cluster, successors);
+    new NodeOpening(logs, health, config.time()).awaitMembership(cluster, successors);
   }
 
   private static void abandon(
@@ -325,6 +327,11 @@ public final class Node implements AutoCloseable {
   /** Every log of the node that sells, the catalogue's first. */
   public List<Shard> shards() {
     return logs.shards();
+  }
+
+  /** Runs the node's periodic tasks, and has its time source. */
+  public Scheduler scheduler() {
+    return config.scheduler();
   }
 
   /** Whose node it is. */
@@ -381,7 +388,7 @@ public final class Node implements AutoCloseable {
 
   /** Notes that a backup was finished now. */
   public void backedUp() throws IOException {
-    directory.backupNote().finished(System.currentTimeMillis());
+    directory.backupNote().finished(config.time().millis());
   }
 
   /** A node's part in a log, for tests that break it. */

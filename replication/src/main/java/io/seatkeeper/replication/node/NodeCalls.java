@@ -7,14 +7,15 @@ import io.seatkeeper.replication.peer.PeerReader;
 import io.seatkeeper.replication.peer.PeerService;
 import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.StopReason;
+import io.seatkeeper.replication.time.TimeSource;
 import java.util.concurrent.CompletableFuture;
 
 /** What others ask of a node as a whole. */
-record NodeCalls(DataDirectory directory, NodeHealth health) {
+record NodeCalls(DataDirectory directory, NodeHealth health, TimeSource time) {
   private static final byte[] NOTHING = {};
 
   void answerAt(PeerService service) {
-    service.handle(PeerMethod.BACKED_UP, _ -> directory.backupNote().told());
+    service.handle(PeerMethod.BACKED_UP, _ -> directory.backupNote().told(time.millis()));
     service.handle(PeerMethod.REPLACES, _ -> Successors.answer(directory.identity()));
     service.handle(PeerMethod.LEAVE, request -> leave(new PeerReader(request).text()));
   }

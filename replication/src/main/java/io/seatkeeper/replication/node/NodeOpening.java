@@ -4,11 +4,13 @@ import io.seatkeeper.replication.NodeHealth;
 import io.seatkeeper.replication.NodeStartException;
 import io.seatkeeper.replication.cluster.ClusterLink;
 import io.seatkeeper.replication.cluster.Successors;
+import io.seatkeeper.replication.time.TimeSource;
+import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Where a starting node waits until it may open. */
-record NodeOpening(NodeLogs logs, NodeHealth health) {
+record NodeOpening(NodeLogs logs, NodeHealth health, TimeSource time) {
   private static final Logger LOGGER = LoggerFactory.getLogger(NodeOpening.class);
   private static final long LOOK_MILLIS = 5;
   private static final long WORD_NANOS = 5_000_000_000L;
@@ -27,23 +29,23 @@ record NodeOpening(NodeLogs logs, NodeHealth health) {
    * @throws NodeStartException when the cluster was given up
    */
   void awaitMembership(ClusterLink cluster, Successors successors) {
-    long nextWordNanos = System.nanoTime() + WORD_NANOS;
+    long nextWordNanos = time.nanos() + WORD_NANOS;
     while (!cluster.isMember() || !logs.areReady()) {
       health.throwIfBroken();
       successors.refuse();
       cluster.askForAdmission();
       pause();
-      if (System.nanoTime() - nextWordNanos > 0) {
-        nextWordNanos = System.nanoTime() + WORD_NANOS;
+      if (time.nanos() - nextWordNanos > 0) {
+        nextWordNanos = time.nanos() + WORD_NANOS;
         LOGGER.info("Waiting for {}", cluster.whatIsMissing());
       }
     }
     successors.refuseAtLast();
   }
 
-  private static void pause() {
+  private void pause() {
     try {
-      Thread.sleep(LOOK_MILLIS);
+      time.sleep(Duration.ofMillis(LOOK_MILLIS));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new NodeStartException("The start was interrupted.", e);

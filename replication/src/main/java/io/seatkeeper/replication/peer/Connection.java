@@ -1,6 +1,7 @@
 package io.seatkeeper.replication.peer;
 
 import io.seatkeeper.replication.NodeHealth;
+import io.seatkeeper.replication.time.TimeSource;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.util.LinkedHashMap;
@@ -77,7 +78,7 @@ final class Connection implements Carrier.Listener {
       return;
     }
     carrier = made;
-    heardNanos = System.nanoTime();
+    heardNanos = TimeSource.SYSTEM.nanos();
     new LinkedHashMap<>(waiting).forEach((id, one) -> carry(made, id, one.call()));
   }
 
@@ -91,7 +92,7 @@ final class Connection implements Carrier.Listener {
 
   void send(Call call) {
     int id = nextId++;
-    long now = System.nanoTime();
+    long now = TimeSource.SYSTEM.nanos();
     if (waiting.isEmpty()) {
       busySinceNanos = now;
     }
@@ -111,7 +112,7 @@ final class Connection implements Carrier.Listener {
 
   @Override
   public void heard(Frame answer) {
-    heardNanos = System.nanoTime();
+    heardNanos = TimeSource.SYSTEM.nanos();
     Waiting one = waiting.remove(answer.id());
     if (one == null) {
       return;
@@ -159,7 +160,7 @@ final class Connection implements Carrier.Listener {
 
   /** For how long somebody has waited and nothing has come. */
   long silentMillis() {
-    long now = System.nanoTime();
+    long now = TimeSource.SYSTEM.nanos();
     long unheardNanos = carrier == null ? Long.MAX_VALUE : now - heardNanos;
     return waiting.isEmpty()
         ? 0

@@ -11,13 +11,15 @@ import io.seatkeeper.replication.people.PeopleCommand.Change;
 import io.seatkeeper.replication.people.PeopleCommand.Fill;
 import io.seatkeeper.replication.people.PeopleCommand.Filled;
 import io.seatkeeper.replication.raft.RaftSettings;
+import io.seatkeeper.replication.time.Lease;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,7 +40,7 @@ public final class PeopleLog implements AutoCloseable {
   private static final Duration LATEST = Duration.ofSeconds(10);
 
   /** For so long a node answers that has not heard what it has to forget. */
-  private static final long TRUSTED_NANOS = Duration.ofMinutes(10).toNanos();
+  private static final Duration TRUSTED = Duration.ofMinutes(10);
 
   private static final long LOOK_AGAIN_NANOS = Duration.ofMinutes(2).toNanos();
 
@@ -54,12 +56,13 @@ public final class PeopleLog implements AutoCloseable {
   private final NodeHealth health;
   private final long forgetMillis;
   private final int fillBytes;
-  private final CountDownLatch closed = new CountDownLatch(1);
-  private final Thread thread;
+
+  private final TimeSource time;
+  private final ScheduledTask task;
   private long cleanNanos;
   private boolean cleaning;
   private int steps;
-  private volatile long trustedUntilNanos;
+  private volatile Lease lease = Lease.EXPIRED;
   private volatile boolean trusted;
 
   /**
@@ -71,22 +74,24 @@ public final class PeopleLog implements AutoCloseable {
       PeopleFounding founding,
       long forgetMillis,
       int entryBytes,
+      Scheduler scheduler,
       NodeHealth health) {
     this.replica = replica;
     this.founding = founding;
     this.forgetMillis = forgetMillis;
     this.fillBytes = Math.min(FILL_BYTES, entryBytes / 2);
     this.health = health;
-    this.thread = Thread.ofPlatform().name("people").daemon().unstarted(this::run);
+    this.time = scheduler.time();
+    this.task = scheduler.unstarted(() -> Duration.ofMillis(pauseMillis()), "people", this::run);
   }
 
   public void start() {
-    thread.start();
+    task.start();
   }
 
   /** Whether this node answers about people now. */
   public boolean isOpen() {
-    return trusted && System.nanoTime() - trustedUntilNanos < 0 && replica.shard().status().ready();
+    return trusted && lease.isValid() && replica.shard().status().ready();
   }
 
   /** Whether this node leads the log. */
@@ -129,17 +134,15 @@ public final class PeopleLog implements AutoCloseable {
             + " After an upgrade the operator switches the cluster's behaviour version first.");
   }
 
-  private void run() {
+  private void run() throws InterruptedException {
+    if (health.isBroken()) {
+      task.cancel();
+      return;
+    }
     try {
-      while (!closed.await(pauseMillis(), TimeUnit.MILLISECONDS) && !health.isBroken()) {
-        try {
-          look();
-        } catch (ExecutionException | IOException | RuntimeException e) {
-          LOGGER.debug("The log of personal data is looked at again soon", e);
-        }
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+      look();
+    } catch (ExecutionException | IOException | RuntimeException e) {
+      LOGGER.debug("The log of personal data is looked at again soon", e);
     }
   }
 
@@ -161,16 +164,18 @@ public final class PeopleLog implements AutoCloseable {
     if (replica.shard().status().leader()) {
       fillWhenDue();
     }
-    long now = System.nanoTime();
+    long now = time.nanos();
     long cleanFrom = replica.shard().read(view -> PeopleView.of(view).cleanFrom());
     if (!trusted || now - cleanNanos > LOOK_AGAIN_NANOS || !replica.isCleanFrom(cleanFrom)) {
+      Lease sinceAsked = Lease.startingNow(TRUSTED);
       replica.shard().awaitLatest(LATEST).get();
-      clean(now);
+      clean(now, sinceAsked);
     }
   }
 
   /** Takes a step towards a disk without what is to be forgotten, if there is one to take. */
-  private void clean(long askedNanos) throws InterruptedException, ExecutionException, IOException {
+  private void clean(long askedNanos, Lease sinceAsked)
+      throws InterruptedException, ExecutionException, IOException {
     long cleanFrom = replica.shard().read(view -> PeopleView.of(view).cleanFrom());
     cleaning = !replica.isCleanFrom(cleanFrom);
     if (!cleaning) {
@@ -178,7 +183,7 @@ public final class PeopleLog implements AutoCloseable {
         return;
       }
       cleanNanos = askedNanos;
-      trustedUntilNanos = askedNanos + TRUSTED_NANOS;
+      lease = sinceAsked;
       trusted = true;
       steps = 0;
     } else {
@@ -201,7 +206,8 @@ public final class PeopleLog implements AutoCloseable {
       replica.shard().submit(new Fill(first, fillBytes).request()).get();
       left -= fillBytes;
       // A sale may need the same disk meanwhile.
-      if (closed.await(FILL_PAUSE_MILLIS, TimeUnit.MILLISECONDS)) {
+      time.sleep(Duration.ofMillis(FILL_PAUSE_MILLIS));
+      if (task.isCancelled()) {
         return;
       }
     }
@@ -211,6 +217,6 @@ public final class PeopleLog implements AutoCloseable {
   /** What it waits for is answered when the log closes. */
   @Override
   public void close() {
-    closed.countDown();
+    task.cancel();
   }
 }

@@ -1,6 +1,7 @@
 package io.seatkeeper.replication.raft;
 
 import io.seatkeeper.replication.peer.PeerMethod;
+import io.seatkeeper.replication.time.TimeSource;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.Queue;
@@ -69,7 +70,7 @@ final class EntrySender extends LogAppenderBase {
     this.calls = calls;
     this.steps = steps;
     this.running = running;
-    this.progress = new FollowerProgress(follower, System::nanoTime);
+    this.progress = new FollowerProgress(follower, TimeSource.SYSTEM::nanos);
   }
 
   /** The only voter leads without asking, and tells its term with the first entries. */

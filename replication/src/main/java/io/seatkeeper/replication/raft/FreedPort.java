@@ -2,12 +2,13 @@ package io.seatkeeper.replication.raft;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.seatkeeper.replication.time.TimeSource;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,7 +35,7 @@ final class FreedPort {
 
   /** What programs do. */
   static void sleep() throws InterruptedException {
-    TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+    TimeSource.SYSTEM.sleep(Duration.ofMillis(PAUSE_MILLIS));
   }
 
   /**

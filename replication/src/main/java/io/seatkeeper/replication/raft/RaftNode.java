@@ -88,8 +88,7 @@ public final class RaftNode implements AutoCloseable {
     if (network == null) {
       properties = RaftSettings.ofLoneNode(directory.raft());
     } else {
-      properties =
-          RaftSettings.ofMember(directory.raft(), network.cluster().electionTimeoutMillis());
+      properties = RaftSettings.ofMember(directory.raft(), network.cluster());
       transport = new MemberTransport(network, votes, logs);
       MemberRpc.use(properties, parameters, transport);
     }

@@ -1,5 +1,6 @@
 package io.seatkeeper.replication.raft;
 
+import io.seatkeeper.replication.ClusterConfig;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -33,9 +34,10 @@ public final class RaftSettings {
     return properties;
   }
 
-  static RaftProperties ofMember(Path directory, long electionTimeoutMillis) {
+  static RaftProperties ofMember(Path directory, ClusterConfig cluster) {
     RaftProperties properties = common(directory);
-    election(properties, electionTimeoutMillis);
+    election(properties, cluster.electionTimeoutMillis());
+    firstElection(properties, cluster.firstElectionMillis());
     // EntryIntake keeps them in order.
     RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
     // Snapshots come with audit trails: the state machine fetches both by itself.
@@ -82,6 +84,13 @@ public final class RaftSettings {
     RaftServerConfigKeys.LeaderElection.setPreVote(properties, false);
     RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, NEVER);
     RaftServerConfigKeys.setCloseThreshold(properties, NEVER);
+  }
+
+  private static void firstElection(RaftProperties properties, long timeoutMillis) {
+    RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(
+        properties, TimeDuration.valueOf(timeoutMillis, TimeUnit.MILLISECONDS));
+    RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(
+        properties, TimeDuration.valueOf(timeoutMillis * 3 / 2, TimeUnit.MILLISECONDS));
   }
 
   /** The library draws its own timeouts by chance, between ours and half as much again. */

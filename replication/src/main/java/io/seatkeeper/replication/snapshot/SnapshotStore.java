@@ -1,10 +1,13 @@
 package io.seatkeeper.replication.snapshot;
 
 import io.seatkeeper.replication.storage.DurableFiles;
+import io.seatkeeper.replication.time.AdjustableTime;
+import io.seatkeeper.replication.time.TimeSource;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -20,15 +23,26 @@ public final class SnapshotStore {
   private static final String ADOPTED = "adopted";
 
   private final Path directory;
+  private final @Nullable TimeSource time;
   private volatile List<SnapshotId> kept = List.of();
   private volatile long newestBytes;
 
-  private SnapshotStore(Path directory) {
+  private SnapshotStore(Path directory, @Nullable TimeSource time) {
     this.directory = directory;
+    this.time = time;
   }
 
   /** Opens the directory and removes what an interrupted write left. */
   public static SnapshotStore open(Path directory) throws IOException {
+    return open(directory, null);
+  }
+
+  /**
+   * The same for a running node.
+   *
+   * @param time dates new snapshots; null leaves that to the file system
+   */
+  public static SnapshotStore open(Path directory, @Nullable TimeSource time) throws IOException {
     DurableFiles.createDirectories(directory);
     try (Stream<Path> files = Files.list(directory)) {
       for (Path file : files.toList()) {
@@ -39,7 +53,7 @@ public final class SnapshotStore {
     }
     // A process may have been killed between a rename and its sync, and the log is purged by these.
     DurableFiles.syncDirectory(directory);
-    SnapshotStore store = new SnapshotStore(directory);
+    SnapshotStore store = new SnapshotStore(directory, time);
     store.keep(in(directory));
     return store;
   }
@@ -60,6 +74,13 @@ public final class SnapshotStore {
   private void keep(List<SnapshotId> snapshots) throws IOException {
     newestBytes = snapshots.isEmpty() ? 0 : Files.size(file(snapshots.getLast()));
     kept = List.copyOf(snapshots);
+  }
+
+  /** Backups and metrics compare a snapshot's modification time with the node's clock. */
+  private void date(Path snapshot) throws IOException {
+    if (time instanceof AdjustableTime adjusted) {
+      Files.setLastModifiedTime(snapshot, FileTime.from(adjusted.instant()));
+    }
   }
 
   /** The newest snapshot, or null. */
@@ -111,6 +132,7 @@ public final class SnapshotStore {
     Path target = file(snapshot);
     Path aside = target.resolveSibling(target.getFileName() + ".tmp");
     SnapshotFile.write(aside, content);
+    date(aside);
     DurableFiles.rename(aside, target);
     List<SnapshotId> snapshots = new ArrayList<>(kept);
     snapshots.remove(snapshot);
@@ -128,6 +150,7 @@ public final class SnapshotStore {
    * @param fetched where its bytes are; moved
    */
   public synchronized void adopt(SnapshotId snapshot, Path fetched) throws IOException {
+    date(fetched);
     DurableFiles.syncFile(fetched);
     DurableFiles.replace(
         directory.resolve(ADOPTED), snapshot.fileName().getBytes(StandardCharsets.UTF_8));

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,7 @@ public final class AppliedShard implements OwnCommands.AppliedState {
   private static final int MOST_TAKEN = 100 * TAKEN_WEIGHT;
 
   private final ReentrantLock lock = new ReentrantLock();
+  private final LongSupplier nanoTime;
   private ReplicatedState state;
   private SnapshotId appliedEntry;
   private volatile long index;
@@ -67,7 +69,13 @@ public final class AppliedShard implements OwnCommands.AppliedState {
   /** How far the log is applied, and what the state hashes to there. */
   public record Reached(long index, long stateHash) {}
 
+  /** A state whose entries are not timed, as in a replay. */
   public AppliedShard(SnapshotContents.Restored restored) {
+    this(restored, () -> 0);
+  }
+
+  public AppliedShard(SnapshotContents.Restored restored, LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
     this.state = restored.state();
     this.appliedEntry = restored.after();
     this.changedIndex = appliedEntry.index();
@@ -93,7 +101,7 @@ public final class AppliedShard implements OwnCommands.AppliedState {
 
   /** Applies an entry's commands in order. */
   Entry apply(SnapshotId entry, byte[] bytes) {
-    long beganNanos = System.nanoTime();
+    long beganNanos = nanoTime.getAsLong();
     EntryFormat.Reader reader = new EntryFormat.Reader(bytes);
     List<Applied> applied = new ArrayList<>(reader.commands());
     List<Change> changes = new ArrayList<>();
@@ -125,7 +133,7 @@ public final class AppliedShard implements OwnCommands.AppliedState {
     } finally {
       lock.unlock();
     }
-    observer.entryApplied(System.nanoTime() - beganNanos);
+    observer.entryApplied(nanoTime.getAsLong() - beganNanos);
     return new Entry(
         entry.index(), reader.logMillis(), reader.wallMillis(), applied, changes, deleted);
   }

@@ -1,5 +1,6 @@
 package io.seatkeeper.replication.state;
 
+import io.seatkeeper.replication.time.TimeSource;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -17,16 +18,20 @@ public final class LogHold {
 
   private final LongSupplier copiedIndex;
   private final File disk;
-  private long lookedNanos = System.nanoTime() - LOOK_NANOS;
+  private final TimeSource time;
+
+  private long lookedNanos;
   private boolean roomy;
 
   /**
    * @param copiedIndex up to where the log is copied; asked by the thread that applies
    * @param log where the log is
    */
-  public LogHold(LongSupplier copiedIndex, Path log) {
+  public LogHold(LongSupplier copiedIndex, Path log, TimeSource time) {
     this.copiedIndex = copiedIndex;
     this.disk = log.toFile();
+    this.time = time;
+    this.lookedNanos = time.nanos() - LOOK_NANOS;
   }
 
   /** Up to where the log may be cleared away, of what its snapshots do not need. */
@@ -36,7 +41,7 @@ public final class LogHold {
   }
 
   private boolean isRoomy() {
-    long now = System.nanoTime();
+    long now = time.nanos();
     if (now - lookedNanos >= LOOK_NANOS) {
       lookedNanos = now;
       roomy = disk.getUsableSpace() > disk.getTotalSpace() / FREE_PART;

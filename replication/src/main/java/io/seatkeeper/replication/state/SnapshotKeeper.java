@@ -10,6 +10,7 @@ import io.seatkeeper.replication.snapshot.SnapshotId;
 import io.seatkeeper.replication.snapshot.SnapshotStore;
 import io.seatkeeper.replication.state.AppliedShard.Image;
 import io.seatkeeper.replication.storage.StopReason;
+import io.seatkeeper.replication.time.TimeSource;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -35,6 +36,7 @@ public final class SnapshotKeeper implements AutoCloseable {
   private final SnapshotContents contents;
   private final Upkeep upkeep;
   private final Supplier<AuditTrails> audit;
+  private final TimeSource time;
   private final NodeHealth health;
   private volatile @Nullable SnapshotId loaded;
   private volatile @Nullable Thread writer;
@@ -50,12 +52,14 @@ public final class SnapshotKeeper implements AutoCloseable {
       SnapshotContents contents,
       Supplier<AuditTrails> audit,
       Upkeep upkeep,
+      TimeSource time,
       NodeHealth health,
       @Nullable SnapshotId loaded) {
     this.store = store;
     this.contents = contents;
     this.audit = audit;
     this.upkeep = upkeep;
+    this.time = time;
     this.health = health;
     this.loaded = loaded;
     this.capturedIndex = loaded == null ? 0 : loaded.index();
@@ -162,11 +166,11 @@ public final class SnapshotKeeper implements AutoCloseable {
   }
 
   private void write(Image image, CompletableFuture<List<AuditHead>> auditHeads) {
-    long started = System.nanoTime();
+    long started = time.nanos();
     Path file = store.file(image.after());
     try {
       contents.write(store, image, auditHeads.get(LONGEST_SYNC_SECONDS, TimeUnit.SECONDS));
-      long nanos = System.nanoTime() - started;
+      long nanos = time.nanos() - started;
       observer.snapshotWritten(nanos);
       LOGGER
           .atInfo()

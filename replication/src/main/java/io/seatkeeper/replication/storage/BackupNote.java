@@ -42,9 +42,9 @@ public final class BackupNote {
   }
 
   /** Answers a command that tells of a backup. */
-  public CompletableFuture<byte[]> told() {
+  public CompletableFuture<byte[]> told(long wallMillis) {
     try {
-      finished(System.currentTimeMillis());
+      finished(wallMillis);
       return CompletableFuture.completedFuture(new byte[0]);
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);

@@ -1,10 +1,10 @@
 package io.seatkeeper.replication.storage;
 
+import io.seatkeeper.replication.time.TimeSource;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
@@ -44,7 +44,8 @@ final class DroppedEntries {
       kept.write(bytes, begin, scanner.position() - begin);
     }
     DurableFiles.createDirectories(folder);
-    String time = Instant.now().truncatedTo(ChronoUnit.MILLIS).toString().replace(':', '-');
+    String time =
+        TimeSource.SYSTEM.instant().truncatedTo(ChronoUnit.MILLIS).toString().replace(':', '-');
     Path copy = folder.resolve("log_" + from + "_" + time);
     DurableFiles.replace(copy, kept.toByteArray());
     return copy;

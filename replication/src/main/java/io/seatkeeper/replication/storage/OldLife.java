@@ -2,10 +2,10 @@ package io.seatkeeper.replication.storage;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.seatkeeper.replication.time.TimeSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +37,8 @@ final class OldLife {
    * @param heir whether another node is there already that takes its place
    */
   void end(boolean heir) throws IOException {
-    String name = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString().replace(':', '-');
+    String name =
+        TimeSource.SYSTEM.instant().truncatedTo(ChronoUnit.SECONDS).toString().replace(':', '-');
     DurableFiles.replace(underWay, (name + "\n" + (heir ? HEIR + "\n" : "")).getBytes(UTF_8));
   }
 

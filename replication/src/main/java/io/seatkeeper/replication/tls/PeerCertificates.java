@@ -1,10 +1,11 @@
 package io.seatkeeper.replication.tls;
 
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.net.ssl.X509ExtendedKeyManager;
@@ -22,18 +23,18 @@ import org.slf4j.LoggerFactory;
  */
 public final class PeerCertificates implements AutoCloseable {
   private static final Duration POLL = Duration.ofSeconds(1);
-  private static final long CLOSE_MILLIS = 5_000;
 
   private final Reading files;
   private final Supplier<Instant> now;
-  private final Duration poll;
+
   private final Logger logger;
   private final X509ExtendedKeyManager keyManager;
   private final X509ExtendedTrustManager trustManager;
   private final Sessions sessions = new Sessions();
-  private final CountDownLatch closing = new CountDownLatch(1);
-  private final Thread watcher;
+  private final ScheduledTask watcher;
   private volatile Loaded loaded;
+  private String lastFault = "";
+  private boolean told;
 
   /** One loading, and the one before it for handshakes that have begun with that. */
   private record Loaded(
@@ -58,7 +59,7 @@ public final class PeerCertificates implements AutoCloseable {
       throws TlsFileException {
     this.files = files;
     this.now = now;
-    this.poll = poll;
+
     this.logger = loggers.apply(PeerCertificates.class);
     TlsContents contents = files.read();
     this.loaded = new Loaded(1, contents, TlsMaterial.of(contents, now.get()), null);
@@ -67,8 +68,10 @@ public final class PeerCertificates implements AutoCloseable {
         new NewestTrustManager(
             () -> loaded.material(),
             sessions,
-            new RefusalLog(System::nanoTime, loggers.apply(RefusalLog.class)));
-    this.watcher = Thread.ofPlatform().name("certificate watch").daemon().unstarted(this::watch);
+            new RefusalLog(TimeSource.SYSTEM::nanos, loggers.apply(RefusalLog.class)));
+    // Real time: the TLS implementation checks certificates by the machine's clock.
+    this.watcher =
+        new Scheduler(TimeSource.SYSTEM).unstarted(() -> poll, "certificate watch", this::watch);
   }
 
   /**
@@ -77,7 +80,7 @@ public final class PeerCertificates implements AutoCloseable {
    * @throws TlsFileException when they are not right
    */
   public static PeerCertificates open(TlsFiles files) throws TlsFileException {
-    return open(files, Instant::now, POLL, LoggerFactory::getLogger);
+    return open(files, TimeSource.SYSTEM::instant, POLL, LoggerFactory::getLogger);
   }
 
   /**
@@ -103,7 +106,7 @@ public final class PeerCertificates implements AutoCloseable {
    */
   public static void check(TlsFiles files, @Nullable String host) throws TlsFileException {
     TlsContents contents = TlsContents.read(files);
-    TlsMaterial.of(contents, Instant.now());
+    TlsMaterial.of(contents, TimeSource.SYSTEM.instant());
     String complaint = host == null ? null : CertificateHost.complaint(contents, host);
     if (complaint != null) {
       throw new TlsFileException(complaint);
@@ -117,7 +120,10 @@ public final class PeerCertificates implements AutoCloseable {
    */
   public static PeerCertificates ofServer(Path certificate, Path key) throws TlsFileException {
     return begun(
-        () -> TlsContents.read(certificate, key), Instant::now, POLL, LoggerFactory::getLogger);
+        () -> TlsContents.read(certificate, key),
+        TimeSource.SYSTEM::instant,
+        POLL,
+        LoggerFactory::getLogger);
   }
 
   /** The same with another clock, another pace and a log of its own, for tests. */
@@ -162,12 +168,7 @@ public final class PeerCertificates implements AutoCloseable {
   /** Stops watching; the managers go on with what was loaded last. */
   @Override
   public void close() {
-    closing.countDown();
-    try {
-      watcher.join(CLOSE_MILLIS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    watcher.stop();
   }
 
   private @Nullable TlsMaterial byAlias(String alias) {
@@ -180,26 +181,15 @@ public final class PeerCertificates implements AutoCloseable {
   }
 
   private void watch() {
-    String lastFault = "";
-    boolean told = false;
-    while (!awaitClosing()) {
-      String fault = reload();
-      // Files are replaced one after the other: only a fault that stays is worth a line.
-      told &= fault.equals(lastFault);
-      if (!fault.isEmpty() && fault.equals(lastFault) && !told) {
-        logger.warn("New TLS files are not used, the old ones stay in use: {}", fault);
-        told = true;
-      }
-      lastFault = fault;
-    }
-  }
 
-  private boolean awaitClosing() {
-    try {
-      return closing.await(poll.toNanos(), TimeUnit.NANOSECONDS);
-    } catch (InterruptedException _) {
-      return true;
+    String fault = reload();
+    // Files are replaced one after the other: only a fault that stays is worth a line.
+    told &= fault.equals(lastFault);
+    if (!fault.isEmpty() && fault.equals(lastFault) && !told) {
+      logger.warn("New TLS files are not used, the old ones stay in use: {}", fault);
+      told = true;
     }
+    lastFault = fault;
   }
 
   /** Uses the files if they have changed; what is wrong with them, or nothing. */

@@ -24,6 +24,7 @@ import io.seatkeeper.replication.batch.CommandBatcher.Fate;
 import io.seatkeeper.replication.entry.LogClock;
 import io.seatkeeper.replication.entry.OwnCommands;
 import io.seatkeeper.replication.state.AppliedShard;
+import io.seatkeeper.replication.time.TimeSource;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -197,7 +198,8 @@ class CommandBatcherTest {
             clock,
             new NothingApplied(),
             CommandCodec::encode);
-    return new CommandBatcher("test", ONE_IN_FLIGHT, clock, own, log, broken::add);
+    return new CommandBatcher(
+        "test", ONE_IN_FLIGHT, TimeSource.SYSTEM, clock, own, log, broken::add);
   }
 
   private static void assertRefused(CompletableFuture<Reply> reply, Class<?> refusal) {

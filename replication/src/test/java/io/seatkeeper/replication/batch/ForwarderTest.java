@@ -38,7 +38,7 @@ class ForwarderTest {
           return new CompletableFuture<>();
         };
     try (Forwarder forwarder =
-        new Forwarder("main", ONE_COMMAND, () -> new Leader("n2", carrier))) {
+        new Forwarder("main", ONE_COMMAND, () -> new Leader("n2", carrier), () -> 0)) {
       forwarder.start();
 
       CompletableFuture<Reply> reply =
@@ -90,7 +90,7 @@ class ForwarderTest {
 
   @Test
   void shouldCountTheBytesOfWhatWaitsAlsoAfterARefusal() {
-    try (Forwarder forwarder = new Forwarder("main", ONE_COMMAND, () -> null)) {
+    try (Forwarder forwarder = new Forwarder("main", ONE_COMMAND, () -> null, () -> 0)) {
       forwarder.start();
       CompletableFuture<Reply> waits =
           forwarder.submit(new byte[100], true, false, CommandTrace.NONE, Wanted.ALWAYS);

@@ -2,6 +2,7 @@ package io.seatkeeper.replication.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.replication.time.TimeSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -15,7 +16,7 @@ class ReturnWindowTest {
   private static final long HOUR_NANOS = 3_600_000_000_000L;
 
   private final AtomicInteger queued = new AtomicInteger();
-  private final ReturnWindow window = new ReturnWindow(queued::get);
+  private final ReturnWindow window = new ReturnWindow(queued::get, TimeSource.SYSTEM);
 
   @Test
   void shouldNotWaitForASingleCaller() {

@@ -7,6 +7,7 @@ import io.seatkeeper.replication.Build;
 import io.seatkeeper.replication.NodeHealth;
 import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
+import io.seatkeeper.replication.time.TimeSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +32,7 @@ class AgeCheckTest {
     directory = DataDirectory.openMember(root);
     Files.createDirectories(directory.group("main").log());
     directory.group("main").promise(0);
-    check = new AgeCheck(directory, health, _ -> List.of("this", "n2", "n3"));
+    check = new AgeCheck(directory, health, _ -> List.of("this", "n2", "n3"), TimeSource.SYSTEM);
   }
 
   @AfterEach
@@ -102,6 +103,10 @@ class AgeCheckTest {
     check.heard(from("n2", 5, 0));
     check.keep();
 
-    assertThat(new AgeCheck(directory, health, _ -> List.of()).toldTo("n2").askers()).isEqualTo(5);
+    assertThat(
+            new AgeCheck(directory, health, _ -> List.of(), TimeSource.SYSTEM)
+                .toldTo("n2")
+                .askers())
+        .isEqualTo(5);
   }
 }

@@ -2,6 +2,8 @@ package io.seatkeeper.replication.cluster;
 
 import io.seatkeeper.replication.Nodes;
 import io.seatkeeper.replication.peer.PeerChannels;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.testsupport.UnusedPort;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -21,7 +23,9 @@ final class NeighboursTest {
       List<String> addresses = List.of(address(busy), gone);
       AskingNode self = new AskingNode("c", "n", "127.0.0.1:1");
 
-      try (Neighbours neighbours = new Neighbours(peers, self, () -> addresses, (_, _, _) -> {})) {
+      try (Neighbours neighbours =
+          new Neighbours(
+              peers, self, () -> addresses, new Scheduler(TimeSource.SYSTEM), (_, _, _, _) -> {})) {
         neighbours.start();
 
         Nodes.await(

@@ -12,6 +12,8 @@ import io.seatkeeper.replication.peer.PeerChannels;
 import io.seatkeeper.replication.peer.PeerService;
 import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.testsupport.UnusedPort;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -80,7 +82,8 @@ final class NewVoterTest {
     // As a node does before it asks to be taken in: from here on the directory keeps its log.
     directory.group("main").promise(-1);
     firstOrder = node.nextCallId();
-    candidacy = new Candidacy(List.of(new GroupMember(node, "main")));
+    candidacy =
+        new Candidacy(List.of(new GroupMember(node, "main")), new Scheduler(TimeSource.SYSTEM));
     candidacy.start();
   }
 
