@@ -9,6 +9,7 @@ import static org.assertj.core.api.InstanceOfAssertFactories.type;
 
 import io.seatkeeper.replication.NodeConfig.Batching;
 import io.seatkeeper.replication.node.Node;
+import io.seatkeeper.replication.time.AdjustableTime;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -89,10 +90,13 @@ class BackpressureTest {
 
   @Test
   void shouldSayThatNobodyKnowsWhenTheLogDoesNotAnswerInTime() {
-    try (Node node = open(bounded(QUEUE, 1 << 20, 200))) {
+    AdjustableTime time = new AdjustableTime();
+    try (Node node = open(bounded(QUEUE, 1 << 20, 600_000).withTime(time))) {
       CompletableFuture<Reply> inFlight = node.shard().submit(book("wait"));
       Nodes.await("it is in flight", () -> node.shard().status().entriesInFlight() == 1);
       CompletableFuture<Reply> waiting = node.shard().submit(book("queued"));
+
+      time.advance(Duration.ofMinutes(11));
 
       refused(inFlight, OutcomeUnknownException.class);
       refused(waiting, ShardOverloadedException.class);

@@ -4,12 +4,14 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.NodeConfig.Batching;
+import io.seatkeeper.replication.NodeConfig.Patience;
 import io.seatkeeper.replication.NodeConfig.Upkeep;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.cluster.MembershipStep;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.state.ReplicatedState;
 import io.seatkeeper.replication.state.SeatState;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.testsupport.UnusedPort;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -41,11 +43,28 @@ import org.jspecify.annotations.Nullable;
 
 /** Nodes of one cluster in this process, each on a port of its own. */
 public final class Cluster implements AutoCloseable {
+  /** Longer than a busy machine keeps a node from running. */
+  private static final long STABLE_MILLIS = 20_000;
+
+  private static final long FOUNDER_ELECTION_MILLIS = 100;
+  private static final Batching PATIENT_BATCHING =
+      new Batching(
+          Batching.DEFAULT.queueCommands(),
+          Batching.DEFAULT.queueBytes(),
+          Batching.DEFAULT.batchBytes(),
+          Batching.DEFAULT.entriesInFlight(),
+          Nodes.SECONDS * 1000);
+
   private final Path root;
   private final int shards;
   private final ReplicatedState.Factory states;
   private final Upkeep upkeep;
   private long forgetMillis = NodeConfig.FORGET_MILLIS;
+  private TimeSource time = TimeSource.SYSTEM;
+  private boolean stable;
+  private Patience patience =
+      new Patience(
+          Patience.DEFAULT.stuckMillis(), Patience.DEFAULT.standstillMillis(), STABLE_MILLIS);
   private Shaping shaping = (_, usual) -> usual;
   private final List<String> addresses = new ArrayList<>();
   private final Map<Integer, Node> running = new ConcurrentSkipListMap<>();
@@ -83,6 +102,34 @@ public final class Cluster implements AutoCloseable {
     return this;
   }
 
+  /** The same for a test that is not about failover: a slow leader is not taken for a dead one. */
+  public Cluster stable() {
+    stable = true;
+    return this;
+  }
+
+  /** The same with the production watchdog: a leader whose disk hangs for a second hands over. */
+  Cluster watchingDisks() {
+    patience = Patience.DEFAULT;
+    return this;
+  }
+
+  /** The same with one time source for all nodes. */
+  Cluster withTime(TimeSource other) {
+    time = other;
+    return this;
+  }
+
+  /** A {@linkplain #stable stable} cluster over ledgers, all running. */
+  public static Cluster stableOf(Path root, int nodes, int shards) {
+    return new Cluster(root, nodes, shards).stable().begun();
+  }
+
+  /** A {@linkplain #stable stable} cluster that sells seats, all running. */
+  public static Cluster stableOfSeats(Path root, int nodes, int snapshotEntries) {
+    return sellingSeats(root, nodes, 1, snapshotEntries).stable().begun();
+  }
+
   /** A cluster of so many nodes over ledgers, all running. */
   public static Cluster of(Path root, int nodes, int shards) {
     return new Cluster(root, nodes, shards).begun();
@@ -90,14 +137,13 @@ public final class Cluster implements AutoCloseable {
 
   /** A cluster of so many nodes that sell seats and take a snapshot after some entries. */
   public static Cluster ofSeats(Path root, int nodes, int snapshotEntries) {
-    Upkeep upkeep = new Upkeep(snapshotEntries, 1L << 40, 1_000_000, 1_000_000, 1000, 100);
-    return new Cluster(root, nodes, 1, SeatState.FACTORY, upkeep).begun();
+    return sellingSeats(root, nodes, 1, snapshotEntries).begun();
   }
 
-  /** The same with several shards. */
-  static Cluster ofSeats(Path root, int nodes, int shards, int snapshotEntries) {
+  /** Nodes that sell seats in several shards, none of them begun. */
+  static Cluster sellingSeats(Path root, int nodes, int shards, int snapshotEntries) {
     Upkeep upkeep = new Upkeep(snapshotEntries, 1L << 40, 1_000_000, 1_000_000, 1000, 100);
-    return new Cluster(root, nodes, shards, SeatState.FACTORY, upkeep).begun();
+    return new Cluster(root, nodes, shards, SeatState.FACTORY, upkeep);
   }
 
   /** Nodes that sell seats and soon clean their disks of personal data, none of them begun. */
@@ -115,7 +161,7 @@ public final class Cluster implements AutoCloseable {
 
   /** A cluster that sells seats and goes on from a backup; one node of it runs. */
   static Cluster restored(Path root, int nodes, Path backup) throws IOException {
-    Cluster cluster = new Cluster(root, nodes, 1, SeatState.FACTORY, Nodes.RARE_UPKEEP);
+    Cluster cluster = new Cluster(root, nodes, 1, SeatState.FACTORY, Nodes.RARE_UPKEEP).stable();
     try (ClusterSetup setup = new ClusterSetup(cluster.config(0))) {
       setup.restore(backup);
     }
@@ -129,21 +175,40 @@ public final class Cluster implements AutoCloseable {
     for (int node = 1; node < addresses.size(); node++) {
       join(node);
     }
+    // Until the last change of members is decided, the cluster survives no loss and no handover.
+    node(0).shards().forEach(shard -> last(shard.name()));
     return this;
   }
 
   public NodeConfig config(int node) {
     ClusterConfig usual = ClusterConfig.of("n" + (node + 1), addresses.get(node), addresses);
+    ClusterConfig shaped = shaping.shape(node, usual);
+    if (stable) {
+      shaped = shaped.withElectionTimeouts(shaped.firstElectionMillis(), STABLE_MILLIS);
+    }
     return new NodeConfig(
-            root.resolve("n" + (node + 1)), Batching.DEFAULT, upkeep, shaping.shape(node, usual))
-        .withForgetMillis(forgetMillis);
+            root.resolve("n" + (node + 1)),
+            stable ? PATIENT_BATCHING : Batching.DEFAULT,
+            upkeep,
+            shaped)
+        .withForgetMillis(forgetMillis)
+        .withPatience(patience)
+        .withTime(time);
   }
 
   Node found() {
     try (ClusterSetup setup = new ClusterSetup(config(0))) {
       setup.init(shards);
     }
-    return start(0);
+    NodeConfig config = config(0);
+    if (states.equals(LedgerState.FACTORY)) {
+      // Its only vote is its own. With seats, a later first election may need the others' votes.
+      ClusterConfig usual = Objects.requireNonNull(config.cluster());
+      config =
+          config.inCluster(
+              usual.withElectionTimeouts(FOUNDER_ELECTION_MILLIS, usual.electionTimeoutMillis()));
+    }
+    return start(0, config);
   }
 
   Node join(int node) {
@@ -406,7 +471,7 @@ public final class Cluster implements AutoCloseable {
     return broken;
   }
 
-  /** Stops all together: closing a log makes the Raft library wait a second. */
+  /** Stops all together. */
   @Override
   public void close() {
     List<CompletableFuture<Void>> closing = new ArrayList<>();

@@ -30,6 +30,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Timeout(180)
 @Order(3)
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("integration")
 final class ClusterCopyTest {
   private static final int SEATS = 400;
 
@@ -47,7 +49,7 @@ final class ClusterCopyTest {
 
   @Test
   void shouldCatchUpByASnapshotWithItsTrails() {
-    try (Cluster cluster = Cluster.ofSeats(root, 3, 20)) {
+    try (Cluster cluster = Cluster.stableOfSeats(root, 3, 20)) {
       int event = Hall.putOnSale(cluster.node(0), SEATS);
       int behind = (cluster.leader("main") + 1) % 3;
       cluster.stop(behind);
@@ -76,7 +78,7 @@ final class ClusterCopyTest {
     List<AuditRecord> trail;
     int event;
     CausalToken before;
-    try (Cluster cluster = Cluster.ofSeats(root.resolve("old"), 1, 20)) {
+    try (Cluster cluster = Cluster.stableOfSeats(root.resolve("old"), 1, 20)) {
       event = Hall.putOnSale(cluster.node(0), SEATS);
       sell(cluster.node(0), event, 0, 50);
       try (ClusterSetup setup = new ClusterSetup(cluster.config(0))) {
@@ -108,7 +110,7 @@ final class ClusterCopyTest {
   @Test
   void shouldRefuseNodesOfTheClusterFromBeforeARestore() throws IOException {
     Path backup = root.resolve("backup");
-    try (Cluster cluster = Cluster.ofSeats(root, 2, 20)) {
+    try (Cluster cluster = Cluster.stableOfSeats(root, 2, 20)) {
       try (ClusterSetup setup = new ClusterSetup(cluster.config(0))) {
         setup.backup(backup);
       }
@@ -129,7 +131,7 @@ final class ClusterCopyTest {
 
   @Test
   void shouldRefuseABackupWhileAGroupMoves() {
-    try (Cluster cluster = Cluster.ofSeats(root, 1, 1_000);
+    try (Cluster cluster = Cluster.stableOfSeats(root, 1, 1_000);
         ClusterSetup setup = new ClusterSetup(cluster.config(0))) {
       Node node = cluster.node(0);
       Nodes.submit(node, Request.unkeyed(new PlaceGroup("opera", "s1")));
@@ -161,7 +163,7 @@ final class ClusterCopyTest {
 
   private void assertRefused(Iterator<List<PlacementView>> placements, String words) {
     Path backup = root.resolve("backup");
-    try (Cluster cluster = Cluster.of(root.resolve("old"), 1, 2);
+    try (Cluster cluster = Cluster.stableOf(root.resolve("old"), 1, 2);
         ClusterSetup setup = new ClusterSetup(cluster.config(0));
         PeerChannels peers = new PeerChannels(null)) {
       // A shard without a leader would be another reason to refuse.
@@ -177,7 +179,7 @@ final class ClusterCopyTest {
   void shouldRefuseADamagedOrMixedBackup() throws IOException {
     Path backup = root.resolve("backup");
     Path other = root.resolve("other");
-    try (Cluster cluster = Cluster.of(root.resolve("old"), 1, 2);
+    try (Cluster cluster = Cluster.stableOf(root.resolve("old"), 1, 2);
         ClusterSetup setup = new ClusterSetup(cluster.config(0))) {
       setup.backup(backup);
       Nodes.get(cluster.node(0).shard("s1").submit(Cluster.book("later")));

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,12 +23,13 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Timeout(180)
 @Order(3)
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("integration")
 final class ClusterTest {
   @TempDir private Path root;
 
   @Test
   void shouldGrowFromOneToThreeKeepingEverySale() {
-    try (Cluster cluster = new Cluster(root, 3, 1)) {
+    try (Cluster cluster = new Cluster(root, 3, 1).stable()) {
       Node first = cluster.found();
       Nodes.get(first.shard().submit(Cluster.book("alone")));
 
@@ -44,7 +46,7 @@ final class ClusterTest {
 
   @Test
   void shouldTakeInNodesThatJoinAtOnce() {
-    try (Cluster cluster = new Cluster(root, 3, 2)) {
+    try (Cluster cluster = new Cluster(root, 3, 2).stable()) {
       Node first = cluster.found();
       CompletableFuture<Node> second = joining(cluster, 1);
       CompletableFuture<Node> third = joining(cluster, 2);
@@ -92,7 +94,7 @@ final class ClusterTest {
 
   @Test
   void shouldShowTheLatestFromAFollowerWithoutWaitingForAHeartbeat() {
-    try (Cluster cluster = Cluster.of(root, 3, 1)) {
+    try (Cluster cluster = Cluster.stableOf(root, 3, 1)) {
       int leader = cluster.leader("main");
       Shard follower = cluster.node((leader + 1) % 3).shard();
       Nodes.get(follower.submit(Cluster.book("before")));

@@ -8,11 +8,13 @@ import io.seatkeeper.replication.peer.PeerUnreachableException;
 import io.seatkeeper.replication.tls.Certificates;
 import io.seatkeeper.replication.tls.TlsFiles;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(180)
+@Tag("integration")
 final class ClusterTlsTest {
   private static final String[] LOOPBACK = {"-ext", "san=ip:127.0.0.1", "-keyalg", "EC"};
 
@@ -29,7 +31,9 @@ final class ClusterTlsTest {
             .node("node", LOOPBACK)
             .files(root.resolve("b"), "node");
     Cluster shaped =
-        new Cluster(root, 3, 1).shaped((node, usual) -> usual.withTls(node == 2 ? strange : ours));
+        new Cluster(root, 3, 1)
+            .stable()
+            .shaped((node, usual) -> usual.withTls(node == 2 ? strange : ours));
 
     try (Cluster cluster = shaped) {
       cluster.found();

@@ -19,12 +19,14 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Personal data in the copies that follow the log. */
 @Timeout(300)
+@Tag("integration")
 final class CopiedPeopleTest {
   private static final String ADA = "ada.leaves@example.org";
   private static final String BOB = "bob.stays@example.org";

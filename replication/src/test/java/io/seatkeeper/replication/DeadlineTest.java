@@ -9,7 +9,9 @@ import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.Change.ObjectChanged;
 import io.seatkeeper.core.outcome.Change.Reason;
 import io.seatkeeper.replication.node.Node;
+import io.seatkeeper.replication.time.AdjustableTime;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -17,6 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class DeadlineTest {
+  private final AdjustableTime time = new AdjustableTime();
+
   @TempDir Path directory;
 
   @AfterEach
@@ -27,7 +31,7 @@ class DeadlineTest {
   @Test
   void shouldMeetADeadlineThoughNobodyAsks() {
     List<Long> expiredAt = new CopyOnWriteArrayList<>();
-    try (Node node = open(directory)) {
+    try (Node node = open(Nodes.config(directory).withTime(time))) {
       node.shard()
           .subscribe(
               (index, logMillis, wallMillis, changes) -> {
@@ -35,9 +39,10 @@ class DeadlineTest {
                   expiredAt.add(logMillis);
                 }
               });
-      long deadline = node.shard().status().logMillis() + 300;
+      long deadline = node.shard().status().logMillis() + 300_000;
 
       submit(node, hold(7, deadline));
+      time.advance(Duration.ofMillis(deadline - node.shard().logMillis()));
       Nodes.await("the hold ends", () -> !expiredAt.isEmpty());
 
       assertThat(expiredAt.getFirst()).isGreaterThanOrEqualTo(deadline);
@@ -46,11 +51,15 @@ class DeadlineTest {
 
   @Test
   void shouldLetTimePassWhileADeadlineIsFarAway() {
-    try (Node node = open(directory)) {
+    try (Node node = open(Nodes.config(directory).withTime(time))) {
       submit(node, hold(7, node.shard().status().logMillis() + 3_600_000));
       long submitted = node.shard().status().entriesSubmitted();
 
-      Nodes.await("two ticks", () -> node.shard().status().entriesSubmitted() >= submitted + 2);
+      for (int tick = 1; tick <= 2; tick++) {
+        long expected = submitted + tick;
+        time.advance(Duration.ofSeconds(1));
+        Nodes.await("a tick", () -> node.shard().status().entriesSubmitted() >= expected);
+      }
 
       assertThat(node.shard().<Long>read(view -> view.logMillis())).isGreaterThan(900);
     }
@@ -58,14 +67,16 @@ class DeadlineTest {
 
   @Test
   void shouldNotCountTheTimeItWasAway() {
+    NodeConfig config = Nodes.config(directory).withTime(time);
     Reply last;
-    try (Node node = open(directory)) {
+    try (Node node = open(config)) {
       last = submit(node, Nodes.book("a"));
     }
-    long back = System.nanoTime();
-    try (Node node = open(directory)) {
+    time.advance(Duration.ofDays(1));
+    long back = time.nanos();
+    try (Node node = open(config)) {
       Reply next = submit(node, Nodes.book("b"));
-      long sinceBackMillis = (System.nanoTime() - back) / 1_000_000 + 1;
+      long sinceBackMillis = (time.nanos() - back) / 1_000_000 + 1;
 
       assertThat(next.logMillis()).isBetween(last.logMillis(), last.logMillis() + sinceBackMillis);
     }

@@ -33,12 +33,14 @@ import io.seatkeeper.replication.node.Node;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Orders of forgotten events are where the trails are: on every node and in backups. */
 @Timeout(180)
+@Tag("integration")
 final class DeletedEventsTest {
   private static final int SEATS = 20;
   private static final Prices PRICES =
@@ -55,7 +57,7 @@ final class DeletedEventsTest {
   void shouldKeepPaidOrdersOverARestartInABackupAndOnANodeThatJoins() throws IOException {
     Path backup = root.resolve("backup");
     int event;
-    try (Cluster cluster = Cluster.ofSeats(root.resolve("old"), 1, 1_000)) {
+    try (Cluster cluster = Cluster.stableOfSeats(root.resolve("old"), 1, 1_000)) {
       event = sellAndDelete(cluster.node(0));
       assertKept(cluster.node(0), event);
       cluster.stop(0);

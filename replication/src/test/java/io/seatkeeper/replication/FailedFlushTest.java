@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * the next flush succeeds without writing it.
  */
 @Timeout(180)
+@Tag("integration")
 final class FailedFlushTest {
   private static final long ROOM = 96L * 1024 * 1024;
   private static final int MOST_COMMANDS = 100;

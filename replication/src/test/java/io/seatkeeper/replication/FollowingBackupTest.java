@@ -20,6 +20,7 @@ import io.seatkeeper.replication.backup.MomentRestore;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.storage.StorageException;
+import io.seatkeeper.replication.time.AdjustableTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,13 +35,18 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Copies that follow the log of a node, and what begins with them. */
 @Timeout(300)
 @Order(1)
+@Execution(ExecutionMode.CONCURRENT)
+@Tag("integration")
 final class FollowingBackupTest {
   private static final int SEATS = 300;
 
@@ -326,7 +332,9 @@ final class FollowingBackupTest {
   void shouldGoBackToAMomentAtWhichNothingMoved() throws Exception {
     long during;
     long arrived;
-    try (Cluster cluster = Cluster.ofSeats(root.resolve("cluster"), 1, 2, 50)) {
+    AdjustableTime time = new AdjustableTime();
+    try (Cluster cluster =
+        Cluster.sellingSeats(root.resolve("cluster"), 1, 2, 50).stable().withTime(time).begun()) {
       Node node = cluster.node(0);
       try (FollowingBackup backup = follow(node)) {
         Nodes.submit(node, Request.unkeyed(new PlaceGroup("opera", "s1")));
@@ -334,7 +342,11 @@ final class FollowingBackupTest {
         during = node.shard().read(ShardView::wallMillis);
         Nodes.submit(node, Request.unkeyed(new FinishMove("opera", 2)));
         arrived = node.shard().read(ShardView::wallMillis);
-        Nodes.await("time has gone on", () -> backup.copiedWallMillis() > arrived + 3_000);
+        while (backup.copiedWallMillis() <= arrived + 3_000) {
+          time.advance(Duration.ofMillis(250));
+          long now = time.millis();
+          Nodes.await("time has gone on", () -> backup.copiedWallMillis() >= now);
+        }
       }
     }
 

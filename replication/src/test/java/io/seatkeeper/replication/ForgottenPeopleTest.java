@@ -21,6 +21,7 @@ import java.util.List;
 import org.apache.ratis.server.raftlog.segmented.HangingDisk;
 import org.apache.ratis.server.raftlog.segmented.LateDeletion;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(180)
 @Order(1)
+@Tag("integration")
 final class ForgottenPeopleTest {
   private static final String ADA = "ada.forgotten@example.org";
   private static final String BOB = "bob.stays@example.org";

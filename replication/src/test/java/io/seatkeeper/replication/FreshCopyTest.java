@@ -7,18 +7,20 @@ import io.seatkeeper.replication.storage.StopReason;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node whose state differed from the log takes its leader's. */
 @Timeout(180)
+@Tag("integration")
 class FreshCopyTest {
   @TempDir Path root;
 
   @Test
   void shouldTakeTheLeadersStateWhenItsLogEndsBeforeIt() throws IOException {
-    try (Cluster cluster = Cluster.of(root, 3, 1)) {
+    try (Cluster cluster = Cluster.stableOf(root, 3, 1)) {
       bookAll(cluster.node(0), "before-", 5);
       cluster.settled("main");
       cluster.stop(2);
@@ -38,7 +40,7 @@ class FreshCopyTest {
 
   @Test
   void shouldGoOnAfterAnotherStart() throws IOException {
-    try (Cluster cluster = Cluster.of(root, 3, 1)) {
+    try (Cluster cluster = Cluster.stableOf(root, 3, 1)) {
       bookAll(cluster.node(0), "before-", 5);
       cluster.settled("main");
       cluster.stop(2);

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A process that sells while its disk fills ends with one line, and loses nothing. */
 @Timeout(180)
+@Tag("integration")
 class FullDiskProcessTest {
   private static final long DISK = 24L * 1024 * 1024;
   private static final int ENOUGH = 150;

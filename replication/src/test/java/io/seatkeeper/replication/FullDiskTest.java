@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A node whose disk is full says so once and stops, and goes on when there is room again. */
 @Timeout(180)
 @Order(1)
+@Tag("integration")
 class FullDiskTest {
   private static final long DISK = 16L * 1024 * 1024;
   private static final int ENOUGH_FOR_THE_LOG = 259;

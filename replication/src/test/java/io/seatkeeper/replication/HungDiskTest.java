@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 import org.apache.ratis.server.raftlog.segmented.HangingDisk;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Timeout(180)
 @Order(2)
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("integration")
 final class HungDiskTest {
   private static final long STALL_MILLIS = 300;
   private static final long SECOND_MILLIS = 1_000;
@@ -118,7 +120,7 @@ final class HungDiskTest {
 
   @Test
   void shouldAnswerNobodyWhileTheDiskTakesNothing() {
-    try (Cluster cluster = Cluster.of(root, 1, 1)) {
+    try (Cluster cluster = new Cluster(root, 1, 1).watchingDisks().begun()) {
       Node node = cluster.node(0);
       Nodes.get(node.shard().submit(Cluster.book("before")));
       CompletableFuture<Reply> sold;
@@ -138,7 +140,7 @@ final class HungDiskTest {
 
   /** Three nodes that vote: while one is given its vote, no leader can hand over to another. */
   private Cluster votingCluster() {
-    Cluster cluster = Cluster.of(root, 3, 1);
+    Cluster cluster = new Cluster(root, 3, 1).watchingDisks().begun();
     Node leader = cluster.node(cluster.leader("main"));
     Nodes.await("all vote", () -> Cluster.voters(leader, "main").size() == 3);
     leader.shard().awaitLatest(Duration.ofSeconds(20)).join();

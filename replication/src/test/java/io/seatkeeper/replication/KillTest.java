@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -33,6 +34,7 @@ import org.slf4j.LoggerFactory;
  * does nothing twice. {@code -Dseed} repeats a run, {@code -Drounds} makes it longer.
  */
 @Order(1)
+@Tag("integration")
 class KillTest {
   private static final Logger LOGGER = LoggerFactory.getLogger(KillTest.class);
   private static final int ROUNDS = Integer.getInteger("rounds", 10);

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Log time as a node reckons it that does not lead. */
 @Timeout(180)
+@Tag("integration")
 final class LogTimeTest {
   private static final int LOOKS = 2_000;
 
@@ -18,7 +20,7 @@ final class LogTimeTest {
 
   @Test
   void shouldBoundTheLeadersTimeFromBothSides() {
-    try (Cluster cluster = Cluster.of(root, 2, 1)) {
+    try (Cluster cluster = Cluster.stableOf(root, 2, 1)) {
       int leader = cluster.leader("main");
       Shard leads = cluster.node(leader).shard();
       Shard follows = cluster.node(1 - leader).shard();
@@ -35,7 +37,7 @@ final class LogTimeTest {
 
   @Test
   void shouldNotReckonTooLittleWhereItHasJustLed() {
-    try (Cluster cluster = Cluster.of(root, 3, 1);
+    try (Cluster cluster = Cluster.stableOf(root, 3, 1);
         ClusterSetup setup = new ClusterSetup(cluster.config(0))) {
       int before = cluster.leader("main");
       int after = before == 0 ? 1 : 0;

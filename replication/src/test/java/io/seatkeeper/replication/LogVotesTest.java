@@ -7,6 +7,7 @@ import io.seatkeeper.replication.node.Node;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What each node says of who votes. */
 @Timeout(90)
+@Tag("integration")
 final class LogVotesTest {
   @TempDir private Path root;
 

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Timeout(180)
 @Order(2)
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("integration")
 final class LostAnswerTest {
   /** Several times as long as it takes until the entry is sent again. */
   private static final long MILLIS = 1_500;
@@ -51,7 +53,7 @@ final class LostAnswerTest {
 
   @BeforeEach
   void begin() {
-    cluster = Cluster.of(root, 3, 1);
+    cluster = Cluster.stableOf(root, 3, 1);
     leader = cluster.node(cluster.leader("main"));
   }
 

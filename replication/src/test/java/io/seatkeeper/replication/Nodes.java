@@ -32,6 +32,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.apache.ratis.server.raftlog.segmented.HangingDisk;
 
 /** What the tests of nodes share. */
 public final class Nodes {
@@ -45,6 +46,11 @@ public final class Nodes {
   /** Those of one test: others run at the same time, on other threads. */
   private static final ThreadLocal<List<String>> BROKEN =
       ThreadLocal.withInitial(CopyOnWriteArrayList::new);
+
+  static {
+    // With it, a node closes without waiting a second for the Raft library.
+    HangingDisk.watch();
+  }
 
   private Nodes() {}
 

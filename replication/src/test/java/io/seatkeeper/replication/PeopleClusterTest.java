@@ -10,6 +10,7 @@ import io.seatkeeper.replication.node.Node;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** How a cluster comes to keep personal data, and goes on doing so. */
 @Timeout(180)
 @Order(1)
+@Tag("integration")
 final class PeopleClusterTest {
   private static final int OLD_BEHAVIOUR = Behaviour.PEOPLE.since() - 1;
 
@@ -24,7 +26,7 @@ final class PeopleClusterTest {
 
   @Test
   void shouldKeepNothingBeforeEveryBuildKnowsTheLog() {
-    try (Cluster cluster = Cluster.forgetting(root, 3, 3_600_000).begun()) {
+    try (Cluster cluster = Cluster.forgetting(root, 3, 3_600_000).stable().begun()) {
       Node leader = cluster.node(cluster.leader("main"));
       Hall.putOnSale(leader, 2);
       switchTo(leader, OLD_BEHAVIOUR);
@@ -43,7 +45,7 @@ final class PeopleClusterTest {
 
   @Test
   void shouldGiveTheRecordsToANodeThatJoinsLater() {
-    try (Cluster cluster = Cluster.forgetting(root, 2, 3_600_000)) {
+    try (Cluster cluster = Cluster.forgetting(root, 2, 3_600_000).stable()) {
       Node first = cluster.found();
       Hall.putOnSale(first, 2);
       switchTo(first, Behaviour.PEOPLE.since());

@@ -13,7 +13,9 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.people.PeopleChange;
 import io.seatkeeper.replication.people.PeopleRecord;
+import io.seatkeeper.replication.time.AdjustableTime;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class PeopleLogTest {
   @TempDir private Path directory;
   private final List<String> broken = new CopyOnWriteArrayList<>();
+  private final AdjustableTime time = new AdjustableTime();
   private Node node;
 
   @BeforeEach
@@ -39,7 +42,7 @@ final class PeopleLogTest {
   }
 
   private Node reopened() {
-    return Node.open(Nodes.config(directory), (stop, _) -> broken.add(stop.line()));
+    return Node.open(Nodes.config(directory).withTime(time), (stop, _) -> broken.add(stop.line()));
   }
 
   @AfterEach
@@ -76,9 +79,12 @@ final class PeopleLogTest {
 
   @Test
   void shouldForgetARecordWhenItsTimeIsOver() {
-    long end = node.people().read(view -> view.wallMillis()) + 1_500;
+    long end = node.people().read(view -> view.wallMillis()) + 600_000;
     change(PeopleChange.store("arena", "order", "K7", 0, end, "Ada".getBytes(UTF_8)));
     change(store("K8", 0, "Bob"));
+
+    assertThat(text("K7")).isEqualTo("Ada");
+    time.advance(Duration.ofMinutes(11));
 
     Nodes.await("the record has gone", () -> text("K7") == null);
 

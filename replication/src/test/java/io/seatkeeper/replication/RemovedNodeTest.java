@@ -13,6 +13,7 @@ import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.storage.StopReason;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Timeout(120)
 @Order(2)
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("integration")
 final class RemovedNodeTest {
   private static final int SEATS = 40;
 

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(180)
 @Order(1)
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("integration")
 final class RepairTest {
   @TempDir private Path root;
 
@@ -78,6 +79,7 @@ final class RepairTest {
   void shouldReadItsOwnWritesOnANodeWithoutAVote(int voters) {
     Cluster shaped =
         new Cluster(root, voters + 1, 1)
+            .stable()
             .shaped((node, usual) -> node == voters ? usual.standing("far", false) : usual);
     try (Cluster cluster = shaped.begun()) {
       Node far = cluster.node(voters);

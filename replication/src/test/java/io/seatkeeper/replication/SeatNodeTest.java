@@ -21,7 +21,9 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.AuditReader.AuditQuery;
 import io.seatkeeper.replication.AuditReader.AuditRecord;
 import io.seatkeeper.replication.node.Node;
+import io.seatkeeper.replication.time.AdjustableTime;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -69,9 +71,10 @@ class SeatNodeTest {
 
   @Test
   void shouldFreeAHeldSeatWithinASecondOfItsDeadline() {
-    try (Node node = open(directory)) {
+    AdjustableTime time = new AdjustableTime();
+    try (Node node = open(NodeConfig.in(directory).withTime(time))) {
       int event = putOnSale(node);
-      long deadline = node.shard().status().logMillis() + 1200;
+      long deadline = node.shard().status().logMillis() + 600_000;
       Outcome held =
           submit(
               node,
@@ -80,6 +83,7 @@ class SeatNodeTest {
                   List.of(Selection.of(event, 3)),
                   ChannelAccess.GENERAL));
       assertThat(held).isInstanceOf(Outcome.ObjectsHeld.class);
+      time.advance(Duration.ofMillis(deadline - node.shard().logMillis()));
 
       Nodes.await("the seat is free", () -> status(node, event, 3) == EventView.FREE);
 
@@ -160,7 +164,11 @@ class SeatNodeTest {
   }
 
   private Node open(Path data) {
-    return Node.open(NodeConfig.in(data), (stop, cause) -> broken.add(stop.line()));
+    return open(NodeConfig.in(data));
+  }
+
+  private Node open(NodeConfig config) {
+    return Node.open(config, (stop, cause) -> broken.add(stop.line()));
   }
 
   private static int putOnSale(Node node) {

@@ -13,11 +13,13 @@ import io.seatkeeper.replication.Cluster;
 import io.seatkeeper.replication.Nodes;
 import io.seatkeeper.replication.peer.PeerRefusedException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(180)
+@Tag("integration")
 class BehaviourSwitchTest {
   private static final int NEWEST = SeatEngine.NEWEST_BEHAVIOUR;
   private static final int OLDER = Behaviour.MOVING.since();
@@ -26,7 +28,7 @@ class BehaviourSwitchTest {
 
   @Test
   void shouldBringAClusterThatAnOlderBuildFoundedToTheNewestVersion() {
-    try (Cluster cluster = Cluster.ofSeats(root, 3, 1_000_000);
+    try (Cluster cluster = Cluster.stableOfSeats(root, 3, 1_000_000);
         ClusterSetup operator = new ClusterSetup(cluster.config(1))) {
       Nodes.submit(cluster.node(0), Request.unkeyed(new SwitchBehaviour(OLDER)));
       assertThat(operator.hellos())
@@ -46,7 +48,7 @@ class BehaviourSwitchTest {
 
   @Test
   void shouldSwitchNothingWhileAMemberIsAway() {
-    try (Cluster cluster = Cluster.ofSeats(root, 3, 1_000_000)) {
+    try (Cluster cluster = Cluster.stableOfSeats(root, 3, 1_000_000)) {
       cluster.stop(cluster.aFollowingVoter("main"));
       int leader = cluster.leader("main");
       try (ClusterSetup operator = new ClusterSetup(cluster.config(leader))) {
@@ -61,7 +63,7 @@ class BehaviourSwitchTest {
 
   @Test
   void shouldSwitchNothingToWhatNobodyKnows() {
-    try (Cluster cluster = Cluster.ofSeats(root, 1, 1_000_000);
+    try (Cluster cluster = Cluster.stableOfSeats(root, 1, 1_000_000);
         ClusterSetup operator = new ClusterSetup(cluster.config(0))) {
       assertThatExceptionOfType(PeerRefusedException.class)
           .isThrownBy(() -> operator.switchBehaviour("main", NEWEST + 1))

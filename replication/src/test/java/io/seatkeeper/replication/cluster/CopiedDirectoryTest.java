@@ -25,6 +25,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Timeout(180)
 @Order(1)
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("integration")
 final class CopiedDirectoryTest {
   /** Long enough for an election and a start. */
   private static final long STANDSTILL_SECONDS = 6;

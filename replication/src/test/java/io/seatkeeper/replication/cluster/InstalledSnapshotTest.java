@@ -25,6 +25,7 @@ import org.apache.ratis.server.raftlog.segmented.HangingDisk;
 import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Timeout(180)
 @Order(2)
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("integration")
 final class InstalledSnapshotTest {
   private static final int SNAPSHOT_ENTRIES = 10;
   private static final Duration LONG_ENOUGH = Duration.ofSeconds(2);

@@ -19,12 +19,14 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.IntStream;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a node tells of its logs for metrics. */
 @Timeout(180)
+@Tag("integration")
 final class StandingsTest {
   private static final String MAIN = "main";
 
@@ -32,7 +34,7 @@ final class StandingsTest {
 
   @Test
   void shouldShowALeaderWhoFollowsAndWhoDoesNotAnswer() {
-    try (Cluster cluster = Cluster.of(root, 3, 1)) {
+    try (Cluster cluster = Cluster.stableOf(root, 3, 1)) {
       int leader = cluster.leader(MAIN);
       int lost = (leader + 1) % 3;
       int other = (leader + 2) % 3;
@@ -96,7 +98,7 @@ final class StandingsTest {
   @Test
   void shouldKeepWhenABackupWasFinished() throws Exception {
     long noted;
-    try (Cluster cluster = Cluster.ofSeats(root.resolve("cluster"), 1, 20)) {
+    try (Cluster cluster = Cluster.stableOfSeats(root.resolve("cluster"), 1, 20)) {
       assertThat(cluster.node(0).backupWallMillis()).isZero();
       try (ClusterSetup setup = new ClusterSetup(cluster.config(0))) {
         setup.backup(root.resolve("backup"));

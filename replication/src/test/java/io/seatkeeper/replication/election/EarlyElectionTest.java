@@ -10,18 +10,20 @@ import io.seatkeeper.replication.peer.PeerWriter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What voters tell each other of a leader. {@code DeadLeaderTest} kills a real one. */
 @Timeout(300)
+@Tag("integration")
 class EarlyElectionTest {
   @TempDir private Path root;
 
   @Test
   void shouldNotAgreeThatALeaderIsGoneWhoseNodeAnswers() throws IOException {
-    try (Cluster cluster = Cluster.of(root, 3, 1);
+    try (Cluster cluster = Cluster.stableOf(root, 3, 1);
         PeerChannels peers = new PeerChannels(null)) {
       cluster.settled("main");
       int follower = cluster.aFollowingVoter("main");

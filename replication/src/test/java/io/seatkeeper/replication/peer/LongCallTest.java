@@ -27,6 +27,7 @@ import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @Timeout(180)
 @Order(1)
+@Tag("integration")
 final class LongCallTest {
   /** Three pings at ten seconds end a connection to a server that allows none. */
   private static final long WORK_MILLIS = 35_000;

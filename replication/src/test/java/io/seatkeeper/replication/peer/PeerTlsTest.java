@@ -28,12 +28,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Calls over TLS, between nodes of this build and with older ones, which speak gRPC. */
 @Timeout(180)
+@Tag("integration")
 final class PeerTlsTest {
   private static final byte[] WORD = {1, 2, 3};
   private static final InetSocketAddress ANY_PORT =

@@ -3,23 +3,25 @@ package io.seatkeeper.replication.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.seatkeeper.testsupport.Until;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes that speak TLS through the Raft library's gRPC, with certificates of several kinds. */
 @Timeout(180)
+@Tag("integration")
 class PeerCertificatesTest {
   private static final Duration POLL = Duration.ofMillis(20);
 
@@ -291,10 +293,6 @@ class PeerCertificatesTest {
   }
 
   private static void until(BooleanSupplier condition) {
-    long deadlineNanos = System.nanoTime() + Duration.ofSeconds(20).toNanos();
-    while (!condition.getAsBoolean()) {
-      assertThat(System.nanoTime()).as("in time").isLessThan(deadlineNanos);
-      LockSupport.parkNanos(1_000_000);
-    }
+    Until.holds("the watcher has noticed", condition);
   }
 }

@@ -10,10 +10,12 @@ import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What is wrong with TLS files is said in one sentence. */
+@Tag("integration")
 class TlsFaultsTest {
   @TempDir private static Path stores;
   private static Certificates authority;

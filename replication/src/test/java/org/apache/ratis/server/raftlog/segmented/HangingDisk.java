@@ -29,6 +29,7 @@ public final class HangingDisk implements AutoCloseable {
         (node, _, queue) -> {
           DataBlockingQueue<Task> itsQueue = (DataBlockingQueue<Task>) queue[0];
           QUEUES.put(String.valueOf(node), itsQueue);
+          LogWorkerWaker.register(itsQueue);
           LateDeletion.opened(String.valueOf(node), itsQueue);
           OPENINGS.getOrDefault(String.valueOf(node), () -> {}).run();
           return true;
