@@ -97,7 +97,7 @@ final class TimeJumpTest {
     Nodes.await(
         "it is erased",
         () -> {
-          time.advance(Duration.ofMillis(200));
+          advance(Duration.ofSeconds(1));
           return !isOnDisk("Ada Lovelace");
         });
   }

@@ -42,7 +42,6 @@ final class LogCopy {
   private final long incarnation;
   private final long keepMillis;
   private final TimeSource time;
-
   private EntryFile.@Nullable Writer writer;
   private volatile long copied = -1;
   private long durable = Long.MAX_VALUE;

@@ -19,7 +19,6 @@ final class ReturnWindow {
 
   private final IntSupplier queued;
   private final TimeSource time;
-
   private volatile @Nullable Thread waiter;
   private volatile int expected;
   private int answered;

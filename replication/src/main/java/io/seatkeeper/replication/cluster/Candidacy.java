@@ -29,7 +29,6 @@ public final class Candidacy implements AutoCloseable {
   private static final long NOBODY_LEADS_NANOS = Duration.ofSeconds(3).toNanos();
 
   private final Map<GroupMember, Standing> groups = new HashMap<>();
-
   private final TimeSource time;
   private final ScheduledTask task;
 

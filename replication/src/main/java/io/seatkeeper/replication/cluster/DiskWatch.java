@@ -29,7 +29,6 @@ import org.slf4j.LoggerFactory;
 final class DiskWatch implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(DiskWatch.class);
   private static final Duration INTERVAL = Duration.ofMillis(50);
-
   private static final long PAUSED_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
   private static final long TRANSFER_MILLIS = 1_000;
 
@@ -40,7 +39,6 @@ final class DiskWatch implements AutoCloseable {
   private final Neighbours neighbours;
   private final DiskTrust trust = new DiskTrust();
   private final Set<GroupMember> handingOver = ConcurrentHashMap.newKeySet();
-
   private final long hungMillis;
   private final TimeSource time;
   private final ScheduledTask task;

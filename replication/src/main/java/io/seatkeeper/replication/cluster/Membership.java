@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Membership implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(Membership.class);
-  private static final Duration INTERVAL = Duration.ofMillis(1_000);
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
   private static final long CHANGE_SECONDS = 30;
 
   private final RaftNode node;
@@ -44,7 +44,6 @@ final class Membership implements AutoCloseable {
   private final MembershipStep.Listener steps;
   private final TimeSource time;
   private final long startedNanos;
-
   private final ScheduledTask task;
 
   /**

@@ -32,10 +32,8 @@ final class Neighbours implements AutoCloseable {
   private final Supplier<Collection<String>> addresses;
   private final Listener heard;
   private final TimeSource time;
-
   private final Map<String, Neighbour> byAddress = new ConcurrentHashMap<>();
   private final Map<String, String> failures = new ConcurrentHashMap<>();
-
   private final ScheduledTask task;
 
   /**

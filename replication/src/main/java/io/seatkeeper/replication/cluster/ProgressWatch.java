@@ -25,7 +25,6 @@ public final class ProgressWatch implements AutoCloseable {
   private final List<Watched> all;
   private final BooleanSupplier member;
   private final NodeHealth health;
-
   private final ScheduledTask task;
 
   /** A log with its four ways to stand still. */

@@ -12,19 +12,16 @@ import org.jspecify.annotations.Nullable;
  * leader said.
  */
 final class ShardTime {
-
   private final LogClock clock;
   private final AppliedShard applied;
   private final CommandBatcher batcher;
   private final TimeSource time;
-
   private volatile @Nullable Heard heard;
   private volatile Lease fresh = Lease.EXPIRED;
   private volatile @Nullable Heard led;
 
   /** What a leader said between two moments of this process' monotonic clock. */
   private record Heard(long logMillis, long appliedIndex, long askedNanos, long heardNanos) {
-
     /** The leader's time now at least, while it leads. */
     long leastLogMillisAt(long nowNanos) {
       return logMillis + (nowNanos - heardNanos) / 1_000_000;

@@ -14,7 +14,6 @@ import java.util.List;
 final class MarkerKeeper implements AutoCloseable {
   private final List<Promise> promises;
   private final NodeHealth health;
-
   private final ScheduledTask task;
 
   /** One log's promise. */

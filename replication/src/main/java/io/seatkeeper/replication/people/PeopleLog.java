@@ -56,7 +56,6 @@ public final class PeopleLog implements AutoCloseable {
   private final NodeHealth health;
   private final long forgetMillis;
   private final int fillBytes;
-
   private final TimeSource time;
   private final ScheduledTask task;
   private long cleanNanos;

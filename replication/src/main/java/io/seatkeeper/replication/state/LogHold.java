@@ -19,7 +19,6 @@ public final class LogHold {
   private final LongSupplier copiedIndex;
   private final File disk;
   private final TimeSource time;
-
   private long lookedNanos;
   private boolean roomy;
 

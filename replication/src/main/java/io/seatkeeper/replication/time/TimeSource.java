@@ -6,6 +6,7 @@ import java.time.InstantSource;
 /** The wall clock and the monotonic clock of a node. */
 public sealed interface TimeSource extends InstantSource permits SystemTime, AdjustableTime {
   /** The machine's clocks. */
+  @SuppressWarnings("ClassInitializationDeadlock") // Nothing else initialises SystemTime.
   TimeSource SYSTEM = new SystemTime();
 
   /** The monotonic clock, like {@link System#nanoTime}: only differences have a meaning. */

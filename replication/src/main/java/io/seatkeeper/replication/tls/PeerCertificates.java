@@ -26,7 +26,6 @@ public final class PeerCertificates implements AutoCloseable {
 
   private final Reading files;
   private final Supplier<Instant> now;
-
   private final Logger logger;
   private final X509ExtendedKeyManager keyManager;
   private final X509ExtendedTrustManager trustManager;
