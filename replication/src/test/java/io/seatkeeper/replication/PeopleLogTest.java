@@ -79,7 +79,7 @@ final class PeopleLogTest {
 
   @Test
   void shouldForgetARecordWhenItsTimeIsOver() {
-    long end = node.people().read(view -> view.wallMillis()) + 600_000;
+    long end = time.millis() + 600_000;
     change(PeopleChange.store("arena", "order", "K7", 0, end, "Ada".getBytes(UTF_8)));
     change(store("K8", 0, "Bob"));
 
