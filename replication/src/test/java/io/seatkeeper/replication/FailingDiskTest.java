@@ -15,12 +15,14 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node from under which parts of its directory are taken says which, once, and stops. */
 @Timeout(180)
+@Tag("integration")
 class FailingDiskTest {
   private static final int MOST_COMMANDS = 400;
   private static final Upkeep SNAPSHOTS = new Upkeep(20, 1L << 40, 1_000_000, 1_000_000, 1000, 100);

@@ -15,10 +15,12 @@ import java.nio.file.Path;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a node says to a snapshot that is not what was written. */
+@Tag("integration")
 class SnapshotDamageTest {
   @TempDir Path temporary;
   private Path directory;

@@ -22,11 +22,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Calls between two nodes of this build, over real sockets. */
 @Timeout(180)
+@Tag("integration")
 final class PeerPortTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final byte[] WORD = {1, 2, 3};

@@ -31,6 +31,7 @@ import org.apache.ratis.util.LifeCycle;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
  * would tell the node of it. The other members are the test.
  */
 @Timeout(180)
+@Tag("integration")
 final class NewVoterTest {
   private static final RaftPeerId OTHER = RaftPeerId.valueOf("other");
 
