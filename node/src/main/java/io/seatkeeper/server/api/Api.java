@@ -80,7 +80,7 @@ public final class Api implements AutoCloseable {
     with(new SeatsioPart(ground, houses, events));
     setup = with(new SetupPart(ground, texts, shows, receipts, events, keys, outside));
     with(new NodePart(ground, keys, condition));
-    parts.forEach(ApiPart::start);
+    parts.forEach(part -> part.start(ground.scheduler()));
   }
 
   private <T extends ApiPart> T with(T part) {

@@ -9,7 +9,9 @@ final class NodePart extends ApiPart {
   NodePart(Ground ground, KeyRing keys, Condition condition) {
     answers(new KeyEndpoints(ground.shards(), ground.sender(), keys).routes());
     answers(
-        new SessionEndpoints(ground.catalogue(), ground.sender(), keys, ground.proxies()).routes());
+        new SessionEndpoints(
+                ground.catalogue(), ground.sender(), keys, ground.proxies(), ground.time())
+            .routes());
     answers(new NodeEndpoints(ground.shards(), ground.meters(), condition).routes());
   }
 }

@@ -7,6 +7,7 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.PaperView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.KeyAnswers.LoggedIn;
 import io.seatkeeper.server.api.ask.Sender;
 import io.seatkeeper.server.auth.Credential;
@@ -45,6 +46,7 @@ public final class SessionEndpoints {
   private static final String PATH = "/admin/session";
   private static final String SET_COOKIE = "set-cookie";
 
+  private final TimeSource time;
   private final Shard catalogue;
   private final Sender sender;
   private final KeyRing keys;
@@ -57,7 +59,9 @@ public final class SessionEndpoints {
    *
    * @param proxies whose word is taken for the address behind them
    */
-  SessionEndpoints(Shard catalogue, Sender sender, KeyRing keys, TrustedProxies proxies) {
+  SessionEndpoints(
+      Shard catalogue, Sender sender, KeyRing keys, TrustedProxies proxies, TimeSource time) {
+    this.time = time;
     this.catalogue = catalogue;
     this.sender = sender;
     this.keys = keys;
@@ -84,7 +88,7 @@ public final class SessionEndpoints {
     HttpServerRequest request = exchange.request();
     SessionCookie.refuseForeign(request);
     String address = caller(request);
-    int waitSeconds = tries.waitSeconds(address, System.nanoTime());
+    int waitSeconds = tries.waitSeconds(address, time.nanos());
     if (waitSeconds > 0) {
       throw Problem.of(
               ProblemCode.TOO_MANY_REQUESTS,
@@ -96,7 +100,7 @@ public final class SessionEndpoints {
     }
     Credential credential = credential(exchange.body(LOG_IN).secretKey().strip());
     if (credential == null) {
-      tries.wrong(address, System.nanoTime());
+      tries.wrong(address, time.nanos());
       throw Problem.of(
               ProblemCode.KEY_UNKNOWN,
               "Nobody here has this key. Secret keys begin with sk_; a revoked one opens nothing.")
@@ -111,7 +115,7 @@ public final class SessionEndpoints {
           .at("/secretKey")
           .thrown();
     }
-    Session session = keys.begin(credential, random, System.currentTimeMillis());
+    Session session = keys.begin(credential, random, time.millis());
     return described(credential, session)
         .with(SET_COOKIE, SessionCookie.keep(request, session, KeyRing.SESSION.toSeconds()));
   }
@@ -137,13 +141,13 @@ public final class SessionEndpoints {
 
   private void read(Exchange exchange) {
     String cookie = SessionCookie.of(exchange.request());
-    Session session = cookie == null ? null : keys.session(cookie, System.currentTimeMillis());
+    Session session = cookie == null ? null : keys.session(cookie, time.millis());
     exchange.answer(described(exchange.credential(), session));
   }
 
   private Answer end(Exchange exchange) throws InterruptedException {
     String cookie = SessionCookie.of(exchange.request());
-    Session session = cookie == null ? null : keys.session(cookie, System.currentTimeMillis());
+    Session session = cookie == null ? null : keys.session(cookie, time.millis());
     if (session != null) {
       endCopies(session);
     }
@@ -156,7 +160,7 @@ public final class SessionEndpoints {
     boolean done = false;
     while (!done) {
       PaperView paper = catalogue.read(view -> view.paper(workspace, EndedSessions.PAPER));
-      Bytes ended = EndedSessions.of(paper).with(session, System.currentTimeMillis());
+      Bytes ended = EndedSessions.of(paper).with(session, time.millis());
       long revision = paper == null ? 0 : paper.revision();
       StorePaper store = new StorePaper(workspace, EndedSessions.PAPER, revision, ended);
       try {
@@ -173,9 +177,8 @@ public final class SessionEndpoints {
     keys.refresh();
   }
 
-  private static Answer described(Credential credential, @Nullable Session session) {
-    long remaining =
-        session == null ? 0 : Math.max(0, session.untilMillis() - System.currentTimeMillis());
+  private Answer described(Credential credential, @Nullable Session session) {
+    long remaining = session == null ? 0 : Math.max(0, session.untilMillis() - time.millis());
     return Answer.json(
         200,
         Json.type(LoggedIn.class),

@@ -1,6 +1,7 @@
 package io.seatkeeper.server.certificate;
 
 import io.seatkeeper.replication.ShardException;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.certificate.KeptCertificate.Failure;
 import io.seatkeeper.server.certificate.KeptCertificate.Issued;
 import io.seatkeeper.server.problem.ProblemException;
@@ -20,6 +21,7 @@ public final class CertificateKeeper {
   /** Let's Encrypt takes five failed proofs an hour for a name. */
   private static final long PAUSE_MILLIS = Duration.ofMinutes(15).toMillis();
 
+  private final TimeSource time;
   private final AcmeSettings settings;
   private final Store store;
 
@@ -51,7 +53,8 @@ public final class CertificateKeeper {
     boolean leads();
   }
 
-  public CertificateKeeper(AcmeSettings settings, Store store) {
+  public CertificateKeeper(AcmeSettings settings, Store store, TimeSource time) {
+    this.time = time;
     this.settings = settings;
     this.store = store;
   }
@@ -91,7 +94,7 @@ public final class CertificateKeeper {
     if (wish.name().isEmpty() || !store.leads() || !"".equals(portFault)) {
       return;
     }
-    long now = System.currentTimeMillis();
+    long now = time.millis();
     KeptCertificate kept = store.kept();
     Issued issued = kept.issued();
     Failure failure = failure();
@@ -118,10 +121,7 @@ public final class CertificateKeeper {
           fault.advice());
       Failure failure =
           new Failure(
-              wish.word(),
-              fault.kind().word(),
-              String.valueOf(fault.getMessage()),
-              System.currentTimeMillis());
+              wish.word(), fault.kind().word(), String.valueOf(fault.getMessage()), time.millis());
       // Another leader may have got one meanwhile.
       store.keep(new KeptCertificate(account, store.kept().issued(), null, failure));
     }

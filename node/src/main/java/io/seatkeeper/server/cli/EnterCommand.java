@@ -3,6 +3,8 @@ package io.seatkeeper.server.cli;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
 import io.seatkeeper.replication.storage.NodeIdentity;
+import io.seatkeeper.replication.time.TimeSource;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -61,13 +63,13 @@ final class EnterCommand extends AdminCommand.Order {
   private int enter(ClusterSetup setup) {
     boolean founds = setup.name().equals(founder);
     long patience = TimeUnit.SECONDS.toNanos(seconds) / (founds ? 4 : 1);
-    long began = System.nanoTime();
+    long began = TimeSource.SYSTEM.nanos();
     while (!setup.isNodes()) {
       try {
         System.out.println("Joined cluster " + setup.join().cluster() + ".");
         return ExitCode.WELL;
       } catch (PeerUnreachableException e) {
-        if (System.nanoTime() - began < patience) {
+        if (TimeSource.SYSTEM.nanos() - began < patience) {
           pause();
         } else if (founds) {
           System.out.println("Founded cluster " + setup.init(shards).cluster() + ".");
@@ -83,7 +85,7 @@ final class EnterCommand extends AdminCommand.Order {
 
   private static void pause() {
     try {
-      TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+      TimeSource.SYSTEM.sleep(Duration.ofMillis(PAUSE_MILLIS));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new CommandException(ExitCode.NOT_VERIFIED, "Interrupted. Nothing was done.", e);

@@ -2,6 +2,8 @@ package io.seatkeeper.server.cli;
 
 import io.seatkeeper.replication.FatalHandler;
 import io.seatkeeper.replication.storage.Stop;
+import io.seatkeeper.replication.time.TimeSource;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +45,7 @@ final class LastWords implements FatalHandler {
 
   private void halt(Stop stop) {
     try {
-      Thread.sleep(millis);
+      TimeSource.SYSTEM.sleep(Duration.ofMillis(millis));
     } catch (InterruptedException _) {
       // Whoever is in such a hurry gets its way.
     }

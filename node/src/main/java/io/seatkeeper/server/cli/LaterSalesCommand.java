@@ -2,6 +2,7 @@ package io.seatkeeper.server.cli;
 
 import io.seatkeeper.replication.backup.CopiedMoment;
 import io.seatkeeper.replication.storage.StorageException;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.terms.LaterSalesTable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -40,7 +41,8 @@ final class LaterSalesCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     Instant moment =
-        TypedMoment.read(Objects.requireNonNull(after), ZoneId.systemDefault(), Instant.now());
+        TypedMoment.read(
+            Objects.requireNonNull(after), ZoneId.systemDefault(), TimeSource.SYSTEM.instant());
     try {
       LaterSalesTable.write(
           CopiedMoment.find(Objects.requireNonNull(folder), moment.toEpochMilli()), System.out);

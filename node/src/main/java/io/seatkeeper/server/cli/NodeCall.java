@@ -1,5 +1,6 @@
 package io.seatkeeper.server.cli;
 
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.http.OperatorKey;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.problem.Problem;
@@ -65,18 +66,19 @@ record NodeCall(OperatorKey key) {
       request.header("content-type", "application/json");
       request.header("idempotency-key", UUID.randomUUID().toString());
     }
-    long beganNanos = System.nanoTime();
+    long beganNanos = TimeSource.SYSTEM.nanos();
     try (HttpClient client = HttpClient.newHttpClient()) {
       while (true) {
         HttpResponse<String> said = client.send(request.build(), BodyHandlers.ofString());
         if (said.statusCode() < 300) {
           return said.body();
         }
-        if (said.statusCode() != UNAVAILABLE || System.nanoTime() - beganNanos > PATIENCE_NANOS) {
+        if (said.statusCode() != UNAVAILABLE
+            || TimeSource.SYSTEM.nanos() - beganNanos > PATIENCE_NANOS) {
           Problem problem = Json.type(Problem.class).fromJson(said.body());
           throw new CommandException(ExitCode.NOT_VERIFIED, problem.detail());
         }
-        TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+        TimeSource.SYSTEM.sleep(Duration.ofMillis(PAUSE_MILLIS));
       }
     } catch (IOException e) {
       throw new CommandException(

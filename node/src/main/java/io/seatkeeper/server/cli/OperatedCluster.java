@@ -5,6 +5,7 @@ import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.cluster.Hello;
 import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.upgrade.Figures;
 import io.seatkeeper.server.upgrade.UpgradeStage;
 import java.io.IOException;
@@ -225,11 +226,11 @@ public final class OperatedCluster implements UpgradeStage {
 
   @Override
   public void pause(long millis) throws InterruptedException {
-    Thread.sleep(millis);
+    TimeSource.SYSTEM.sleep(Duration.ofMillis(millis));
   }
 
   @Override
   public long clockMillis() {
-    return System.nanoTime() / 1_000_000;
+    return TimeSource.SYSTEM.nanos() / 1_000_000;
   }
 }

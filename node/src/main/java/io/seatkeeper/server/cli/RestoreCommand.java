@@ -5,6 +5,7 @@ import io.seatkeeper.replication.backup.MomentRestore;
 import io.seatkeeper.replication.cluster.ClusterBackup;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.storage.StorageException;
+import io.seatkeeper.replication.time.TimeSource;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -69,7 +70,8 @@ final class RestoreCommand extends AdminCommand.Order {
   private NodeIdentity restoreMoment(Path from, Path data)
       throws IOException, InterruptedException {
     ZoneId own = ZoneId.systemDefault();
-    Instant wanted = until == null ? null : TypedMoment.read(until, own, Instant.now());
+    Instant wanted =
+        until == null ? null : TypedMoment.read(until, own, TimeSource.SYSTEM.instant());
     CopiedMoment moment = CopiedMoment.find(from, wanted == null ? null : wanted.toEpochMilli());
     Instant found = Instant.ofEpochMilli(moment.wallMillis());
     System.out.println("Going back to " + TypedMoment.show(found, own) + ".");

@@ -203,7 +203,7 @@ public final class ServeCommand implements Callable<Integer> {
               configuration.gatewayPort(),
               configuration.https(),
               configuration.mail()),
-          StripeProvider.settings(configuration.stripe()),
+          StripeProvider.settings(configuration.stripe(), configuration.node().scheduler()),
           configuration.outside());
     } catch (NodeStartException e) {
       throw new CommandException(codeOf(e), String.valueOf(e.getMessage()), e);

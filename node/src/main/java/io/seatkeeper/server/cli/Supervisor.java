@@ -1,5 +1,6 @@
 package io.seatkeeper.server.cli;
 
+import io.seatkeeper.replication.time.TimeSource;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -154,7 +155,7 @@ public final class Supervisor implements AutoCloseable {
   private void run() {
     int shortRuns = 0;
     while (true) {
-      long startNanos = System.nanoTime();
+      long startNanos = TimeSource.SYSTEM.nanos();
       try {
         runOnce();
         boolean well = backoff.ranWell(millisSince(startNanos)) || isRestarting();
@@ -218,7 +219,7 @@ public final class Supervisor implements AutoCloseable {
 
   /** Waits before the next start, or until {@link #resume}; false when there is to be none. */
   private boolean pause(long millis) throws InterruptedException {
-    long startNanos = System.nanoTime();
+    long startNanos = TimeSource.SYSTEM.nanos();
     boolean wasHeld = false;
     synchronized (lock) {
       while (!closing) {
@@ -235,7 +236,7 @@ public final class Supervisor implements AutoCloseable {
   }
 
   private static long millisSince(long nanos) {
-    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - nanos);
+    return TimeUnit.NANOSECONDS.toMillis(TimeSource.SYSTEM.nanos() - nanos);
   }
 
   /** Ends the program in order, and starts it no more. */

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.avaje.json.JsonException;
 import io.avaje.jsonb.JsonType;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.cluster.ClusterAnswers.Alert;
 import io.seatkeeper.server.cluster.ClusterAnswers.Alerts;
 import io.seatkeeper.server.json.Json;
@@ -36,6 +37,7 @@ final class Alertmanager implements AutoCloseable {
   private static final JsonType<List<AlertmanagerAlert>> LIST =
       Json.lenient(AlertmanagerAlert.class).list();
 
+  private final TimeSource time;
   private final @Nullable URI address;
   private final HttpClient client =
       HttpClient.newBuilder()
@@ -51,7 +53,8 @@ final class Alertmanager implements AutoCloseable {
   /**
    * @param address where it is; null where none is configured
    */
-  Alertmanager(@Nullable URI address) {
+  Alertmanager(@Nullable URI address, TimeSource time) {
+    this.time = time;
     this.address = address;
   }
 
@@ -61,15 +64,15 @@ final class Alertmanager implements AutoCloseable {
     if (source == null) {
       return new Alerts(null, false, null, null, 0, List.of());
     }
-    long now = System.nanoTime();
+    long now = time.nanos();
     if (askedNanos == null || now - askedNanos > KEPT_NANOS) {
       ask(source);
-      askedNanos = System.nanoTime();
+      askedNanos = time.nanos();
     }
     return new Alerts(
         source.toString(),
         failure == null,
-        heardNanos == null ? null : (System.nanoTime() - heardNanos) / 1_000_000,
+        heardNanos == null ? null : (time.nanos() - heardNanos) / 1_000_000,
         failure,
         more,
         alerts);
@@ -112,7 +115,7 @@ final class Alertmanager implements AutoCloseable {
     alerts = List.copyOf(read.subList(0, Math.min(MOST_ALERTS, read.size())));
     more = read.size() - alerts.size();
     failure = null;
-    heardNanos = System.nanoTime();
+    heardNanos = time.nanos();
   }
 
   private static int rank(String severity) {

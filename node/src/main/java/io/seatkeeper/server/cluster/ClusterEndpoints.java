@@ -6,6 +6,7 @@ import io.seatkeeper.replication.cluster.Operator;
 import io.seatkeeper.replication.cluster.Operator.Seen;
 import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.cluster.ClusterAnswers.Alerts;
 import io.seatkeeper.server.cluster.ClusterAnswers.Cluster;
 import io.seatkeeper.server.cluster.ClusterAnswers.CommandSeries;
@@ -44,6 +45,7 @@ public final class ClusterEndpoints implements AutoCloseable {
   private static final long SEEN_NANOS = Duration.ofSeconds(3).toNanos();
   private static final long LOOK_MILLIS = 50;
 
+  private final TimeSource time;
   private final NodeReporter reporter;
   private final @Nullable Operator operator;
   private final AtomicBoolean aloneDrains;
@@ -61,13 +63,15 @@ public final class ClusterEndpoints implements AutoCloseable {
       NodeReporter reporter,
       CommandRates rates,
       @Nullable URI alertmanager,
-      AtomicBoolean aloneDrains) {
+      AtomicBoolean aloneDrains,
+      TimeSource time) {
+    this.time = time;
     this.reporter = reporter;
     this.operator = reporter.node().cluster().map(ClusterLink::operator).orElse(null);
     this.aloneDrains = aloneDrains;
-    this.state = new ClusterState(reporter, operator);
+    this.state = new ClusterState(reporter, operator, time);
     this.series = new ClusterSeries(rates, ownName(), operator);
-    this.alertmanager = new Alertmanager(alertmanager);
+    this.alertmanager = new Alertmanager(alertmanager, time);
     if (operator != null) {
       operator.onReport(this::report);
     }
@@ -181,10 +185,10 @@ public final class ClusterEndpoints implements AutoCloseable {
 
   /** What was done is heard of within a moment; who asks is to see it. */
   private void await(Predicate<List<Seen>> done) throws InterruptedException {
-    long deadlineNanos = System.nanoTime() + SEEN_NANOS;
+    long deadlineNanos = time.nanos() + SEEN_NANOS;
     Operator sees = Objects.requireNonNull(operator);
-    while (!done.test(sees.nodes()) && System.nanoTime() - deadlineNanos < 0) {
-      Thread.sleep(LOOK_MILLIS);
+    while (!done.test(sees.nodes()) && time.nanos() - deadlineNanos < 0) {
+      time.sleep(Duration.ofMillis(LOOK_MILLIS));
     }
   }
 

@@ -7,13 +7,13 @@ import io.seatkeeper.replication.LogVotes;
 import io.seatkeeper.replication.cluster.Hello;
 import io.seatkeeper.replication.cluster.Operator;
 import io.seatkeeper.replication.cluster.Operator.Seen;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.cluster.ClusterAnswers.Clock;
 import io.seatkeeper.server.cluster.ClusterAnswers.Cluster;
 import io.seatkeeper.server.cluster.ClusterAnswers.ClusterNode;
 import io.seatkeeper.server.cluster.NodeReport.ReplicaReport;
 import io.seatkeeper.server.json.Json;
 import java.lang.management.ManagementFactory;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -38,6 +38,7 @@ final class ClusterState {
   private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
   private static final JsonType<NodeReport> REPORT = Json.lenient(NodeReport.class);
 
+  private final TimeSource time;
   private final NodeReporter reporter;
   private final @Nullable Operator operator;
   private final Map<String, NodeReport> lastReports = new HashMap<>();
@@ -47,7 +48,8 @@ final class ClusterState {
   /**
    * @param operator what this node knows of the others; null where it is alone for good
    */
-  ClusterState(NodeReporter reporter, @Nullable Operator operator) {
+  ClusterState(NodeReporter reporter, @Nullable Operator operator, TimeSource time) {
+    this.time = time;
     this.reporter = reporter;
     this.operator = operator;
   }
@@ -57,12 +59,12 @@ final class ClusterState {
 
   /** How all is now. Waits a moment for who does not answer; many who look see the same. */
   synchronized Cluster now() {
-    long nowNanos = System.nanoTime();
+    long nowNanos = time.nanos();
     Cluster known = last;
     if (known == null || nowNanos - lastNanos > FRESH_NANOS) {
       known = look();
       last = known;
-      lastNanos = System.nanoTime();
+      lastNanos = time.nanos();
     }
     return known;
   }
@@ -92,7 +94,7 @@ final class ClusterState {
     return new Cluster(
         self,
         others == null,
-        Instant.now().truncatedTo(ChronoUnit.MILLIS).toString(),
+        time.instant().truncatedTo(ChronoUnit.MILLIS).toString(),
         named,
         table.shards(),
         new ClusterChecks(named, table.shards(), nodes).all());

@@ -9,6 +9,7 @@ import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardStatus;
 import io.seatkeeper.replication.cluster.ClusterLink;
 import io.seatkeeper.replication.node.Node;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.cluster.NodeReport.ReplicaReport;
 import java.io.File;
 import java.lang.management.ManagementFactory;
@@ -27,7 +28,7 @@ import java.util.function.IntSupplier;
  * @param watchers how many watch its events
  */
 public record NodeReporter(
-    Node node, Path directory, BooleanSupplier draining, IntSupplier watchers) {
+    Node node, Path directory, BooleanSupplier draining, IntSupplier watchers, TimeSource time) {
   private static final int MOST_FENCED_NAMED = 5;
   private static final String UNPACKAGED = "not packaged";
 
@@ -72,7 +73,7 @@ public record NodeReporter(
         replica.snapshotIndex(),
         replica.snapshotMillis() == 0
             ? null
-            : Math.max(0, System.currentTimeMillis() - replica.snapshotMillis()),
+            : Math.max(0, time.millis() - replica.snapshotMillis()),
         status.queuedCommands(),
         status.queuedBytes(),
         status.entriesInFlight(),

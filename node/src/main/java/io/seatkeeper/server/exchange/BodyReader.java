@@ -19,7 +19,7 @@ final class BodyReader {
     this.exchange = exchange;
     this.body = body;
     this.whenRead = whenRead;
-    this.beganNanos = System.nanoTime();
+    this.beganNanos = Loop.nanos();
   }
 
   void start() {

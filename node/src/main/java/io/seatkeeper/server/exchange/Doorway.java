@@ -63,7 +63,7 @@ public final class Doorway {
   /** What may be spent on turning people away. */
   private long savedNanos = MOST_SAVED_NANOS;
 
-  private long savedSinceNanos = System.nanoTime();
+  private long savedSinceNanos = Loop.nanos();
 
   /**
    * The doorway of a loop; null where a limit is configured.
@@ -101,7 +101,7 @@ public final class Doorway {
   }
 
   private boolean isCrowded() {
-    long nowNanos = System.nanoTime();
+    long nowNanos = Loop.nanos();
     return loop.behindNanos(nowNanos) > LONG_NANOS || admission.isCrowded(nowNanos);
   }
 
@@ -113,14 +113,14 @@ public final class Doorway {
   }
 
   private void turn(Channel any) {
-    long nowNanos = System.nanoTime();
+    long nowNanos = Loop.nanos();
     long endNanos = nowNanos + TURN_NANOS;
     save(nowNanos);
     boolean moved = true;
     while (moved && nowNanos - endNanos < 0) {
       boolean letIn = letIn(nowNanos);
       moved = turnAwayTheLast() || letIn;
-      nowNanos = System.nanoTime();
+      nowNanos = Loop.nanos();
     }
     turning = !prepared.isEmpty() || !newcomers.isEmpty();
     if (turning) {
@@ -151,12 +151,12 @@ public final class Doorway {
   }
 
   private boolean turnAwayTheLast() {
-    long nowNanos = System.nanoTime();
+    long nowNanos = Loop.nanos();
     if (savedNanos <= 0 || !tooManyWait(nowNanos)) {
       return false;
     }
     turnAway(newcomers.removeLast(), nowNanos);
-    savedNanos -= System.nanoTime() - nowNanos;
+    savedNanos -= Loop.nanos() - nowNanos;
     return true;
   }
 
@@ -204,7 +204,7 @@ public final class Doorway {
       if (!waiting.isEmpty()) {
         keep(here, message);
       } else if (message instanceof HttpRequest request && mustWait(request)) {
-        sinceNanos = System.nanoTime();
+        sinceNanos = Loop.nanos();
         waiting.add(message);
         (isNew(request) ? newcomers : prepared).add(here);
         joined(here.channel());

@@ -35,7 +35,7 @@ final class Entrance {
     if (step == Step.NONE || step == Step.REPORTS) {
       return;
     }
-    long nowNanos = System.nanoTime();
+    long nowNanos = Loop.nanos();
     try {
       if (measured == null) {
         if (step == Step.BEGINS) {
@@ -59,7 +59,7 @@ final class Entrance {
   void enter(Exchange exchange) {
     exchange.request().response().closeHandler(_ -> exchange.left());
     if (measured != null) {
-      long nowNanos = System.nanoTime();
+      long nowNanos = Loop.nanos();
       try {
         measured.enter(nowNanos);
       } catch (ProblemException e) {
@@ -101,7 +101,7 @@ final class Entrance {
     Exchange.Entry entry = exchange.entryOrNull();
     if (measured != null && entry != null) {
       Ended how = exchange.shardOrNull() == null ? Ended.WITHOUT_WORK : Ended.ANSWERED;
-      measured.leave(entry.nanos(), System.nanoTime(), entry.waitedNanos(), how);
+      measured.leave(entry.nanos(), Loop.nanos(), entry.waitedNanos(), how);
     }
   }
 }

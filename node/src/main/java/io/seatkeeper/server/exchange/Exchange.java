@@ -35,7 +35,7 @@ public final class Exchange {
   private final Front front;
   private final Loop loop;
   private final HttpServerRequest request;
-  private final long beganNanos = System.nanoTime();
+  private final long beganNanos = Loop.nanos();
   private @Nullable Route route;
   private List<String> values = List.of();
   private Map<String, String> query = Map.of();

@@ -2,6 +2,7 @@ package io.seatkeeper.server.exchange;
 
 import io.seatkeeper.replication.CommandTrace;
 import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.auth.ActingKey;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.auth.HoldToken;
@@ -41,6 +42,7 @@ public final class Front implements Reception {
   public static final CharSequence SEATKEEPER_TOKEN =
       HttpHeaders.createOptimized("seatkeeper-token");
 
+  private final TimeSource time;
   private final RouteTable table;
   private final KeyRing keys;
   private final ShardRouter shards;
@@ -83,7 +85,9 @@ public final class Front implements Reception {
       Tracing tracing,
       TroubledRequests troubled,
       Supplier<String> pages,
-      @Nullable Handler<HttpServerRequest> otherPaths) {
+      @Nullable Handler<HttpServerRequest> otherPaths,
+      TimeSource time) {
+    this.time = time;
     this.table = table;
     this.keys = keys;
     this.shards = shards;
@@ -91,7 +95,7 @@ public final class Front implements Reception {
     this.meters = meters;
     this.bounds = bounds;
     this.writer = new Writer(origins);
-    this.turnstiles = new Turnstiles(limits, keys);
+    this.turnstiles = new Turnstiles(limits, keys, time);
     this.tracing = tracing;
     this.troubled = troubled;
     this.pages = pages;
@@ -118,7 +122,7 @@ public final class Front implements Reception {
 
   @Override
   public void sweep(Loop loop) {
-    loop.giveUpBodies(System.nanoTime() - Duration.ofMillis(bounds.bodyMillis()).toNanos());
+    loop.giveUpBodies(Loop.nanos() - Duration.ofMillis(bounds.bodyMillis()).toNanos());
   }
 
   @Override
@@ -211,7 +215,7 @@ public final class Front implements Reception {
       readBody(exchange, route);
       return;
     }
-    Credential known = shown.known(keys);
+    Credential known = shown.known(keys, time);
     if (known != null || !keys.mayHaveMore()) {
       authenticated(exchange, route, shown, known);
       return;
@@ -225,7 +229,7 @@ public final class Front implements Reception {
         },
         again -> {
           exchange.request().resume();
-          attempt(exchange, () -> authenticated(exchange, route, again, again.known(keys)));
+          attempt(exchange, () -> authenticated(exchange, route, again, again.known(keys, time)));
         });
   }
 
@@ -381,7 +385,7 @@ public final class Front implements Reception {
         route == null ? "none" : route.template(),
         route == null ? "none" : exchange.request().method().name(),
         status,
-        System.nanoTime() - exchange.beganNanos());
+        Loop.nanos() - exchange.beganNanos());
     if (!exchange.isAskedToWait()) {
       troubled.answered(exchange, status, code);
     }

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.exchange;
 
+import io.seatkeeper.replication.time.TimeSource;
 import io.vertx.core.Context;
 import java.util.ArrayDeque;
 import java.util.LinkedHashSet;
@@ -31,13 +32,21 @@ public final class Loop implements Executor {
   private final Queue<Runnable> mailbox = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean awake = new AtomicBoolean();
   private final Set<BodyReader> bodies = new LinkedHashSet<>();
-  private long tickedNanos = System.nanoTime();
+  private long tickedNanos = nanos();
   private long behindNanos;
   private long putOffNanos;
 
   /** The loop of a context. */
   public Loop(Context context) {
     this.context = context;
+  }
+
+  /**
+   * The monotonic clock of event loops, socket timeouts, request latency and admission control. It
+   * is real time: by the node's time source, an advance would look like an overloaded machine.
+   */
+  public static long nanos() {
+    return TimeSource.SYSTEM.nanos();
   }
 
   /** Runs {@code task} on the loop, soon; never, once it has ended. Any thread may call. */
@@ -88,7 +97,7 @@ public final class Loop implements Executor {
 
   /** Called on the loop each {@value #TICK_MILLIS} ms, or later when it has too much to do. */
   public void tick() {
-    long nowNanos = System.nanoTime();
+    long nowNanos = nanos();
     behindNanos = Math.max(0, nowNanos - tickedNanos - TICK_NANOS);
     tickedNanos = nowNanos;
   }

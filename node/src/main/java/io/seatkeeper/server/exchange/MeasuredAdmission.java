@@ -123,7 +123,7 @@ public final class MeasuredAdmission {
 
   /** Admission by what is measured, unless somebody has set a limit; that one counts alone. */
   public static @Nullable MeasuredAdmission unlessLimited(Rate limit) {
-    return limit.isLimited() ? null : new MeasuredAdmission(System.nanoTime());
+    return limit.isLimited() ? null : new MeasuredAdmission(Loop.nanos());
   }
 
   /** Shows whom either kind of admission turns away; only one of them does. */

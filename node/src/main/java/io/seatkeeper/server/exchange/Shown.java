@@ -1,5 +1,6 @@
 package io.seatkeeper.server.exchange;
 
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.auth.KeyRing;
 import io.seatkeeper.server.auth.Session;
@@ -16,7 +17,7 @@ sealed interface Shown {
   String ORDER_KEY = "key";
 
   /** Whose it is, if that is known already; does not block. */
-  @Nullable Credential known(KeyRing keys);
+  @Nullable Credential known(KeyRing keys, TimeSource time);
 
   /** The refusal of what nobody knows. */
   RuntimeException unknown(KeyRing keys);
@@ -53,7 +54,7 @@ sealed interface Shown {
   /** A workspace key. */
   record Key(String text) implements Shown {
     @Override
-    public @Nullable Credential known(KeyRing keys) {
+    public @Nullable Credential known(KeyRing keys, TimeSource time) {
       return keys.known(text);
     }
 
@@ -66,8 +67,8 @@ sealed interface Shown {
   /** The cookie of a session; whoever changes something must know its token too. */
   record Cookie(String text, HttpServerRequest request) implements Shown {
     @Override
-    public @Nullable Credential known(KeyRing keys) {
-      Session session = keys.session(text, System.currentTimeMillis());
+    public @Nullable Credential known(KeyRing keys, TimeSource time) {
+      Session session = keys.session(text, time.millis());
       if (session == null) {
         return null;
       }
@@ -108,8 +109,8 @@ sealed interface Shown {
    */
   record Pass(String text, Route route, HttpServerRequest request) implements Shown {
     @Override
-    public @Nullable Credential known(KeyRing keys) {
-      Session session = keys.session(text, System.currentTimeMillis());
+    public @Nullable Credential known(KeyRing keys, TimeSource time) {
+      Session session = keys.session(text, time.millis());
       return session != null
               && Cookie.mayAsk(session, request)
               && Gate.permits(route, request, session.credential())

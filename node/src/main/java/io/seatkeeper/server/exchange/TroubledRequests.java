@@ -37,7 +37,7 @@ public final class TroubledRequests {
    * @param code the problem's code; empty for none
    */
   void answered(Exchange exchange, int status, String code) {
-    long nowNanos = System.nanoTime();
+    long nowNanos = Loop.nanos();
     long nanos = nowNanos - exchange.beganNanos();
     if ((status < 500 || isHealth(exchange)) && nanos <= slowNanos) {
       return;

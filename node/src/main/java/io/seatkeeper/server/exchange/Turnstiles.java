@@ -1,6 +1,7 @@
 package io.seatkeeper.server.exchange;
 
 import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.auth.HoldToken;
 import io.seatkeeper.server.auth.KeyRing;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class Turnstiles {
   private static final int MOST_KEYS = 1024;
 
+  private final TimeSource time;
   private final TrustedProxies proxies;
   private final KeyRing keys;
   private final BuyerLimits live;
@@ -24,7 +26,8 @@ final class Turnstiles {
   private final @Nullable Buckets<String> publicKeys;
   private final LongAdder refused = new LongAdder();
 
-  Turnstiles(RateLimits limits, KeyRing keys) {
+  Turnstiles(RateLimits limits, KeyRing keys, TimeSource time) {
+    this.time = time;
     this.proxies = limits.proxies();
     this.keys = keys;
     this.live = new BuyerLimits(limits.liveBuyer(), limits.liveAddress(), limits.liveTokens());
@@ -50,7 +53,7 @@ final class Turnstiles {
       return;
     }
     HttpServerRequest request = exchange.request();
-    long now = System.nanoTime();
+    long now = time.nanos();
     boolean isLive = credential == null ? keys.hasMode(Mode.LIVE) : credential.mode() == Mode.LIVE;
     ClientConnection from = proxies.connection(request);
     if (from != null && step == Step.REPORTS) {
@@ -77,7 +80,7 @@ final class Turnstiles {
    */
   void pass(Exchange exchange, HoldToken token, Credential credential) {
     if (!credential.secret() && credential.mode() == Mode.LIVE) {
-      Excess excess = live.take(token.lease(), System.nanoTime());
+      Excess excess = live.take(token.lease(), time.nanos());
       if (excess != null) {
         throw tooMany(exchange, excess);
       }

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.gateway;
 
+import io.seatkeeper.replication.time.TimeSource;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
@@ -25,9 +26,10 @@ final class DataNodes {
   private static final int NO = 503;
 
   private final List<DataNode> all;
-  private final Leaders leaders = new Leaders(System::nanoTime);
+  private final Leaders leaders;
 
-  DataNodes(List<String> addresses) {
+  DataNodes(List<String> addresses, TimeSource time) {
+    this.leaders = new Leaders(time::nanos);
     all = addresses.stream().map(DataNode::new).toList();
   }
 

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.gateway;
 
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.exchange.Admission;
 import io.seatkeeper.server.exchange.AnnouncedBody;
 import io.seatkeeper.server.exchange.Answer;
@@ -64,6 +65,7 @@ final class Edge implements Reception {
           HttpMethod.PATCH,
           HttpMethod.DELETE);
 
+  private final TimeSource time;
   private final GatewayConfig config;
   private final Vertx vertx;
   private final DataNodes nodes;
@@ -86,7 +88,9 @@ final class Edge implements Reception {
       Vertx vertx,
       DataNodes nodes,
       Map<Traffic, HttpClient> clients,
-      Meters meters) {
+      Meters meters,
+      TimeSource time) {
+    this.time = time;
     this.config = config;
     this.vertx = vertx;
     this.nodes = nodes;
@@ -116,7 +120,7 @@ final class Edge implements Reception {
 
   @Override
   public Handler<HttpServerRequest> on(Loop loop) {
-    Here here = new Here(loop, new Feeds(vertx));
+    Here here = new Here(loop, new Feeds(vertx, time));
     return request -> begin(here, request);
   }
 
@@ -167,7 +171,7 @@ final class Edge implements Reception {
       case "/health/serving" -> answer(request, health("serving", isServing()));
       case "/metrics" -> scrape(request);
       default -> {
-        long beganNanos = System.nanoTime();
+        long beganNanos = Loop.nanos();
         try {
           admit(here, request, beganNanos);
         } catch (RuntimeException e) {
@@ -278,7 +282,7 @@ final class Edge implements Reception {
   /** Sends a request on that is here in whole; one that begins a purchase only if it is let in. */
   private void forward(
       Here here, HttpServerRequest request, @Nullable Buffer body, Runnable release) {
-    long beganNanos = System.nanoTime();
+    long beganNanos = Loop.nanos();
     long waitedNanos = here.loop().behindNanos(beganNanos);
     Traffic traffic = Traffic.of(request);
     boolean begins = traffic == Traffic.BEGINNINGS;
@@ -308,7 +312,7 @@ final class Edge implements Reception {
 
               @Override
               public void answered(int status) {
-                long nanos = System.nanoTime() - beganNanos;
+                long nanos = Loop.nanos() - beganNanos;
                 meters.answered("forwarded", method(request), status, nanos);
                 begun = isWork(status);
                 turnedAway = status == UNAVAILABLE;
@@ -324,7 +328,7 @@ final class Edge implements Reception {
                 if (begins && measured != null) {
                   measured.leave(
                       beganNanos,
-                      System.nanoTime(),
+                      Loop.nanos(),
                       waitedNanos,
                       turnedAway ? Ended.TURNED_AWAY : begun ? Ended.ANSWERED : Ended.WITHOUT_WORK);
                 }
@@ -385,7 +389,7 @@ final class Edge implements Reception {
 
   /** Refuses what no data node has seen, and counts it as nodes do. */
   private void refuseHere(HttpServerRequest request, Problem problem, long beganNanos) {
-    meters.answered(NO_ROUTE, method(request), problem.status(), System.nanoTime() - beganNanos);
+    meters.answered(NO_ROUTE, method(request), problem.status(), Loop.nanos() - beganNanos);
     refuse(request, problem);
   }
 

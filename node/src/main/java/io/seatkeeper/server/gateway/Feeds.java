@@ -1,5 +1,6 @@
 package io.seatkeeper.server.gateway;
 
+import io.seatkeeper.replication.time.TimeSource;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpServerRequest;
@@ -9,10 +10,12 @@ import org.jspecify.annotations.Nullable;
 
 /** The live feeds of one event loop: each event's comes once, for all who watch it there. */
 final class Feeds {
+  private final TimeSource time;
   private final Vertx vertx;
   private final Map<String, SharedFeed> shared = new HashMap<>();
 
-  Feeds(Vertx vertx) {
+  Feeds(Vertx vertx, TimeSource time) {
+    this.time = time;
     this.vertx = vertx;
   }
 
@@ -35,7 +38,7 @@ final class Feeds {
 
   /** Has others join a feed that was one onlooker's own. */
   void share(String event, Source source, FeedReader reader, Onlooker first) {
-    SharedFeed feed = new SharedFeed(vertx, source, reader, () -> shared.remove(event));
+    SharedFeed feed = new SharedFeed(vertx, source, reader, () -> shared.remove(event), time);
     shared.put(event, feed);
     feed.start(first);
   }

@@ -3,6 +3,7 @@ package io.seatkeeper.server.gateway;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.server.exchange.EarlyEnd;
+import io.seatkeeper.server.exchange.Loop;
 import io.seatkeeper.server.exchange.Writer;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
@@ -45,7 +46,7 @@ final class Forwarding {
   private final @Nullable String changedEvent;
   private final @Nullable Buffer body;
   private final Ending ending;
-  private final long beganNanos = System.nanoTime();
+  private final long beganNanos = Loop.nanos();
   private final Set<DataNode> tried = new HashSet<>();
   private @Nullable DataNode node;
   private @Nullable HttpClientRequest current;
@@ -194,7 +195,7 @@ final class Forwarding {
   }
 
   private boolean isLate() {
-    return System.nanoTime() - beganNanos > TimeUnit.MILLISECONDS.toNanos(edge.answerMillis());
+    return Loop.nanos() - beganNanos > TimeUnit.MILLISECONDS.toNanos(edge.answerMillis());
   }
 
   private void send(DataNode to, HttpClientRequest asked) {

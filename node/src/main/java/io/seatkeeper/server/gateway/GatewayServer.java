@@ -1,5 +1,6 @@
 package io.seatkeeper.server.gateway;
 
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.replication.tls.PeerCertificates;
 import io.seatkeeper.replication.tls.TlsFileException;
 import io.seatkeeper.server.http.ConnectionRules;
@@ -15,6 +16,7 @@ import io.vertx.core.http.PoolOptions;
 import io.vertx.core.net.KeyCertOptions;
 import io.vertx.core.net.TrustOptions;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -46,7 +48,8 @@ public final class GatewayServer implements AutoCloseable {
   private final GatewayConfig config;
   private final @Nullable PeerCertificates certificates;
   private final @Nullable PeerCertificates shown;
-  private final Meters meters = new Meters();
+  private final TimeSource time = TimeSource.SYSTEM;
+  private final Meters meters = new Meters(time);
   private final Edge edge;
   private final Listeners listeners;
   private boolean closed;
@@ -67,8 +70,8 @@ public final class GatewayServer implements AutoCloseable {
     clients.put(Traffic.BEGINNINGS, client(vertx, MOST_CONNECTIONS, requestSeconds));
     clients.put(Traffic.JOINS, client(vertx, MOST_JOINING, requestSeconds));
     clients.put(Traffic.FEEDS, client(vertx, config.watchers(), SILENT_SECONDS));
-    DataNodes nodes = new DataNodes(config.nodes());
-    this.edge = new Edge(config, vertx, nodes, clients, meters);
+    DataNodes nodes = new DataNodes(config.nodes(), time);
+    this.edge = new Edge(config, vertx, nodes, clients, meters, time);
     nodes.watch(vertx, client(vertx, 2, SILENT_SECONDS), config.tls() != null);
     if (certificates != null) {
       meters.gauge(
@@ -168,7 +171,7 @@ public final class GatewayServer implements AutoCloseable {
     closed = true;
     edge.stop();
     try {
-      Thread.sleep(config.bounds().drainMillis());
+      time.sleep(Duration.ofMillis(config.bounds().drainMillis()));
     } catch (InterruptedException _) {
       // Whoever closes the gateway does not want to wait.
       Thread.currentThread().interrupt();

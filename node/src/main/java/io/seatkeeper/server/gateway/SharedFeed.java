@@ -1,5 +1,6 @@
 package io.seatkeeper.server.gateway;
 
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.live.LiveBounds;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -27,6 +28,7 @@ final class SharedFeed {
   /** So many are written to before the loop turns to others. */
   private static final int MOST_A_TURN = 256;
 
+  private final TimeSource time;
   private final Vertx vertx;
   private final Source source;
   private final FeedReader reader;
@@ -37,7 +39,7 @@ final class SharedFeed {
   private Buffer begun = Buffer.buffer();
   private boolean sending;
   private boolean lookingAgain;
-  private long sentNanos = System.nanoTime();
+  private long sentNanos;
   private boolean over;
 
   /**
@@ -45,7 +47,9 @@ final class SharedFeed {
    *
    * @param ended hears once that nobody can join any more
    */
-  SharedFeed(Vertx vertx, Source source, FeedReader reader, Runnable ended) {
+  SharedFeed(Vertx vertx, Source source, FeedReader reader, Runnable ended, TimeSource time) {
+    this.time = time;
+    this.sentNanos = time.nanos();
     this.vertx = vertx;
     this.source = source;
     this.reader = reader;
@@ -62,7 +66,7 @@ final class SharedFeed {
 
   /** Takes an onlooker in who knows the event up to a version; false when it is not known here. */
   boolean join(Onlooker onlooker, long version) {
-    long next = recent.after(version, System.nanoTime());
+    long next = recent.after(version, time.nanos());
     if (next < 0) {
       return false;
     }
@@ -114,8 +118,7 @@ final class SharedFeed {
     int start = 0;
     int end = reader.next(piece, 0);
     while (end >= 0) {
-      recent.add(
-          begun.appendBuffer(piece, start, end - start), reader.version(), System.nanoTime());
+      recent.add(begun.appendBuffer(piece, start, end - start), reader.version(), time.nanos());
       begun = Buffer.buffer();
       start = end;
       end = reader.next(piece, start);
@@ -134,7 +137,7 @@ final class SharedFeed {
     }
     sending = true;
     long dueNanos = sentNanos + onlookers.size() * PAUSE_NANOS_AN_ONLOOKER;
-    long millis = TimeUnit.NANOSECONDS.toMillis(dueNanos - System.nanoTime());
+    long millis = TimeUnit.NANOSECONDS.toMillis(dueNanos - time.nanos());
     vertx.setTimer(Math.max(1, millis), _ -> sendTo(onlookers.size(), recent.end()));
   }
 
@@ -151,7 +154,7 @@ final class SharedFeed {
       return;
     }
     sending = false;
-    sentNanos = System.nanoTime();
+    sentNanos = time.nanos();
     if (recent.end() > end) {
       sendSoon();
     }
@@ -173,7 +176,7 @@ final class SharedFeed {
   }
 
   private void lags(Onlooker onlooker) {
-    long nowNanos = System.nanoTime();
+    long nowNanos = time.nanos();
     if (onlooker.fullSinceNanos == 0) {
       onlooker.fullSinceNanos = nowNanos;
     } else if (nowNanos - onlooker.fullSinceNanos > LAG_NANOS) {

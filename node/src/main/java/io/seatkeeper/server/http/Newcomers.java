@@ -7,6 +7,7 @@ import io.netty.handler.codec.http.HttpRequest;
 import io.netty.util.ReferenceCountUtil;
 import io.seatkeeper.server.exchange.Doorway;
 import io.seatkeeper.server.exchange.Front;
+import io.seatkeeper.server.exchange.Loop;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.net.impl.ConnectionBase;
@@ -78,13 +79,13 @@ final class Newcomers {
   }
 
   private void next() {
-    turnedNanos = System.nanoTime();
+    turnedNanos = Loop.nanos();
     vertx.setTimer(TURN_MILLIS, _ -> turn());
   }
 
   /** Fewer at a time when the loop was held up since the last turn, else more. */
   private void turn() {
-    long lateNanos = System.nanoTime() - turnedNanos - TimeUnit.MILLISECONDS.toNanos(TURN_MILLIS);
+    long lateNanos = Loop.nanos() - turnedNanos - TimeUnit.MILLISECONDS.toNanos(TURN_MILLIS);
     if (lateNanos > LATE_NANOS) {
       aTurn = Math.max(FEWEST, aTurn / 2);
     } else {

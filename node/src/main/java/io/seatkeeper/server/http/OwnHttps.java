@@ -1,5 +1,8 @@
 package io.seatkeeper.server.http;
 
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.replication.tls.PeerCertificates;
 import io.seatkeeper.server.auth.PrivateFile;
 import io.seatkeeper.server.certificate.AcmeSettings;
@@ -37,7 +40,8 @@ final class OwnHttps implements AutoCloseable {
   private final Listeners listeners;
   private final Path folder;
   private final Meters meters;
-  private final Upkeep upkeep;
+  private final TimeSource time;
+  private final ScheduledTask upkeep;
   private volatile String name = "";
   private volatile @Nullable Proof proof;
   private volatile @Nullable Issued shown;
@@ -47,13 +51,19 @@ final class OwnHttps implements AutoCloseable {
   private String fault = "";
   private boolean metered;
 
-  OwnHttps(CertificateKeeper keeper, Listeners listeners, Path dataDirectory, Meters meters) {
+  OwnHttps(
+      CertificateKeeper keeper,
+      Listeners listeners,
+      Path dataDirectory,
+      Meters meters,
+      Scheduler scheduler) {
+    this.time = scheduler.time();
     this.keeper = keeper;
     this.settings = keeper.settings();
     this.listeners = listeners;
     this.folder = dataDirectory.resolve("https");
     this.meters = meters;
-    this.upkeep = Upkeep.every(EVERY_MILLIS, "own-https", this::follow);
+    this.upkeep = Upkeep.every(scheduler, EVERY_MILLIS, "own-https", this::follow);
   }
 
   private double expirySeconds() {
@@ -93,7 +103,7 @@ final class OwnHttps implements AutoCloseable {
 
   /** The port follows the files, as it does for an operator's own certificate. */
   private void show(@Nullable Issued issued) throws IOException {
-    if (issued == null || issued.untilMillis() < System.currentTimeMillis()) {
+    if (issued == null || issued.untilMillis() < time.millis()) {
       return;
     }
     HttpsSettings files =

@@ -7,6 +7,7 @@ import io.netty.handler.codec.http2.Http2ConnectionAdapter;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Stream;
+import io.seatkeeper.server.exchange.Loop;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -23,7 +24,7 @@ final class ResetLimit extends Http2ConnectionAdapter {
 
   private final Http2ConnectionHandler connection;
   private final ChannelHandlerContext here;
-  private long sinceNanos = System.nanoTime();
+  private long sinceNanos = Loop.nanos();
   private int unanswered;
 
   private ResetLimit(Http2ConnectionHandler connection, ChannelHandlerContext here) {
@@ -44,7 +45,7 @@ final class ResetLimit extends Http2ConnectionAdapter {
     if (stream.isHeadersSent()) {
       return;
     }
-    long nowNanos = System.nanoTime();
+    long nowNanos = Loop.nanos();
     if (nowNanos - sinceNanos > WINDOW_NANOS) {
       sinceNanos = nowNanos;
       unanswered = 0;

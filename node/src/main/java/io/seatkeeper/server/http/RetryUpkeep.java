@@ -9,6 +9,8 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardStanding;
 import io.seatkeeper.replication.node.Node;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.server.work.Upkeep;
 import java.util.HashMap;
 import java.util.Map;
@@ -28,7 +30,7 @@ final class RetryUpkeep implements AutoCloseable {
 
   private final Node node;
   private final RetryMemory retries;
-  private @Nullable Upkeep upkeep;
+  private @Nullable ScheduledTask upkeep;
 
   /** The leadership during which each shard was looked at last. */
   private final Map<String, Long> settled = new HashMap<>();
@@ -39,13 +41,13 @@ final class RetryUpkeep implements AutoCloseable {
   }
 
   /** Looks at what the node leads now, and goes on looking. */
-  void start() {
+  void start(Scheduler scheduler) {
     try {
       look();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    upkeep = Upkeep.every(EVERY_MILLIS, "retry-upkeep", this::look);
+    upkeep = Upkeep.every(scheduler, EVERY_MILLIS, "retry-upkeep", this::look);
   }
 
   private void look() throws InterruptedException {

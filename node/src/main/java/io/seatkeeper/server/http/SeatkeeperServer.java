@@ -9,6 +9,9 @@ import io.seatkeeper.replication.backup.FollowingBackup;
 import io.seatkeeper.replication.cluster.ClusterLink;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.storage.Stop;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.Api;
 import io.seatkeeper.server.api.Condition;
 import io.seatkeeper.server.api.SessionEndpoints;
@@ -74,6 +77,7 @@ public final class SeatkeeperServer implements AutoCloseable {
   private static final Duration MAIL_HANDOVER = Duration.ofSeconds(20);
 
   private final Node node;
+  private final TimeSource time;
   private final Tracing tracing;
   private final UntoldKeys untoldKeys;
   private final @Nullable WorkspaceKeys freshKeys;
@@ -87,8 +91,8 @@ public final class SeatkeeperServer implements AutoCloseable {
   private final TlsPorts ports;
   private final Listeners listeners;
   private final OwnHttps https;
-  private final Upkeep keyUpkeep;
-  private final Upkeep textUpkeep;
+  private final ScheduledTask keyUpkeep;
+  private final ScheduledTask textUpkeep;
   private final Path dataDirectory;
   private final GroupMover mover;
   private final ClusterEndpoints cluster;
@@ -108,14 +112,16 @@ public final class SeatkeeperServer implements AutoCloseable {
       PaymentSettings payments,
       OutsideSettings outside)
       throws IOException {
+    Scheduler scheduler = config.node().scheduler();
+    this.time = scheduler.time();
     this.node = node;
     this.tracing = tracing;
     this.drainMillis = config.bounds().drainMillis();
     this.untoldKeys = new UntoldKeys(config.node().dataDirectory());
     this.freshKeys = Founding.of(config, node, untoldKeys);
     this.retryUpkeep = new RetryUpkeep(node, config.retries());
-    retryUpkeep.start();
-    this.meters = new Meters(config.telemetry().metered());
+    retryUpkeep.start(scheduler);
+    this.meters = new Meters(config.telemetry().metered(), time);
     meters.watch(node, config.node().dataDirectory());
     StopMeters.watch(node, meters);
     meters.gauge(
@@ -136,44 +142,48 @@ public final class SeatkeeperServer implements AutoCloseable {
         new Api(
             Ground.over(
                 node.router(),
-                new PeopleBook(node.people()),
+                new PeopleBook(node.people(), time),
                 meters,
                 setups,
                 payments,
                 mail,
                 limits.proxies(),
-                config.limits().signedBuyers()),
+                config.limits().signedBuyers(),
+                scheduler),
             keys,
             condition(),
             outside,
             node.cluster().isPresent() ? MAIL_HANDOVER : Duration.ZERO);
     meters.findEvents(api.events()::numberOf);
-    EventMaps maps = new EventMaps(node.router(), liveThreads);
+    EventMaps maps = new EventMaps(node.router(), liveThreads, time);
     this.feed =
         new LiveFeed(
             node.router(),
             maps,
             liveThreads,
             LiveBounds.DEFAULT.withWatchers(config.bounds().watchers()),
-            api.announcements());
+            api.announcements(),
+            time);
     ServerMeters.watch(feed.counters(), meters);
-    this.mover = new GroupMover(node.router(), steps, movesEveryMillis);
+    this.mover = new GroupMover(node.router(), steps, movesEveryMillis, time);
     ServerMeters.watch(mover, meters);
     List<Route> routes = new ArrayList<>(api.routes());
-    routes.addAll(new LiveEndpoints(maps, feed, liveThreads).routes());
+    routes.addAll(new LiveEndpoints(maps, feed, liveThreads, time).routes());
     node.router().ofEvents().forEach(shard -> shard.subscribe(meters.rates()));
     node.router().ofEvents().forEach(shard -> shard.subscribe(meters.witness()));
-    routes.addAll(new FiguresEndpoint(api.events(), meters, feed::watchers).routes());
+    routes.addAll(new FiguresEndpoint(api.events(), meters, feed::watchers, time).routes());
     this.cluster =
         new ClusterEndpoints(
             new NodeReporter(
                 node,
                 config.node().dataDirectory(),
                 this::isDraining,
-                () -> feed.counters().watchers()),
+                () -> feed.counters().watchers(),
+                time),
             meters.commandRates(),
             config.telemetry().alertmanager(),
-            aloneDrains);
+            aloneDrains,
+            time);
     Stream.concat(
             cluster.routes().stream(), new BackupEndpoints(node, () -> backup).routes().stream())
         .forEach(route -> routes.add(route.forAllNodes(keys)));
@@ -182,7 +192,7 @@ public final class SeatkeeperServer implements AutoCloseable {
             config.origins(),
             api::pageKey,
             api.events()::hasRoom,
-            new ShopPasses(api.events(), keys),
+            new ShopPasses(api.events(), keys, time),
             api.shows(),
             api.texts().pages(),
             pageSale,
@@ -199,7 +209,8 @@ public final class SeatkeeperServer implements AutoCloseable {
             tracing,
             new TroubledRequests(config.telemetry().slowRequestMillis()),
             mail::pages,
-            pages(config, page));
+            pages(config, page),
+            time);
     this.ports = TlsPorts.open(config, meters);
     this.listeners =
         Listeners.open(
@@ -210,12 +221,12 @@ public final class SeatkeeperServer implements AutoCloseable {
             ports.ports(),
             new ConnectionRules(config.bounds(), limits.proxies()));
     this.dataDirectory = config.node().dataDirectory();
-    this.https = new OwnHttps(api.certificates(), listeners, dataDirectory, meters);
+    this.https = new OwnHttps(api.certificates(), listeners, dataDirectory, meters, scheduler);
     tellOperator(config.host(), operatorKey);
-    this.keyUpkeep = Upkeep.every(KEYS_MILLIS, "key-upkeep", keys::refresh);
-    this.textUpkeep = Upkeep.every(TEXTS_MILLIS, "text-upkeep", api.texts()::refresh);
+    this.keyUpkeep = Upkeep.every(scheduler, KEYS_MILLIS, "key-upkeep", keys::refresh);
+    this.textUpkeep = Upkeep.every(scheduler, TEXTS_MILLIS, "text-upkeep", api.texts()::refresh);
     if (node.router().ofEvents().size() > 1) {
-      mover.start();
+      mover.start(scheduler);
       node.cluster().ifPresent(cluster -> cluster.onMove(mover));
     }
   }
@@ -228,7 +239,7 @@ public final class SeatkeeperServer implements AutoCloseable {
    * @throws IOException when the port cannot be listened on
    */
   public static SeatkeeperServer start(ServerConfig config) throws IOException {
-    return start(config, PaymentSettings.builtIn());
+    return start(config, PaymentSettings.builtIn(config.node().time()));
   }
 
   /**
@@ -271,7 +282,7 @@ public final class SeatkeeperServer implements AutoCloseable {
         config.https() == null
             ? outside
             : new OutsideSettings(outside.stripeStandIn(), AcmeSettings.OFF, outside.webhooks());
-    Tracing tracing = Tracing.open(config.telemetry());
+    Tracing tracing = Tracing.open(config.telemetry(), config.node().time());
     Node node = null;
     try {
       node = Node.open(config.node(), config.fatal(), tracing);
@@ -430,7 +441,7 @@ public final class SeatkeeperServer implements AutoCloseable {
     }
     LOG.info("The node stops in {} ms; until then it serves, but is not ready", drainMillis);
     try {
-      Thread.sleep(drainMillis);
+      time.sleep(Duration.ofMillis(drainMillis));
     } catch (InterruptedException _) {
       // Whoever closes the node does not want to wait.
       Thread.currentThread().interrupt();

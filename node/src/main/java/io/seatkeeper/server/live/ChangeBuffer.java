@@ -1,6 +1,7 @@
 package io.seatkeeper.server.live;
 
 import io.seatkeeper.core.outcome.Change;
+import io.seatkeeper.replication.time.TimeSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -10,13 +11,15 @@ import java.util.concurrent.TimeUnit;
  * dropped and the taker is told. Never blocks who gives.
  */
 final class ChangeBuffer {
+  private final TimeSource time;
   private final int mostChanges;
   private List<Entry> waiting = new ArrayList<>();
   private int waitingChanges;
   private boolean lost;
   private boolean closed;
 
-  ChangeBuffer(int mostChanges) {
+  ChangeBuffer(int mostChanges, TimeSource time) {
+    this.time = time;
     this.mostChanges = mostChanges;
   }
 
@@ -50,11 +53,11 @@ final class ChangeBuffer {
 
   /** Takes all that waits; waits for something, but not longer than {@code mostNanos}. */
   synchronized Taken take(long mostNanos) throws InterruptedException {
-    long end = System.nanoTime() + mostNanos;
+    long end = time.nanos() + mostNanos;
     long left = mostNanos;
     while (waiting.isEmpty() && !lost && !closed && left > 0) {
       TimeUnit.NANOSECONDS.timedWait(this, left);
-      left = end - System.nanoTime();
+      left = end - time.nanos();
     }
     Taken taken = new Taken(waiting, lost);
     waiting = new ArrayList<>();

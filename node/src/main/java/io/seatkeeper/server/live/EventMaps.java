@@ -6,6 +6,7 @@ import io.seatkeeper.replication.CausalToken;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.ShardStatus;
+import io.seatkeeper.replication.time.TimeSource;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -42,8 +43,8 @@ public final class EventMaps {
    *
    * @param executor where maps are taken and encoded; its threads may wait
    */
-  public EventMaps(ShardRouter router, Executor executor) {
-    this(router, executor, System::nanoTime);
+  public EventMaps(ShardRouter router, Executor executor, TimeSource time) {
+    this(router, executor, time::nanos);
   }
 
   EventMaps(ShardRouter router, Executor executor, LongSupplier nanoTime) {

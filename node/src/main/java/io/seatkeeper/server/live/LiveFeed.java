@@ -3,6 +3,7 @@ package io.seatkeeper.server.live;
 import io.seatkeeper.core.outcome.Change.EventChanged;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.exchange.Caching;
 import io.seatkeeper.server.exchange.EarlyEnd;
 import io.vertx.core.Context;
@@ -40,6 +41,7 @@ public final class LiveFeed implements AutoCloseable {
   /** Who waits longer for a turn at the trails gets the map that all share. */
   private static final long LONGEST_TURN_MILLIS = 2_000;
 
+  private final TimeSource time;
   private final ShardRouter router;
   private final EventMaps maps;
   private final Executor executor;
@@ -62,7 +64,9 @@ public final class LiveFeed implements AutoCloseable {
       EventMaps maps,
       Executor executor,
       LiveBounds bounds,
-      List<Announcement> announcements) {
+      List<Announcement> announcements,
+      TimeSource time) {
+    this.time = time;
     this.router = router;
     this.maps = maps;
     this.executor = executor;
@@ -72,7 +76,12 @@ public final class LiveFeed implements AutoCloseable {
             .map(
                 shard ->
                     new ShardFeed(
-                        shard, bounds, counters, announcements, event -> arrived(shard, event)))
+                        shard,
+                        bounds,
+                        counters,
+                        announcements,
+                        event -> arrived(shard, event),
+                        time))
             .toList();
   }
 
@@ -183,7 +192,8 @@ public final class LiveFeed implements AutoCloseable {
             greeting(channel, request),
             () -> EarlyEnd.cutOff(request),
             bounds,
-            counters);
+            counters,
+            time);
     Channel.Group group = channel.join(opening.context(), watcher);
     Runnable leave =
         once(

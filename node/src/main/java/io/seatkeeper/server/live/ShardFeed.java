@@ -10,9 +10,11 @@ import io.seatkeeper.replication.CausalToken;
 import io.seatkeeper.replication.ChangeListener;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardStatus;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.live.ChangeBuffer.Entry;
 import io.seatkeeper.server.live.ChangeBuffer.Taken;
 import io.vertx.core.buffer.Buffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,6 +42,7 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
   /** When a heartbeat that could not be sent is tried again: maps age meanwhile. */
   private static final long LOOK_AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
+  private final TimeSource time;
   private final Shard shard;
   private final LiveBounds bounds;
   private final LiveCounters counters;
@@ -64,13 +67,15 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
       LiveBounds bounds,
       LiveCounters counters,
       List<Announcement> announcements,
-      Consumer<EventChanged> arrivals) {
+      Consumer<EventChanged> arrivals,
+      TimeSource time) {
+    this.time = time;
     this.announcements = announcements;
     this.arrivals = arrivals;
     this.shard = shard;
     this.bounds = bounds;
     this.counters = counters;
-    this.buffer = new ChangeBuffer(bounds.bufferedChanges());
+    this.buffer = new ChangeBuffer(bounds.bufferedChanges(), time);
     this.thread = Thread.ofVirtual().name("live-feed").unstarted(this::run);
     this.subscription = shard.subscribe(this);
     thread.start();
@@ -115,14 +120,14 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
    */
   long ageMillis() {
     ShardStatus status = shard.status();
-    long now = System.nanoTime();
+    long now = time.nanos();
     if (status.ready()) {
       currentNanos = now;
       return 0;
     }
     Long current = currentNanos;
     return current == null
-        ? Math.max(1, System.currentTimeMillis() - status.wallMillis())
+        ? Math.max(1, time.millis() - status.wallMillis())
         : Math.max(1, TimeUnit.NANOSECONDS.toMillis(now - current));
   }
 
@@ -203,12 +208,12 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
 
   private void run() {
     long heartbeatNanos = TimeUnit.MILLISECONDS.toNanos(bounds.heartbeatMillis());
-    long heartbeatAt = System.nanoTime() + heartbeatNanos;
+    long heartbeatAt = time.nanos() + heartbeatNanos;
     try {
       while (!buffer.isClosed()) {
-        Taken taken = buffer.take(heartbeatAt - System.nanoTime());
+        Taken taken = buffer.take(heartbeatAt - time.nanos());
         carry(taken);
-        long now = System.nanoTime();
+        long now = time.nanos();
         if (now - heartbeatAt >= 0) {
           boolean current = ageMillis() == 0;
           heartbeatAt =
@@ -216,7 +221,7 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
           post(watcher -> watcher.heartbeat(now, current));
         }
         if (!taken.entries().isEmpty()) {
-          TimeUnit.NANOSECONDS.sleep(pauseNanos());
+          time.sleep(Duration.ofNanos(pauseNanos()));
         }
       }
     } catch (InterruptedException e) {

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.live;
 
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.live.EventMaps.Reading;
 import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
@@ -26,6 +27,7 @@ final class Watcher {
 
   private static final int LEAST_QUEUE_BYTES = 64 * 1024;
 
+  private final TimeSource time;
   private final Context context;
   private final HttpServerResponse response;
   private final int event;
@@ -68,7 +70,9 @@ final class Watcher {
       LongFunction<List<Buffer>> greeting,
       Runnable cutOff,
       LiveBounds bounds,
-      LiveCounters counters) {
+      LiveCounters counters,
+      TimeSource time) {
+    this.time = time;
     this.context = context;
     this.response = response;
     this.event = event;
@@ -115,7 +119,7 @@ final class Watcher {
   void tell(List<Buffer> messages) {
     if (state == State.LIVE) {
       if (response.writeQueueFull()) {
-        lag(System.nanoTime());
+        lag(time.nanos());
       } else {
         messages.forEach(this::write);
       }
@@ -187,7 +191,7 @@ final class Watcher {
       return;
     }
     if (response.writeQueueFull()) {
-      lag(System.nanoTime());
+      lag(time.nanos());
       return;
     }
     write(batch.message());
@@ -251,7 +255,7 @@ final class Watcher {
     }
     response.write(Messages.snapshotHead(map));
     response.write(map.beginning());
-    long age = Math.max(reading.ageMillis(System.nanoTime()), ageMillis.getAsLong());
+    long age = Math.max(reading.ageMillis(time.nanos()), ageMillis.getAsLong());
     write(Messages.snapshotTail(age));
     goLive(map.version());
   }

@@ -59,11 +59,6 @@ public final class CommandRates {
       List<Integer> medianMicros,
       List<Integer> slowMicros) {}
 
-  /** Rates by this machine's monotonic clock. */
-  public CommandRates() {
-    this(System::nanoTime);
-  }
-
   CommandRates(LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
     this.originNanos = nanoTime.getAsLong();

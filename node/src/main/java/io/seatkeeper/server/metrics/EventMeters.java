@@ -59,11 +59,6 @@ final class EventMeters implements ChangeListener {
     private boolean shares;
   }
 
-  /** Nothing has happened yet. */
-  EventMeters() {
-    this(System::nanoTime);
-  }
-
   EventMeters(LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
     this.rankedNanos = nanoTime.getAsLong();

@@ -79,11 +79,6 @@ public final class EventRates implements ChangeListener {
     }
   }
 
-  /** Rates by this machine's monotonic clock. */
-  public EventRates() {
-    this(System::nanoTime);
-  }
-
   EventRates(LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
     this.originNanos = nanoTime.getAsLong();

@@ -19,6 +19,7 @@ import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardStatus;
 import io.seatkeeper.replication.node.Node;
+import io.seatkeeper.replication.time.TimeSource;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -35,22 +36,23 @@ import java.util.function.ToIntFunction;
 public final class Meters implements AutoCloseable {
   static final String PREFIX = "seatkeeper.";
 
+  private final TimeSource time;
   private final boolean enabled;
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final HttpMeters http = new HttpMeters(registry);
   private final Map<String, ShardMeters> shards = new ConcurrentHashMap<>();
   private final List<Supplier<Number>> counts = new CopyOnWriteArrayList<>();
-  private final EventMeters events = new EventMeters();
-  private final EventRates rates = new EventRates();
-  private final CommandRates commandRates = new CommandRates();
+  private final EventMeters events;
+  private final EventRates rates;
+  private final CommandRates commandRates;
   private final SaleWitness witness = new SaleWitness();
   private final JvmGcMetrics collections = new JvmGcMetrics();
   private volatile ToIntFunction<String> numbers = _ -> EventMeters.UNKNOWN;
 
   /** The meters of a node that does nothing yet, all on. */
-  public Meters() {
-    this(true);
+  public Meters(TimeSource time) {
+    this(true, time);
   }
 
   /**
@@ -58,7 +60,11 @@ public final class Meters implements AutoCloseable {
    *
    * @param enabled false leaves the JVM, the process and the build
    */
-  public Meters(boolean enabled) {
+  public Meters(boolean enabled, TimeSource time) {
+    this.time = time;
+    this.events = new EventMeters(time::nanos);
+    this.rates = new EventRates(time::nanos);
+    this.commandRates = new CommandRates(time::nanos);
     this.enabled = enabled;
     counter(
         "sold.twice",
@@ -91,7 +97,7 @@ public final class Meters implements AutoCloseable {
     }
     node.router().ofEvents().forEach(shard -> shard.subscribe(events));
     refusals("queue", () -> refusedByQueues(node));
-    registry.getPrometheusRegistry().register(new NodeMeters(node, data, events));
+    registry.getPrometheusRegistry().register(new NodeMeters(node, data, events, time));
   }
 
   private static long refusedByQueues(Node node) {

@@ -15,6 +15,7 @@ import io.seatkeeper.replication.ShardUnavailableException;
 import io.seatkeeper.replication.cluster.ClusterLink;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.raft.RaftMeter;
+import io.seatkeeper.replication.time.TimeSource;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -26,16 +27,19 @@ import org.jspecify.annotations.Nullable;
 final class NodeMeters implements MultiCollector {
   private static final String SHARD = "shard";
 
+  private final TimeSource time;
   private final Node node;
   private final Path data;
   private final EventMeters events;
-  private final RoomMeters rooms = new RoomMeters();
+  private final RoomMeters rooms;
 
   /**
    * @param data the data directory
    * @param events what is counted of events
    */
-  NodeMeters(Node node, Path data, EventMeters events) {
+  NodeMeters(Node node, Path data, EventMeters events, TimeSource time) {
+    this.time = time;
+    this.rooms = new RoomMeters(time::nanos);
     this.node = node;
     this.data = data;
     this.events = events;
@@ -178,7 +182,7 @@ final class NodeMeters implements MultiCollector {
     }
   }
 
-  private static void showStanding(ShardStanding standing, Families families) {
+  private void showStanding(ShardStanding standing, Families families) {
     String shard = standing.shard();
     families.gauge(
         "leader_known",
@@ -193,7 +197,7 @@ final class NodeMeters implements MultiCollector {
         SHARD,
         shard);
     if (standing.snapshotWallMillis().isPresent()) {
-      long millis = System.currentTimeMillis() - standing.snapshotWallMillis().getAsLong();
+      long millis = time.millis() - standing.snapshotWallMillis().getAsLong();
       families.gauge(
           "snapshot_age_seconds",
           "Age of the newest durable snapshot",

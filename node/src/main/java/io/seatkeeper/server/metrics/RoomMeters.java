@@ -23,10 +23,6 @@ final class RoomMeters {
 
   private final DoorWatch doors;
 
-  RoomMeters() {
-    this(System::nanoTime);
-  }
-
   RoomMeters(LongSupplier nanoTime) {
     this.doors = new DoorWatch(nanoTime);
   }

@@ -18,6 +18,7 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.WorkspaceView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardUnavailableException;
+import io.seatkeeper.replication.time.TimeSource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +44,8 @@ record GroupMove(
     long epoch,
     Asker asker,
     MoveStep.Listener steps,
-    LongConsumer frozenMillis) {
+    LongConsumer frozenMillis,
+    TimeSource time) {
   private static final Duration LATEST = Duration.ofSeconds(5);
 
   /**
@@ -82,7 +84,7 @@ record GroupMove(
     ShardCopies copies = new ShardCopies(asker);
     copyAhead(copies);
     asker.ask(from, new FreezeGroup(group, epoch, to.name()));
-    long frozenNanos = System.nanoTime();
+    long frozenNanos = time.nanos();
     steps.done(MoveStep.FROZEN);
     GroupExport export = from.export(group, epoch);
     if (export == null) {
@@ -101,7 +103,7 @@ record GroupMove(
           new ActivateGroupChunk(
               group, epoch, from.name(), upload, piece, pieces.size(), pieces.get(piece)));
     }
-    frozenMillis.accept((System.nanoTime() - frozenNanos) / 1_000_000);
+    frozenMillis.accept((time.nanos() - frozenNanos) / 1_000_000);
     steps.done(MoveStep.ACTIVATED);
   }
 

@@ -17,6 +17,9 @@ import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.ShardUnavailableException;
 import io.seatkeeper.replication.cluster.ClusterLink;
 import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.work.Upkeep;
 import java.time.Duration;
 import java.util.List;
@@ -43,6 +46,7 @@ public final class GroupMover implements ClusterLink.Mover, AutoCloseable {
   private static final long ORDER_NANOS = Duration.ofSeconds(60).toNanos();
   private static final long LOOK_MILLIS = 20;
 
+  private final TimeSource time;
   private final ShardRouter shards;
   private final MoveStep.Listener steps;
   private final long everyMillis;
@@ -51,7 +55,7 @@ public final class GroupMover implements ClusterLink.Mover, AutoCloseable {
   private final AtomicLong lastFrozenMillis = new AtomicLong();
   private final AtomicLong finished = new AtomicLong();
   private final AtomicLong givenUp = new AtomicLong();
-  private @Nullable Upkeep upkeep;
+  private @Nullable ScheduledTask upkeep;
   private volatile boolean closed;
 
   /**
@@ -59,14 +63,16 @@ public final class GroupMover implements ClusterLink.Mover, AutoCloseable {
    *
    * @param steps hears of every step
    */
-  public GroupMover(ShardRouter shards, MoveStep.Listener steps, long everyMillis) {
+  public GroupMover(
+      ShardRouter shards, MoveStep.Listener steps, long everyMillis, TimeSource time) {
+    this.time = time;
     this.shards = shards;
     this.steps = steps;
     this.everyMillis = everyMillis;
   }
 
-  public void start() {
-    upkeep = Upkeep.every(0, "group-mover", this::look);
+  public void start(Scheduler scheduler) {
+    upkeep = Upkeep.every(scheduler, 0, "group-mover", this::look);
   }
 
   /** How long the group that this node moved last could not be bought, milliseconds. */
@@ -88,8 +94,8 @@ public final class GroupMover implements ClusterLink.Mover, AutoCloseable {
   public void move(String group, String toShard) throws InterruptedException {
     long epoch = begin(group, toShard);
     wake.release();
-    long deadline = System.nanoTime() + ORDER_NANOS;
-    while (System.nanoTime() - deadline < 0 && !closed) {
+    long deadline = time.nanos() + ORDER_NANOS;
+    while (time.nanos() - deadline < 0 && !closed) {
       PlacementView placed = placement(group);
       if (placed != null && (placed.movingTo() == null || placed.movingEpoch() > epoch)) {
         if (placed.epoch() >= epoch) {
@@ -102,7 +108,7 @@ public final class GroupMover implements ClusterLink.Mover, AutoCloseable {
                 + " stays where it is: "
                 + (reason == null ? "the move was given up." : reason));
       }
-      TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
+      time.sleep(Duration.ofMillis(LOOK_MILLIS));
     }
     throw new PeerRefusedException(
         "The move of group " + group + " takes long; it goes on. See admin groups.");
@@ -178,7 +184,8 @@ public final class GroupMover implements ClusterLink.Mover, AutoCloseable {
               moving.movingEpoch(),
               this::ask,
               steps,
-              lastFrozenMillis::set)
+              lastFrozenMillis::set,
+              time)
           .drive();
       finished.incrementAndGet();
       LOG.info(

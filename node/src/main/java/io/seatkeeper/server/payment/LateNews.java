@@ -1,12 +1,11 @@
 package io.seatkeeper.server.payment;
 
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.payment.OrderSteps.Ordered;
 import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.work.Upkeep;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,10 +20,7 @@ public final class LateNews implements PaymentNews, AutoCloseable {
   /** So long a payment that goes well may be behind the provider's word. */
   private static final long PATIENCE_MILLIS = 2_000;
 
-  private static final Executor SOON =
-      CompletableFuture.delayedExecutor(
-          PATIENCE_MILLIS, TimeUnit.MILLISECONDS, Thread::startVirtualThread);
-
+  private final TimeSource time;
   private final OrderSteps orders;
   private final Consumer<OrderName> lookAfter;
   private final DisputeDesk disputes;
@@ -52,7 +48,9 @@ public final class LateNews implements PaymentNews, AutoCloseable {
       OrderSteps orders,
       PaymentSettings settings,
       Consumer<OrderName> lookAfter,
-      DisputeDesk disputes) {
+      DisputeDesk disputes,
+      TimeSource time) {
+    this.time = time;
     this.orders = orders;
     this.lookAfter = lookAfter;
     this.disputes = disputes;
@@ -63,7 +61,9 @@ public final class LateNews implements PaymentNews, AutoCloseable {
 
   @Override
   public void payment(OrderName order, Standing seen) {
-    SOON.execute(
+    Upkeep.after(
+        time,
+        PATIENCE_MILLIS,
         () -> {
           try {
             Ordered ordered = orders.find(order);

@@ -3,6 +3,7 @@ package io.seatkeeper.server.payment;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.Change.OrderChanged;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.time.TimeSource;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -25,8 +26,8 @@ public final class OrderLookout implements Lookout, AutoCloseable {
    *
    * @param shards those that keep events
    */
-  public OrderLookout(Shard catalogue, List<Shard> shards) {
-    this(catalogue, shards, System::nanoTime);
+  public OrderLookout(Shard catalogue, List<Shard> shards, TimeSource time) {
+    this(catalogue, shards, time::nanos);
   }
 
   /** The same by another clock. */

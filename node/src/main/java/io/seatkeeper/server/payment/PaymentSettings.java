@@ -1,5 +1,6 @@
 package io.seatkeeper.server.payment;
 
+import io.seatkeeper.replication.time.TimeSource;
 import java.time.Duration;
 
 /**
@@ -21,6 +22,11 @@ public record PaymentSettings(
   /** The built-in providers and the usual bounds. */
   public static PaymentSettings builtIn() {
     return with(Providers.builtIn());
+  }
+
+  /** The same, by a node's time source. */
+  public static PaymentSettings builtIn(TimeSource time) {
+    return with(Providers.builtIn(time));
   }
 
   /** Other providers and the usual bounds. */

@@ -8,6 +8,7 @@ import io.seatkeeper.core.command.OrderCommand.VoidOrder;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.payment.OrderSteps.Ordered;
 import io.seatkeeper.server.payment.Standing.Authorised;
 import io.seatkeeper.server.payment.Standing.Declined;
@@ -17,11 +18,11 @@ import io.seatkeeper.server.payment.Standing.Taken;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -46,6 +47,7 @@ public final class Payments implements AutoCloseable {
       Set.of(OrderState.CONFIRMED, OrderState.CANCELLED, OrderState.VOIDED);
 
   private final OrderSteps orders;
+  private final TimeSource time;
   private final Providers providers;
   private final ProviderCalls calls;
   private final DifferencePayments differences;
@@ -70,12 +72,13 @@ public final class Payments implements AutoCloseable {
   }
 
   /** The payments of a node's orders. */
-  public Payments(OrderSteps orders, PaymentSettings settings) {
-    this(orders, settings, PaymentClock.USUAL);
+  public Payments(OrderSteps orders, PaymentSettings settings, TimeSource time) {
+    this(orders, settings, time, new PaymentClock(time, 1));
   }
 
   /** The same by another clock. */
-  Payments(OrderSteps orders, PaymentSettings settings, PaymentClock clock) {
+  Payments(OrderSteps orders, PaymentSettings settings, TimeSource time, PaymentClock clock) {
+    this.time = time;
     this.orders = orders;
     this.providers = settings.providers();
     this.calls = new ProviderCalls(settings);
@@ -327,7 +330,7 @@ public final class Payments implements AutoCloseable {
         if (tried == TRIES || closed || e.problem().status() < 500) {
           throw e;
         }
-        TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS * tried);
+        time.sleep(Duration.ofMillis(PAUSE_MILLIS * tried));
       }
     }
   }

@@ -1,6 +1,7 @@
 package io.seatkeeper.server.payment;
 
 import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import java.time.Duration;
@@ -39,6 +40,11 @@ public final class Providers {
   /** The built-in test provider, and none for live workspaces. */
   public static Providers builtIn() {
     return new Providers(new TestProvider(), null);
+  }
+
+  /** The same, by a node's time source. */
+  public static Providers builtIn(TimeSource time) {
+    return new Providers(new TestProvider(time), null);
   }
 
   /** What a workspace is told that has no provider. */

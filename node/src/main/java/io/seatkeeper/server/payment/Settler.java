@@ -2,6 +2,9 @@ package io.seatkeeper.server.payment;
 
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardException;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.payment.Payments.Answer;
 import io.seatkeeper.server.payment.SettlerWatch.Urgency;
 import io.seatkeeper.server.problem.ProblemException;
@@ -33,12 +36,13 @@ public final class Settler implements AutoCloseable {
   private static final List<Urgency> URGENT_FIRST = List.of(Urgency.values());
   private static final List<Urgency> PATIENT_FIRST = URGENT_FIRST.reversed();
 
+  private final TimeSource time;
   private final Payments payments;
   private final List<SettlerWatch> watches;
   private final long everyMillis;
   private final AtomicLong asked = new AtomicLong();
   private final Semaphore slots = new Semaphore(MOST_AT_ONCE);
-  private @Nullable Upkeep upkeep;
+  private @Nullable ScheduledTask upkeep;
 
   /** Orders begun with; the settler's thread alone counts them. */
   private long begun;
@@ -48,14 +52,16 @@ public final class Settler implements AutoCloseable {
    *
    * @param settleAfter how long a payment may stand still before it is looked after
    */
-  public Settler(List<Shard> shards, Payments payments, Duration settleAfter) {
+  public Settler(List<Shard> shards, Payments payments, Duration settleAfter, TimeSource time) {
+    this.time = time;
     this.payments = payments;
-    this.watches = shards.stream().map(shard -> new SettlerWatch(shard, settleAfter)).toList();
+    this.watches =
+        shards.stream().map(shard -> new SettlerWatch(shard, settleAfter, time)).toList();
     this.everyMillis = Math.clamp(settleAfter.toMillis() / 2, 1, MOST_EVERY_MILLIS);
   }
 
-  public void start() {
-    upkeep = Upkeep.every(0, NAME, this::look);
+  public void start(Scheduler scheduler) {
+    upkeep = Upkeep.every(scheduler, 0, NAME, this::look);
   }
 
   /** Orders whose payment may still need somebody, as far as this node leads. */
@@ -72,18 +78,18 @@ public final class Settler implements AutoCloseable {
     for (SettlerWatch watch : watches) {
       Upkeep.attempt(NAME, watch::refresh);
     }
-    fillSlots(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(everyMillis));
+    fillSlots(time.nanos() + TimeUnit.MILLISECONDS.toNanos(everyMillis));
   }
 
   /** Begins with another order whenever there is a slot for it, until a moment has come. */
   private void fillSlots(long untilNanos) throws InterruptedException {
-    long leftNanos = untilNanos - System.nanoTime();
+    long leftNanos = untilNanos - time.nanos();
     while (leftNanos > 0) {
       if (slots.tryAcquire(leftNanos, TimeUnit.NANOSECONDS) && !beginNext()) {
         slots.release();
-        TimeUnit.NANOSECONDS.sleep(untilNanos - System.nanoTime());
+        time.sleepUntil(untilNanos);
       }
-      leftNanos = untilNanos - System.nanoTime();
+      leftNanos = untilNanos - time.nanos();
     }
   }
 

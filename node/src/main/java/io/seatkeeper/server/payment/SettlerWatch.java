@@ -7,6 +7,7 @@ import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.WorkspaceView;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.time.TimeSource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -37,11 +38,13 @@ final class SettlerWatch extends LedOrders {
 
   private static final long LOOKED_BACK_MILLIS = Duration.ofDays(1).toMillis();
 
+  private final TimeSource time;
   private final long waitNanos;
   private final Map<Ref, Due> current = new ConcurrentHashMap<>();
   private final Map<Urgency, PriorityBlockingQueue<Due>> queues = new EnumMap<>(Urgency.class);
 
-  SettlerWatch(Shard shard, Duration wait) {
+  SettlerWatch(Shard shard, Duration wait, TimeSource time) {
+    this.time = time;
     super(shard);
     this.waitNanos = wait.toNanos();
     for (Urgency urgency : Urgency.values()) {
@@ -106,7 +109,7 @@ final class SettlerWatch extends LedOrders {
   /** Takes out the order that has been due for longest; null when none is. */
   @Nullable Due next(Urgency urgency) {
     PriorityBlockingQueue<Due> queue = Objects.requireNonNull(queues.get(urgency));
-    long now = System.nanoTime();
+    long now = time.nanos();
     Due first = queue.poll();
     while (first != null && first.nanos - now <= 0) {
       if (first.equals(current.get(first.ref()))) {
@@ -150,7 +153,7 @@ final class SettlerWatch extends LedOrders {
       current.remove(ref);
       return;
     }
-    Due due = new Due(ref.event, ref.reference, state, asks, silences, System.nanoTime() + wait);
+    Due due = new Due(ref.event, ref.reference, state, asks, silences, time.nanos() + wait);
     current.put(ref, due);
     Objects.requireNonNull(queues.get(Urgency.of(state))).add(due);
   }

@@ -1,6 +1,7 @@
 package io.seatkeeper.server.payment;
 
 import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.payment.Standing.Authorised;
 import io.seatkeeper.server.payment.Standing.Declined;
 import io.seatkeeper.server.payment.Standing.GivenUp;
@@ -8,6 +9,7 @@ import io.seatkeeper.server.payment.Standing.Pending;
 import io.seatkeeper.server.payment.Standing.Returned;
 import io.seatkeeper.server.payment.Standing.Taken;
 import io.seatkeeper.server.payment.Standing.Unknown;
+import io.seatkeeper.server.work.Upkeep;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +17,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,7 @@ public final class TestProvider implements PaymentProvider {
   private static final Standing UNKNOWN = new Unknown();
 
   private final long slowMillis;
+  private final TimeSource time;
   private final Map<String, Account> accounts = new Accounts();
   private final List<Consumer<OrderName>> listeners = new CopyOnWriteArrayList<>();
 
@@ -75,11 +77,17 @@ public final class TestProvider implements PaymentProvider {
 
   /** A provider that has no payments yet. */
   public TestProvider() {
-    this(SLOW_MILLIS);
+    this(TimeSource.SYSTEM);
+  }
+
+  /** A provider whose slow cards follow a node's time source. */
+  public TestProvider(TimeSource time) {
+    this(SLOW_MILLIS, time);
   }
 
   /** The same with another notion of slow, for tests. */
-  public TestProvider(long slowMillis) {
+  public TestProvider(long slowMillis, TimeSource time) {
+    this.time = time;
     this.slowMillis = slowMillis;
   }
 
@@ -159,11 +167,13 @@ public final class TestProvider implements PaymentProvider {
     return switch (kind) {
       case SUCCEEDS, TWICE -> CompletableFuture.completedFuture(new Authorised(payment));
       case DECLINED -> CompletableFuture.completedFuture(new Declined());
-      case SLOW ->
-          decision.completeOnTimeout(new Authorised(payment), slowMillis, TimeUnit.MILLISECONDS);
+      case SLOW -> {
+        Upkeep.after(time, slowMillis, () -> decision.complete(new Authorised(payment)));
+        yield decision;
+      }
       case LATE -> {
         long millis = charge.remainingMillis() + LATE_MILLIS;
-        decision.completeOnTimeout(new Taken(payment), millis, TimeUnit.MILLISECONDS);
+        Upkeep.after(time, millis, () -> decision.complete(new Taken(payment)));
         var _ = decision.thenRunAsync(() -> tell(charge), Thread::startVirtualThread);
         yield decision;
       }

@@ -5,6 +5,9 @@ import io.seatkeeper.core.command.OrderCommand.VoidOrder;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.payment.UnpaidWatch.Unpaid;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.work.Upkeep;
@@ -29,30 +32,33 @@ public final class UnpaidEnder implements AutoCloseable {
   /** So often an idle log is asked for the time while somebody waits for money. */
   private static final long ASK_TIME_NANOS = Duration.ofMinutes(1).toNanos();
 
+  private final TimeSource time;
   private final List<UnpaidWatch> watches;
   private final OrderSteps orders;
   private final Duration every;
-  private long askedNanos = System.nanoTime();
-  private @Nullable Upkeep upkeep;
+  private long askedNanos;
+  private @Nullable ScheduledTask upkeep;
 
   /**
    * An ender over the shards that keep events.
    *
    * @param every how often it looks
    */
-  public UnpaidEnder(List<Shard> shards, OrderSteps orders, Duration every) {
+  public UnpaidEnder(List<Shard> shards, OrderSteps orders, Duration every, TimeSource time) {
+    this.time = time;
+    this.askedNanos = time.nanos();
     this.watches = shards.stream().map(UnpaidWatch::new).toList();
     this.orders = orders;
     this.every = every;
   }
 
-  public void start() {
-    upkeep = Upkeep.every(every.toMillis(), NAME, this::look);
+  public void start(Scheduler scheduler) {
+    upkeep = Upkeep.every(scheduler, every.toMillis(), NAME, this::look);
   }
 
   private void look() throws InterruptedException {
-    boolean asks = System.nanoTime() - askedNanos > ASK_TIME_NANOS;
-    askedNanos = asks ? System.nanoTime() : askedNanos;
+    boolean asks = time.nanos() - askedNanos > ASK_TIME_NANOS;
+    askedNanos = asks ? time.nanos() : askedNanos;
     for (UnpaidWatch watch : watches) {
       Upkeep.attempt(
           NAME,
@@ -72,7 +78,7 @@ public final class UnpaidEnder implements AutoCloseable {
       first = watch.first();
     }
     // The time of an idle log stands still.
-    if (first != null && (asks || first.untilMillis() <= System.currentTimeMillis())) {
+    if (first != null && (asks || first.untilMillis() <= time.millis())) {
       var _ = watch.shard.submit(Request.unkeyed(new Tick()));
     }
   }

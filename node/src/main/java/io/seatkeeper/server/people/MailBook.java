@@ -4,6 +4,7 @@ import io.avaje.jsonb.JsonType;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.replication.people.PeopleChange;
 import io.seatkeeper.replication.people.PeopleRecord;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.people.PeopleBook.Kept;
 import io.seatkeeper.server.problem.ProblemException;
@@ -23,9 +24,11 @@ public final class MailBook {
   private static final JsonType<UnsentMail> WRITTEN = Json.type(UnsentMail.class);
   private static final JsonType<UnsentMail> READ = Json.lenient(UnsentMail.class);
 
+  private final TimeSource time;
   private final PeopleBook people;
 
-  public MailBook(PeopleBook people) {
+  public MailBook(PeopleBook people, TimeSource time) {
+    this.time = time;
     this.people = people;
   }
 
@@ -63,7 +66,7 @@ public final class MailBook {
    */
   public boolean announce(String workspace, List<Kept> buyers, String kind, long number)
       throws InterruptedException {
-    Instant now = Instant.now();
+    Instant now = time.instant();
     BuyerMail mail = new BuyerMail(kind, number, BuyerMail.WAITING, now.toString(), "");
     List<PeopleChange> changes = new ArrayList<>();
     for (Kept kept : buyers) {
@@ -109,7 +112,7 @@ public final class MailBook {
       throws InterruptedException {
     UnsentMail mail = waiting.mail;
     BuyerMail became =
-        new BuyerMail(mail.kind(), mail.number(), state, Instant.now().toString(), reason);
+        new BuyerMail(mail.kind(), mail.number(), state, time.instant().toString(), reason);
     boolean done = false;
     while (!done && waits(waiting)) {
       Kept kept = people.buyer(waiting.workspace, waiting.group, mail.order());

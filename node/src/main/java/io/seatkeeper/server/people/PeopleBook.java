@@ -9,6 +9,7 @@ import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.replication.people.PeopleChange;
 import io.seatkeeper.replication.people.PeopleLog;
 import io.seatkeeper.replication.people.PeopleRecord;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.Problems;
@@ -43,9 +44,11 @@ public final class PeopleBook {
   private static final JsonType<Buyer> BUYER = Json.lenient(Buyer.class);
   private static final JsonType<Concerned> CONCERNED = Json.lenient(Concerned.class);
 
+  private final TimeSource time;
   private final PeopleLog log;
 
-  public PeopleBook(PeopleLog log) {
+  public PeopleBook(PeopleLog log, TimeSource time) {
+    this.time = time;
     this.log = log;
   }
 
@@ -287,9 +290,9 @@ public final class PeopleBook {
 
   /** A node that has just started answers in a moment. */
   private void awaitOpen() {
-    long beganNanos = System.nanoTime();
+    long beganNanos = time.nanos();
     while (!log.isOpen()
-        && System.nanoTime() - beganNanos < PATIENCE.toNanos()
+        && time.nanos() - beganNanos < PATIENCE.toNanos()
         && !Thread.currentThread().isInterrupted()) {
       LockSupport.parkNanos(PAUSE.toNanos());
     }

@@ -1,8 +1,10 @@
 package io.seatkeeper.server.room;
 
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.webhook.Courier;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -16,9 +18,11 @@ public final class BeaconReader {
   private static final long AGAIN_MILLIS = 1000;
   private static final int TRIES_A_WARNING = 10;
 
+  private final TimeSource time;
   private final Courier courier;
 
-  public BeaconReader(Courier courier) {
+  public BeaconReader(Courier courier, TimeSource time) {
+    this.time = time;
     this.courier = courier;
   }
 
@@ -27,7 +31,7 @@ public final class BeaconReader {
       throws InterruptedException {
     int tries = 0;
     while (wanted.getAsBoolean()) {
-      long earlyMillis = beacon.wallMillisOf(round) - System.currentTimeMillis();
+      long earlyMillis = beacon.wallMillisOf(round) - time.millis();
       if (earlyMillis <= 0) {
         byte[] value = signatureIn(courier.fetch(beacon.url() + "/public/" + round));
         if (beacon.hasSaid(round, value)) {
@@ -41,7 +45,8 @@ public final class BeaconReader {
               beacon.url());
         }
       }
-      Thread.sleep(earlyMillis > 0 ? Math.min(earlyMillis, AGAIN_MILLIS) : AGAIN_MILLIS);
+      time.sleep(
+          Duration.ofMillis(earlyMillis > 0 ? Math.min(earlyMillis, AGAIN_MILLIS) : AGAIN_MILLIS));
     }
     return null;
   }

@@ -1,6 +1,7 @@
 package io.seatkeeper.server.room;
 
 import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.replication.time.TimeSource;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
@@ -19,7 +20,12 @@ public final class RecentSlips {
   /** The latest ones, in about 60 MB. */
   private static final int MOST = 250_000;
 
+  private final TimeSource time;
   private final SequencedMap<Asked, Told> asked = new LinkedHashMap<>();
+
+  public RecentSlips(TimeSource time) {
+    this.time = time;
+  }
 
   private record Asked(int event, Bytes slip) {}
 
@@ -32,7 +38,7 @@ public final class RecentSlips {
 
   /** Remembers what a slip was told. */
   public synchronized void remember(int event, byte[] slip, @Nullable Supplier<PlaceInLine> place) {
-    asked.putLast(new Asked(event, Bytes.copyOf(slip)), new Told(place, System.nanoTime()));
+    asked.putLast(new Asked(event, Bytes.copyOf(slip)), new Told(place, time.nanos()));
     if (asked.size() > MOST) {
       asked.pollFirstEntry();
     }
@@ -45,7 +51,7 @@ public final class RecentSlips {
 
   /** Forgets those whose draw has closed. */
   public synchronized void tidy() {
-    long since = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(BEFORE_MILLIS);
+    long since = time.nanos() - TimeUnit.MILLISECONDS.toNanos(BEFORE_MILLIS);
     while (!asked.isEmpty() && asked.firstEntry().getValue().nanos() - since < 0) {
       asked.pollFirstEntry();
     }

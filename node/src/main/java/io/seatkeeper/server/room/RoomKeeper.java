@@ -11,6 +11,9 @@ import io.seatkeeper.core.state.RoomView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.work.Upkeep;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -38,12 +41,13 @@ public final class RoomKeeper implements AutoCloseable {
   private static final String NAME = "room-keeper";
   private static final long EVERY_MILLIS = 1000;
 
+  private final TimeSource time;
   private final List<Shard> shards;
   private final BooleanSupplier quick;
   private final SeedMaker seeds;
   private final Map<Shard, Led> led = new HashMap<>();
   private final Map<Shard, Set<Bytes>> undrawn = new HashMap<>();
-  private @Nullable Upkeep upkeep;
+  private @Nullable ScheduledTask upkeep;
 
   /** What only the leader of a shard does. */
   private record Led(Doors doors, InsideClocks clocks) {}
@@ -53,14 +57,16 @@ public final class RoomKeeper implements AutoCloseable {
    *
    * @param quick whether this node has answered holds in time lately
    */
-  public RoomKeeper(List<Shard> shards, BooleanSupplier quick, BeaconReader beacons) {
+  public RoomKeeper(
+      List<Shard> shards, BooleanSupplier quick, BeaconReader beacons, TimeSource time) {
+    this.time = time;
     this.shards = List.copyOf(shards);
     this.quick = quick;
     this.seeds = new SeedMaker(beacons);
   }
 
-  public void start() {
-    upkeep = Upkeep.every(EVERY_MILLIS, NAME, this::look);
+  public void start(Scheduler scheduler) {
+    upkeep = Upkeep.every(scheduler, EVERY_MILLIS, NAME, this::look);
   }
 
   private void look() throws InterruptedException {
@@ -83,8 +89,8 @@ public final class RoomKeeper implements AutoCloseable {
     long logMillis = shard.logMillis();
     for (RoomCommand command : shard.read(view -> commands(view, ours, isQuick, logMillis))) {
       CompletableFuture<Reply> reply = shard.submit(Request.unkeyed(command));
-      if (command instanceof AddTime time && isDone(reply)) {
-        ours.clocks().given(time);
+      if (command instanceof AddTime added && isDone(reply)) {
+        ours.clocks().given(added);
       }
     }
   }
@@ -115,10 +121,9 @@ public final class RoomKeeper implements AutoCloseable {
     return known;
   }
 
-  private static List<RoomCommand> commands(
-      ShardView view, Led ours, boolean isQuick, long logMillis) {
+  private List<RoomCommand> commands(ShardView view, Led ours, boolean isQuick, long logMillis) {
     List<RoomCommand> commands = new ArrayList<>();
-    long nowMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    long nowMillis = TimeUnit.NANOSECONDS.toMillis(time.nanos());
     for (EventView event : view.eventsWithRooms()) {
       Optional.ofNullable(ours.doors().move(view, event, nowMillis, isQuick))
           .ifPresent(commands::add);

@@ -3,6 +3,7 @@ package io.seatkeeper.server.room;
 import io.seatkeeper.core.engine.Limits;
 import io.seatkeeper.core.room.DrawHashes;
 import io.seatkeeper.core.room.SeedChain;
+import io.seatkeeper.replication.time.TimeSource;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.concurrent.CompletableFuture;
@@ -39,7 +40,7 @@ public final class SeedWork {
     LongSupplier nanos =
         threads.isCurrentThreadCpuTimeSupported()
             ? threads::getCurrentThreadCpuTime
-            : System::nanoTime;
+            : TimeSource.SYSTEM::nanos;
     long bestNanos = Long.MAX_VALUE;
     for (long spent = 0; spent < MEASURED_NANOS; ) {
       long began = nanos.getAsLong();

@@ -8,7 +8,9 @@ import io.seatkeeper.core.outcome.Outcome.SlipsLogged;
 import io.seatkeeper.core.room.DrawHashes;
 import io.seatkeeper.core.room.SlipTree;
 import io.seatkeeper.core.state.SlipBatch;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.json.ByteText;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
@@ -25,6 +27,7 @@ public final class SlipIntake implements AutoCloseable {
   /** How long slips are gathered. */
   static final long GATHER_MILLIS = 250;
 
+  private final TimeSource time;
   private final RoomLog log;
   private final Signer signer;
   private final ConcurrentHashMap<String, Gathering> gatherings = new ConcurrentHashMap<>();
@@ -50,7 +53,8 @@ public final class SlipIntake implements AutoCloseable {
   }
 
   /** An intake over the log of events. */
-  public SlipIntake(RoomLog log, Signer signer) {
+  public SlipIntake(RoomLog log, Signer signer, TimeSource time) {
+    this.time = time;
     this.log = log;
     this.signer = signer;
   }
@@ -104,7 +108,7 @@ public final class SlipIntake implements AutoCloseable {
 
     private void finish() {
       try {
-        Thread.sleep(GATHER_MILLIS);
+        time.sleep(Duration.ofMillis(GATHER_MILLIS));
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }

@@ -10,6 +10,7 @@ import io.opentelemetry.api.trace.Tracer;
 import io.opentelemetry.context.Context;
 import io.seatkeeper.replication.CommandTrace;
 import io.seatkeeper.replication.ShardException;
+import io.seatkeeper.replication.time.TimeSource;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -28,11 +29,14 @@ record CommandSpans(Tracer tracer, Context parent, Moment moment) implements Com
   private static final AttributeKey<String> ERROR = AttributeKey.stringKey("error.type");
 
   /** A moment on both clocks. */
-  record Moment(long nanos, long epochNanos) {
+  record Moment(TimeSource time, long nanos, long epochNanos) {
     /** This one. */
-    static Moment now() {
-      return new Moment(
-          System.nanoTime(), TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()));
+    static Moment now(TimeSource time) {
+      return new Moment(time, time.nanos(), TimeUnit.MILLISECONDS.toNanos(time.millis()));
+    }
+
+    long epochNanosNow() {
+      return epochNanosAt(time.nanos());
     }
 
     long epochNanosAt(long atNanos) {
@@ -74,7 +78,7 @@ record CommandSpans(Tracer tracer, Context parent, Moment moment) implements Com
   @Override
   public Hop forwarded(String shard) {
     return new ForwardSpan(
-        span("forward", shard, System.nanoTime()).setSpanKind(SpanKind.CLIENT).startSpan());
+        span("forward", shard, moment.time().nanos()).setSpanKind(SpanKind.CLIENT).startSpan());
   }
 
   private SpanBuilder span(String name, String shard, long fromNanos) {
@@ -118,7 +122,7 @@ record CommandSpans(Tracer tracer, Context parent, Moment moment) implements Com
       if (!replied) {
         span.setStatus(StatusCode.ERROR);
       }
-      span.end(moment.epochNanosAt(System.nanoTime()), TimeUnit.NANOSECONDS);
+      span.end(moment.epochNanosNow(), TimeUnit.NANOSECONDS);
     }
   }
 }

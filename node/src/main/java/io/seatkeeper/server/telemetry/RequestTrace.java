@@ -45,6 +45,6 @@ public final class RequestTrace {
       span.setStatus(StatusCode.ERROR);
       span.setAttribute(ERROR, Integer.toString(status));
     }
-    span.end(commands.moment().epochNanosAt(System.nanoTime()), TimeUnit.NANOSECONDS);
+    span.end(commands.moment().epochNanosNow(), TimeUnit.NANOSECONDS);
   }
 }

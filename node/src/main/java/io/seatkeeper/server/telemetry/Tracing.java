@@ -10,6 +10,7 @@ import io.opentelemetry.api.trace.propagation.W3CTraceContextPropagator;
 import io.opentelemetry.context.Context;
 import io.opentelemetry.context.propagation.TextMapGetter;
 import io.seatkeeper.replication.CommandTrace;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.telemetry.CommandSpans.Moment;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -34,7 +35,8 @@ public final class Tracing implements CommandTrace.Source, AutoCloseable {
   private final @Nullable TraceSettings settings;
   private final @Nullable TraceExport export;
   private final Tracer tracer;
-  private final AtomicLong pacedNanos = new AtomicLong(System.nanoTime());
+  private final TimeSource time;
+  private final AtomicLong pacedNanos;
 
   /** Reads a caller's headers. */
   private enum Headers implements TextMapGetter<UnaryOperator<@Nullable String>> {
@@ -46,20 +48,26 @@ public final class Tracing implements CommandTrace.Source, AutoCloseable {
     }
   }
 
-  private Tracing(@Nullable TraceSettings settings, @Nullable TraceExport export, Tracer tracer) {
+  private Tracing(
+      @Nullable TraceSettings settings,
+      @Nullable TraceExport export,
+      Tracer tracer,
+      TimeSource time) {
+    this.time = time;
+    this.pacedNanos = new AtomicLong(time.nanos());
     this.settings = settings;
     this.export = export;
     this.tracer = tracer;
   }
 
   /** Traces as a node is told to, or none. */
-  public static Tracing open(Telemetry telemetry) {
+  public static Tracing open(Telemetry telemetry, TimeSource time) {
     TraceSettings settings = telemetry.traces();
     if (settings == null) {
-      return new Tracing(null, null, TracerProvider.noop().get(""));
+      return new Tracing(null, null, TracerProvider.noop().get(""), time);
     }
     TraceExport export = TraceExport.open(telemetry.node(), settings);
-    return new Tracing(settings, export, export.tracer());
+    return new Tracing(settings, export, export.tracer(), time);
   }
 
   /**
@@ -94,13 +102,15 @@ public final class Tracing implements CommandTrace.Source, AutoCloseable {
 
   private RequestTrace begin(
       Context caller, String method, String route, String requestId, long beganNanos) {
-    Moment moment = Moment.now();
+    Moment moment = Moment.now(time);
+    // The event loop stamps a request in real time.
+    long elapsedNanos = TimeSource.SYSTEM.nanos() - beganNanos;
     Span span =
         tracer
             .spanBuilder(method + " " + route)
             .setParent(caller)
             .setSpanKind(SpanKind.SERVER)
-            .setStartTimestamp(moment.epochNanosAt(beganNanos), TimeUnit.NANOSECONDS)
+            .setStartTimestamp(moment.epochNanos() - elapsedNanos, TimeUnit.NANOSECONDS)
             .setAllAttributes(
                 Attributes.builder()
                     .put("http.request.method", method)
@@ -119,13 +129,13 @@ public final class Tracing implements CommandTrace.Source, AutoCloseable {
     UnaryOperator<@Nullable String> carried = name -> name.equals(TRACEPARENT) ? context : null;
     Context caller = W3C.extract(Context.root(), carried, Headers.INSTANCE);
     return Span.fromContext(caller).getSpanContext().isSampled()
-        ? new CommandSpans(tracer, caller, Moment.now())
+        ? new CommandSpans(tracer, caller, Moment.now(time))
         : CommandTrace.NONE;
   }
 
   /** Whether another one may be traced: so many a second, evenly, and a second's worth at once. */
   private boolean hasRoom(int perSecond) {
-    long now = System.nanoTime();
+    long now = time.nanos();
     while (true) {
       long paced = pacedNanos.get();
       long from = paced - now < 0 ? now : paced;

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.webhook;
 
+import io.seatkeeper.replication.time.TimeSource;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -30,11 +31,13 @@ public final class Courier implements AutoCloseable {
   private static final long ANSWER_SECONDS = 15;
   private static final int MOST_FETCHED = 16_384;
 
+  private final TimeSource time;
   private final Destinations destinations;
   private @Nullable Vertx vertx;
   private @Nullable HttpClient client;
 
-  public Courier(Destinations destinations) {
+  public Courier(Destinations destinations, TimeSource time) {
+    this.time = time;
     this.destinations = destinations;
   }
 
@@ -111,9 +114,9 @@ public final class Courier implements AutoCloseable {
     }
   }
 
-  private static RequestOptions options(
+  private RequestOptions options(
       URI uri, InetAddress address, WebhookSecret secret, String id, byte[] body) {
-    long seconds = System.currentTimeMillis() / 1000;
+    long seconds = time.millis() / 1000;
     return options(uri, address)
         .setMethod(HttpMethod.POST)
         .putHeader("content-type", "application/json")

@@ -1,48 +1,42 @@
 package io.seatkeeper.server.work;
 
 import io.seatkeeper.replication.ShardException;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.Scheduler.Work;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.problem.ProblemException;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Something that a node does again and again while it runs. */
-public final class Upkeep implements AutoCloseable {
+/** Starts periodic and delayed tasks. A shard without a leader is no reason for a warning. */
+public final class Upkeep {
   private static final Logger LOG = LoggerFactory.getLogger(Upkeep.class);
 
-  private static final Duration LAST_WORK = Duration.ofSeconds(5);
-
-  private final Thread thread;
-
-  /** A piece of work; what it throws is forgotten until the next time. */
-  @FunctionalInterface
-  public interface Work {
-    void run() throws InterruptedException;
-  }
-
-  private Upkeep(Thread thread) {
-    this.thread = thread;
-  }
+  private Upkeep() {}
 
   /**
-   * Begins after the first pause.
+   * Starts a periodic task, which first runs after one delay.
    *
-   * @param millis the pause; 0 for work that waits by itself
+   * @param millis the delay; 0 for work that blocks itself
    */
-  public static Upkeep every(long millis, String name, Work work) {
-    return new Upkeep(Thread.ofPlatform().name(name).daemon().start(() -> run(millis, name, work)));
+  public static ScheduledTask every(Scheduler scheduler, long millis, String name, Work work) {
+    return scheduler.every(Duration.ofMillis(millis), name, () -> attempt(name, work));
   }
 
-  private static void run(long millis, String name, Work work) {
-    try {
-      while (true) {
-        // Unlike a TimeUnit's, this sleep ends the work even when there is no pause.
-        Thread.sleep(Duration.ofMillis(millis));
-        attempt(name, work);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+  /** Runs a task once after a delay, on a virtual thread. */
+  public static void after(TimeSource time, long millis, Runnable task) {
+    long dueNanos = time.nanos() + Duration.ofMillis(millis).toNanos();
+    Thread.startVirtualThread(
+        () -> {
+          try {
+            time.sleepUntil(dueNanos);
+            task.run();
+          } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+          }
+        });
   }
 
   /** Does a part of the work: where it fails, the other parts are done all the same. */
@@ -61,16 +55,5 @@ public final class Upkeep implements AutoCloseable {
     Exception told = new Exception(failure.getClass().getName());
     told.setStackTrace(failure.getStackTrace());
     return told;
-  }
-
-  /** Ends the work, and waits a moment for what is under way. */
-  @Override
-  public void close() {
-    thread.interrupt();
-    try {
-      thread.join(LAST_WORK);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
   }
 }

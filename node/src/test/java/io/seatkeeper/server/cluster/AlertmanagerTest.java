@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.cluster.ClusterAnswers.Alert;
 import io.seatkeeper.server.cluster.ClusterAnswers.Alerts;
 import io.seatkeeper.testsupport.Until;
@@ -46,7 +47,7 @@ class AlertmanagerTest {
           }
         });
     server.start();
-    alertmanager = new Alertmanager(URI.create(address() + "/alerts/"));
+    alertmanager = new Alertmanager(URI.create(address() + "/alerts/"), TimeSource.SYSTEM);
   }
 
   @AfterEach
@@ -176,7 +177,7 @@ class AlertmanagerTest {
 
   @Test
   void shouldSayThatNoneIsConfigured() {
-    try (Alertmanager none = new Alertmanager(null)) {
+    try (Alertmanager none = new Alertmanager(null, TimeSource.SYSTEM)) {
       Alerts alerts = none.alerts();
 
       assertThat(alerts.source()).isNull();

@@ -2,6 +2,7 @@ package io.seatkeeper.server.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.exchange.AllowedOrigins;
 import io.seatkeeper.server.exchange.HttpBounds;
 import io.seatkeeper.server.exchange.Loop;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(180)
 class PlacesTest {
   private final Vertx vertx = Vertx.vertx();
-  private final Meters meters = new Meters();
+  private final Meters meters = new Meters(TimeSource.SYSTEM);
   private final Promise<Void> connected = Promise.promise();
   private volatile boolean left;
 
@@ -134,7 +135,7 @@ class PlacesTest {
             TrustedProxies.NONE,
             AllowedOrigins.ALL);
     HttpClient client = vertx.createHttpClient();
-    DataNodes nodes = new DataNodes(config.nodes());
+    DataNodes nodes = new DataNodes(config.nodes(), TimeSource.SYSTEM);
     Map<Traffic, HttpClient> clients =
         Map.of(
             Traffic.REQUESTS,
@@ -143,7 +144,7 @@ class PlacesTest {
             client,
             Traffic.FEEDS,
             feeds.apply(client));
-    Edge edge = new Edge(config, vertx, nodes, clients, meters);
+    Edge edge = new Edge(config, vertx, nodes, clients, meters, TimeSource.SYSTEM);
     nodes.watch(vertx, client, false);
     return vertx
         .createHttpServer()

@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.time.AdjustableTime;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.SetupListener;
 import io.seatkeeper.server.api.setup.OutsideSettings;
 import io.seatkeeper.server.auth.WorkspaceKeys;
@@ -33,6 +35,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** A real node on a free port, with a client that speaks to it over loopback. */
@@ -47,6 +50,7 @@ public final class TestServer implements AutoCloseable {
       new OutsideSettings(
           "http://127.0.0.1:9", AcmeSettings.OFF, Destinations.and(List.of("127.0.0.1")));
 
+  private final ServerConfig config;
   private final SeatkeeperServer server;
   private final WorkspaceKeys keys;
   private final HttpClient client =
@@ -54,7 +58,8 @@ public final class TestServer implements AutoCloseable {
 
   private volatile boolean patient = true;
 
-  private TestServer(SeatkeeperServer server, WorkspaceKeys keys) {
+  private TestServer(ServerConfig config, SeatkeeperServer server, WorkspaceKeys keys) {
+    this.config = config;
     this.server = server;
     this.keys = keys;
   }
@@ -72,7 +77,8 @@ public final class TestServer implements AutoCloseable {
   /** A fresh node of whose moves and creations a test hears. */
   static TestServer start(
       ServerConfig config, MoveStep.Listener steps, long movesEveryMillis, SetupListener setups) {
-    return start(config, steps, movesEveryMillis, setups, PaymentSettings.builtIn());
+    return start(
+        config, steps, movesEveryMillis, setups, PaymentSettings.builtIn(config.node().time()));
   }
 
   /** The same, and somebody else takes its buyers' money. */
@@ -86,7 +92,7 @@ public final class TestServer implements AutoCloseable {
       SeatkeeperServer server =
           SeatkeeperServer.start(
               config, steps, movesEveryMillis, setups, payments, NOTHING_OUTSIDE);
-      return new TestServer(server, Objects.requireNonNull(server.freshKeys()));
+      return new TestServer(config, server, Objects.requireNonNull(server.freshKeys()));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -100,13 +106,14 @@ public final class TestServer implements AutoCloseable {
 
   /** Another node of this one's cluster. */
   TestServer joinedBy(ServerConfig config) {
-    return joinedBy(config, PaymentSettings.builtIn());
+    return joinedBy(config, PaymentSettings.builtIn(config.node().time()));
   }
 
   /** Another node of this one's cluster, or one that goes on with what this one has left. */
   TestServer joinedBy(ServerConfig config, PaymentSettings payments) {
     try {
-      return new TestServer(SeatkeeperServer.start(config, payments, NOTHING_OUTSIDE), keys);
+      return new TestServer(
+          config, SeatkeeperServer.start(config, payments, NOTHING_OUTSIDE), keys);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -122,6 +129,44 @@ public final class TestServer implements AutoCloseable {
         .onPort(0)
         .withBounds(HttpBounds.DEFAULT)
         .withWorkspace("main", Mode.TEST);
+  }
+
+  /** The same with a time that {@link #advance} moves. A restart must use the same config. */
+  public static ServerConfig adjustableConfig(Path dataDirectory) {
+    ServerConfig config = config(dataDirectory);
+    return config.withNode(config.node().withTime(new AdjustableTime()));
+  }
+
+  /** The node's time source. */
+  public TimeSource time() {
+    return config.node().time();
+  }
+
+  /**
+   * Advances the node's time and waits until each periodic task that became due has run. What a
+   * task hands to another thread, such as a mail, may still be under way.
+   */
+  public void advance(Duration duration) {
+    if (!(time() instanceof AdjustableTime time)) {
+      throw new IllegalStateException("start the node with adjustableConfig");
+    }
+    time.advance(duration);
+    long nanos = time.nanos();
+    Until.holds(
+        "the periodic tasks have run", () -> config.node().scheduler().hasCaughtUpTo(nanos));
+  }
+
+  /** Advances in steps until a condition holds. */
+  public void advanceUntil(String what, Duration step, BooleanSupplier condition) {
+    Until.holds(
+        what,
+        () -> {
+          if (condition.getAsBoolean()) {
+            return true;
+          }
+          advance(step);
+          return false;
+        });
   }
 
   /** What came back. */

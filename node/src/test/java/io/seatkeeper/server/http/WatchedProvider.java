@@ -1,5 +1,6 @@
 package io.seatkeeper.server.http;
 
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.payment.Card;
 import io.seatkeeper.server.payment.Charge;
 import io.seatkeeper.server.payment.OrderName;
@@ -39,7 +40,7 @@ final class WatchedProvider implements PaymentProvider {
   }
 
   WatchedProvider(long slowMillis) {
-    this.provider = new TestProvider(slowMillis);
+    this.provider = new TestProvider(slowMillis, TimeSource.SYSTEM);
   }
 
   /** Answers nothing any more once it is asked this, without doing it. */

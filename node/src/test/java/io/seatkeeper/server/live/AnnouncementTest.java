@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.outcome.Change.EventFact;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.live.SseClient.Message;
 import io.vertx.core.Vertx;
 import java.util.List;
@@ -40,10 +41,11 @@ class AnnouncementTest {
   private final LiveFeed feed =
       new LiveFeed(
           shard.router(),
-          new EventMaps(shard.router(), executor),
+          new EventMaps(shard.router(), executor, TimeSource.SYSTEM),
           executor,
           LiveBounds.DEFAULT,
-          List.of(FENCE, UNASKED));
+          List.of(FENCE, UNASKED),
+          TimeSource.SYSTEM);
   private int port;
 
   @BeforeEach

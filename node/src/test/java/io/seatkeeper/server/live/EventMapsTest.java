@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.replication.CausalToken;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.live.EventMaps.Reading;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayInputStream;
@@ -128,7 +129,7 @@ class EventMapsTest {
 
   @Test
   void shouldShowWhatACallerHasSeen() throws Exception {
-    EventMaps timed = new EventMaps(shard.router(), executor);
+    EventMaps timed = new EventMaps(shard.router(), executor, TimeSource.SYSTEM);
     long before = timed.read("gala", null).get(60, SECONDS).map().version();
     shard.apply(() -> List.of(gala.move(1, "held")));
 
@@ -140,7 +141,7 @@ class EventMapsTest {
 
   @Test
   void shouldTakeTheMapOnceForManyWhoAsk() throws Exception {
-    EventMaps timed = new EventMaps(shard.router(), executor);
+    EventMaps timed = new EventMaps(shard.router(), executor, TimeSource.SYSTEM);
     int reads = shard.reads();
     List<CompletableFuture<Reading>> asked = new ArrayList<>();
     long began = System.nanoTime();

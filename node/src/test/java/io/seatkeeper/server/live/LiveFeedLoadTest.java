@@ -3,6 +3,7 @@ package io.seatkeeper.server.live;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.outcome.Change;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.http.SharedConnection;
 import io.seatkeeper.server.live.SseClient.Message;
 import io.seatkeeper.testsupport.Until;
@@ -218,7 +219,12 @@ class LiveFeedLoadTest {
   private LiveFeed serve(LiveBounds bounds) throws Exception {
     LiveFeed feed =
         new LiveFeed(
-            shard.router(), new EventMaps(shard.router(), executor), executor, bounds, List.of());
+            shard.router(),
+            new EventMaps(shard.router(), executor, TimeSource.SYSTEM),
+            executor,
+            bounds,
+            List.of(),
+            TimeSource.SYSTEM);
     opened = feed;
     port = LiveServer.start(vertx, feed);
     return feed;

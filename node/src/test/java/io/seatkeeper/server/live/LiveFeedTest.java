@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.replication.CausalToken;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.live.SseClient.Message;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.Vertx;
@@ -427,7 +428,12 @@ class LiveFeedTest {
   private LiveFeed serve(LiveBounds bounds) throws Exception {
     LiveFeed feed =
         new LiveFeed(
-            shard.router(), new EventMaps(shard.router(), executor), executor, bounds, List.of());
+            shard.router(),
+            new EventMaps(shard.router(), executor, TimeSource.SYSTEM),
+            executor,
+            bounds,
+            List.of(),
+            TimeSource.SYSTEM);
     opened = feed;
     port = LiveServer.start(vertx, feed);
     return feed;

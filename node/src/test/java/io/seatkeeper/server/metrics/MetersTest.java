@@ -2,6 +2,7 @@ package io.seatkeeper.server.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.replication.time.TimeSource;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -10,7 +11,7 @@ class MetersTest {
 
   @Test
   void shouldRememberNothingOfKeysThatNoEventHas() {
-    try (Meters meters = new Meters()) {
+    try (Meters meters = new Meters(TimeSource.SYSTEM)) {
       meters.findEvents(key -> key.equals("show") ? SHOW : EventMeters.UNKNOWN);
 
       for (String key : List.of("show", "", "nowhere")) {

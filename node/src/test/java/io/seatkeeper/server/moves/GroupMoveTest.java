@@ -21,6 +21,7 @@ import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardUnavailableException;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.node.Node;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.testsupport.UnusedPort;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -99,7 +100,8 @@ final class GroupMoveTest {
         2,
         GroupMoveTest::ask,
         steps,
-        _ -> {});
+        _ -> {},
+        TimeSource.SYSTEM);
   }
 
   /** The catalogue agrees: it is not what is looked at here. */

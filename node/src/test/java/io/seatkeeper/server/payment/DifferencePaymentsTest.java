@@ -9,6 +9,7 @@ import io.seatkeeper.core.command.OrderCommand.RecordPayment;
 import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.payment.Standing.Authorised;
 import io.seatkeeper.server.payment.Standing.Declined;
 import io.seatkeeper.server.payment.Standing.GivenUp;
@@ -26,7 +27,7 @@ class DifferencePaymentsTest {
   private final OrderHouse house = new OrderHouse();
   private final TestProvider provider = new TestProvider();
   private final Payments payments =
-      new Payments(house, PaymentSettings.with(new Providers(provider, null)));
+      new Payments(house, PaymentSettings.with(new Providers(provider, null)), TimeSource.SYSTEM);
 
   @AfterEach
   void close() {

@@ -10,6 +10,8 @@ import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.PaymentRecorded;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.payment.HousePayment.Way;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.testsupport.Until;
@@ -42,7 +44,8 @@ class HouseMoneyWalkTest {
       new Payments(
           house,
           new PaymentSettings(
-              new Providers(provider, null), 1, Duration.ofSeconds(10), Duration.ofSeconds(1)));
+              new Providers(provider, null), 1, Duration.ofSeconds(10), Duration.ofSeconds(1)),
+          TimeSource.SYSTEM);
   private SplittableRandom random = new SplittableRandom(SEED);
 
   /** Payments whose money somebody has in hand, by the references that the log was told. */
@@ -52,7 +55,7 @@ class HouseMoneyWalkTest {
   void shouldEndAllMoneyInSeatsOrHaveItDue() throws InterruptedException {
     Map<OrderState, Integer> ends = new EnumMap<>(OrderState.class);
     try (UnpaidEnder ender = ender()) {
-      ender.start();
+      ender.start(new Scheduler(TimeSource.SYSTEM));
       for (int walk = 1; walk <= WALKS; walk++) {
         random = new SplittableRandom(SEED * 1_000_003 + walk);
         provider.begin(random.split());
@@ -81,7 +84,7 @@ class HouseMoneyWalkTest {
   }
 
   private UnpaidEnder ender() {
-    return new UnpaidEnder(List.of(house.shard()), house, Duration.ofMillis(1));
+    return new UnpaidEnder(List.of(house.shard()), house, Duration.ofMillis(1), TimeSource.SYSTEM);
   }
 
   private void walk(OrderName order) throws InterruptedException {

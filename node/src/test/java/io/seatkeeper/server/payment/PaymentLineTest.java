@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
 import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.payment.Standing.Authorised;
 import io.seatkeeper.server.payment.Standing.Taken;
 import io.seatkeeper.testsupport.Until;
@@ -32,7 +33,11 @@ class PaymentLineTest {
 
   private Payments paying(Duration pace) {
     Providers providers = new Providers(new SlowProvider(pace), null);
-    return new Payments(house, PaymentSettings.with(providers), new PaymentClock(100));
+    return new Payments(
+        house,
+        PaymentSettings.with(providers),
+        TimeSource.SYSTEM,
+        new PaymentClock(TimeSource.SYSTEM, 100));
   }
 
   /** Takes everybody's money, one payment after another. */

@@ -10,6 +10,7 @@ import io.seatkeeper.core.command.OrderCommand.RecordPayment;
 import io.seatkeeper.core.command.OrderCommand.VoidOrder;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.payment.Standing.Authorised;
 import io.seatkeeper.server.payment.Standing.AwaitsBuyer;
 import io.seatkeeper.server.payment.Standing.Pending;
@@ -69,7 +70,8 @@ class PaymentWalkTest {
       new Payments(
           steps,
           new PaymentSettings(
-              new Providers(provider, null), 1, Duration.ofSeconds(10), Duration.ofSeconds(1)));
+              new Providers(provider, null), 1, Duration.ofSeconds(10), Duration.ofSeconds(1)),
+          TimeSource.SYSTEM);
 
   @Test
   void shouldEndEveryPaymentInSeatsOrInMoneyThatIsToBeReturned() throws InterruptedException {

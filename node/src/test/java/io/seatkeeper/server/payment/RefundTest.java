@@ -11,6 +11,7 @@ import io.seatkeeper.core.command.OrderCommand.RecordRefund;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.payment.Standing.Pending;
 import io.seatkeeper.server.payment.Standing.Returned;
 import io.seatkeeper.server.payment.Standing.Taken;
@@ -35,7 +36,7 @@ class RefundTest {
   @Test
   void shouldNotSendTheShopElsewhereWhileTheProviderReturnsTheMoney() throws InterruptedException {
     OrderName order = refundDue();
-    try (Payments payments = new Payments(house, settings)) {
+    try (Payments payments = new Payments(house, settings, TimeSource.SYSTEM)) {
       assertUnderWay(payments, order);
       provider.answer(_ -> new Pending());
       assertUnderWay(payments, order);
@@ -51,7 +52,7 @@ class RefundTest {
   void shouldFindARefundWhoseAnswerWasLost() throws InterruptedException {
     OrderName order = refundDue();
     provider.hasMade(new MadeRefund("back", 5000, MadeRefund.State.RETURNED));
-    try (Payments payments = new Payments(house, settings)) {
+    try (Payments payments = new Payments(house, settings, TimeSource.SYSTEM)) {
       payments.settle(order);
     }
 
@@ -69,7 +70,8 @@ class RefundTest {
   void shouldReturnTheDifferenceOfAChangedOrder() throws InterruptedException {
     TestProvider test = new TestProvider();
     OrderName order = house.open(1);
-    try (Payments payments = new Payments(house, PaymentSettings.with(new Providers(test, null)))) {
+    try (Payments payments =
+        new Payments(house, PaymentSettings.with(new Providers(test, null)), TimeSource.SYSTEM)) {
       payments.pay(order, new Card(TestProvider.TestCard.SUCCEEDS.number())).join();
       for (int corrections = 0; corrections < 2; corrections++) {
         int before = corrections;
@@ -109,7 +111,7 @@ class RefundTest {
         };
     house.take(order, (event, name) -> new RecordRefund(event, name, "own-back"));
 
-    try (Payments payments = new Payments(lagging, settings)) {
+    try (Payments payments = new Payments(lagging, settings, TimeSource.SYSTEM)) {
       payments.refund(order);
     }
 

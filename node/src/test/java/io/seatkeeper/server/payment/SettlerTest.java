@@ -4,6 +4,8 @@ import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
 import io.seatkeeper.core.outcome.Change.EventChanged;
 import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.payment.SettlerWatch.Urgency;
 import io.seatkeeper.server.payment.Standing.Pending;
 import io.seatkeeper.server.payment.Standing.Taken;
@@ -26,7 +28,8 @@ class SettlerTest {
       new Payments(
           house,
           new PaymentSettings(
-              new Providers(provider, null), 1, Duration.ofMinutes(1), Duration.ofSeconds(1)));
+              new Providers(provider, null), 1, Duration.ofMinutes(1), Duration.ofSeconds(1)),
+          TimeSource.SYSTEM);
 
   @AfterEach
   void close() {
@@ -34,8 +37,8 @@ class SettlerTest {
   }
 
   private Settler settler(Duration settleAfter) {
-    Settler settler = new Settler(List.of(house.shard()), payments, settleAfter);
-    settler.start();
+    Settler settler = new Settler(List.of(house.shard()), payments, settleAfter, TimeSource.SYSTEM);
+    settler.start(new Scheduler(TimeSource.SYSTEM));
     return settler;
   }
 
@@ -91,7 +94,7 @@ class SettlerTest {
   @Test
   void shouldNotPutAPaymentOffWhenGroupsMoveIn() {
     confirmed(1);
-    SettlerWatch watch = new SettlerWatch(house.shard(), Duration.ofMillis(300));
+    SettlerWatch watch = new SettlerWatch(house.shard(), Duration.ofMillis(300), TimeSource.SYSTEM);
     EventChanged moved = new EventChanged(house.firstEvent(), 1, EventFact.MOVED_HERE, "show");
 
     Until.holds(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.payment.Standing.Authorised;
 import io.seatkeeper.server.payment.Standing.Declined;
 import io.seatkeeper.server.payment.Standing.GivenUp;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class TestProviderTest {
   private static final OrderName NAME = new OrderName("show", "K7Q2-9XFD");
 
-  private final TestProvider provider = new TestProvider(50);
+  private final TestProvider provider = new TestProvider(50, TimeSource.SYSTEM);
 
   private static Charge charge(String id, String payment, long remainingMillis) {
     return new Charge(NAME, Mode.TEST, id, "EUR", 5000, payment, remainingMillis);

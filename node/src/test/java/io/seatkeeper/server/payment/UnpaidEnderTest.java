@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
 import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.payment.HousePayment.Way;
 import io.seatkeeper.testsupport.Until;
 import java.time.Duration;
@@ -20,7 +22,7 @@ class UnpaidEnderTest {
 
   @AutoClose
   private final UnpaidEnder ender =
-      new UnpaidEnder(List.of(house.shard()), house, Duration.ofMillis(1));
+      new UnpaidEnder(List.of(house.shard()), house, Duration.ofMillis(1), TimeSource.SYSTEM);
 
   private OrderName awaited(long number, long millis) {
     OrderName order = house.open(number);
@@ -37,7 +39,7 @@ class UnpaidEnderTest {
   @Test
   void shouldFreeThePlacesWhenTheTimeToPayIsOver() {
     OrderName before = awaited(1, HOUR);
-    ender.start();
+    ender.start(new Scheduler(TimeSource.SYSTEM));
     OrderName after = awaited(2, 2 * HOUR);
 
     house.pass(HOUR);
@@ -55,7 +57,7 @@ class UnpaidEnderTest {
     OrderName unpaid = awaited(2, HOUR);
     String payment = house.order(paid).payment();
     house.take(paid, (event, name) -> new RecordPayment(event, name, payment));
-    ender.start();
+    ender.start(new Scheduler(TimeSource.SYSTEM));
 
     house.pass(HOUR);
     Until.holds("the other has ended", () -> state(unpaid) == OrderState.VOIDED);
@@ -67,7 +69,7 @@ class UnpaidEnderTest {
   @Test
   void shouldNotBelieveItsOwnClock() {
     OrderName order = awaited(1, HOUR);
-    ender.start();
+    ender.start(new Scheduler(TimeSource.SYSTEM));
 
     Until.holds("the log is asked for the time", () -> house.ticks() > 3);
 
@@ -80,7 +82,7 @@ class UnpaidEnderTest {
     OrderName own = house.open(1);
     house.take(own, (event, name) -> new ConfirmOrder(event, name, "transfer/1700000000/other"));
     OrderName order = awaited(2, HOUR);
-    ender.start();
+    ender.start(new Scheduler(TimeSource.SYSTEM));
 
     house.pass(HOUR);
     Until.holds("the time is over", () -> state(order) == OrderState.VOIDED);

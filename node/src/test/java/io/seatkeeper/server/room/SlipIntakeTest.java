@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.core.command.RoomCommand.LogSlips;
 import io.seatkeeper.core.outcome.Outcome.SlipsLogged;
 import io.seatkeeper.core.room.DrawHashes;
+import io.seatkeeper.replication.time.TimeSource;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.List;
@@ -52,7 +53,8 @@ class SlipIntakeTest {
   private SlipIntake intake() {
     return new SlipIntake(
         (_, command) -> log((LogSlips) command.apply(1)),
-        (_, _, batch) -> new PlaceInLine.Receipt("", batch.people(), 0, ""));
+        (_, _, batch) -> new PlaceInLine.Receipt("", batch.people(), 0, ""),
+        TimeSource.SYSTEM);
   }
 
   private synchronized SlipsLogged log(LogSlips batch) {

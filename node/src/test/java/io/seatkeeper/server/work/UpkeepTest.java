@@ -2,6 +2,9 @@ package io.seatkeeper.server.work;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
@@ -11,7 +14,8 @@ final class UpkeepTest {
   @Test
   void shouldEndWorkThatHasNoPause() throws Exception {
     CountDownLatch begun = new CountDownLatch(1);
-    Upkeep upkeep = Upkeep.every(0, NAME, begun::countDown);
+    ScheduledTask upkeep =
+        Upkeep.every(new Scheduler(TimeSource.SYSTEM), 0, NAME, begun::countDown);
     begun.await();
 
     upkeep.close();

@@ -1,11 +1,13 @@
 package io.seatkeeper.server.api.ask;
 
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.live.Announcement;
-import io.seatkeeper.server.work.Upkeep;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * What one package of endpoints adds to a node. It wires itself when it is made; what parts above
@@ -15,7 +17,7 @@ public abstract class ApiPart implements AutoCloseable {
   private final List<Route> routes = new ArrayList<>();
   private final List<EventPapers> papers = new ArrayList<>();
   private final List<Announcement> announcements = new ArrayList<>();
-  private final List<Runnable> starts = new ArrayList<>();
+  private final List<Consumer<Scheduler>> starts = new ArrayList<>();
   private final List<Runnable> ends = new ArrayList<>();
 
   protected final void answers(Route route) {
@@ -37,11 +39,11 @@ public abstract class ApiPart implements AutoCloseable {
   }
 
   /** Does something again and again, from when all parts are there. */
-  protected final void repeats(Supplier<Upkeep> work) {
-    starts.add(() -> ends(work.get()::close));
+  protected final void repeats(Function<Scheduler, ScheduledTask> work) {
+    starts.add(scheduler -> ends(work.apply(scheduler)::close));
   }
 
-  protected final void starts(Runnable start) {
+  protected final void starts(Consumer<Scheduler> start) {
     starts.add(start);
   }
 
@@ -63,8 +65,8 @@ public abstract class ApiPart implements AutoCloseable {
   }
 
   /** Begins what it does again and again. */
-  public final void start() {
-    starts.forEach(Runnable::run);
+  public final void start(Scheduler scheduler) {
+    starts.forEach(start -> start.accept(scheduler));
   }
 
   @Override

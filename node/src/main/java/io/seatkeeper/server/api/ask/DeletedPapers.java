@@ -11,6 +11,8 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.WorkspaceView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.work.Upkeep;
 import java.time.Duration;
@@ -46,8 +48,8 @@ public final class DeletedPapers {
     this.papers = List.copyOf(papers);
   }
 
-  public Upkeep start() {
-    return Upkeep.every(EVERY_MILLIS, "deleted-papers", this::tidyUp);
+  public ScheduledTask start(Scheduler scheduler) {
+    return Upkeep.every(scheduler, EVERY_MILLIS, "deleted-papers", this::tidyUp);
   }
 
   /**

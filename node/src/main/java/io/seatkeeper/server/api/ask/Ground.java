@@ -2,6 +2,8 @@ package io.seatkeeper.server.api.ask;
 
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.exchange.TrustedProxies;
 import io.seatkeeper.server.mail.MailChoice;
 import io.seatkeeper.server.metrics.Meters;
@@ -33,7 +35,8 @@ public record Ground(
     Sender sender,
     Leases leases,
     TrustedProxies proxies,
-    boolean signedBuyers) {
+    boolean signedBuyers,
+    Scheduler scheduler) {
 
   /** The ground over a node's shards. */
   public static Ground over(
@@ -44,7 +47,8 @@ public record Ground(
       PaymentSettings money,
       MailChoice mail,
       TrustedProxies proxies,
-      boolean signedBuyers) {
+      boolean signedBuyers,
+      Scheduler scheduler) {
     PageSale pageSale = new PageSale(money.providers(), signedBuyers);
     EventDirectory events = new EventDirectory(shards, pageSale);
     return new Ground(
@@ -58,10 +62,16 @@ public record Ground(
         events,
         new PastEvents(shards, events),
         new Trail(shards.ofEvents()),
-        new Sender(events, meters),
+        new Sender(events, meters, scheduler.time()),
         new Leases(shards),
         proxies,
-        signedBuyers);
+        signedBuyers,
+        scheduler);
+  }
+
+  /** The node's time source. */
+  public TimeSource time() {
+    return scheduler.time();
   }
 
   public Shard catalogue() {

@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.ask;
 
 import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.PaperFolder.Kept;
 import io.seatkeeper.server.exchange.Access;
 import io.seatkeeper.server.exchange.Answer;
@@ -16,6 +17,7 @@ import java.util.List;
  * record has the bounds of its values.
  */
 public final class PaperEndpoint<T extends Record> {
+  private final TimeSource time;
   private final EventDirectory events;
   private final PaperFolder<T> folder;
   private final JsonBody<T> body;
@@ -40,7 +42,13 @@ public final class PaperEndpoint<T extends Record> {
   }
 
   public PaperEndpoint(
-      EventDirectory events, PaperFolder<T> folder, Class<T> type, Check<T> check, View<T> view) {
+      EventDirectory events,
+      PaperFolder<T> folder,
+      Class<T> type,
+      Check<T> check,
+      View<T> view,
+      TimeSource time) {
+    this.time = time;
     this.events = events;
     this.folder = folder;
     this.body = JsonBody.of(type);
@@ -71,7 +79,7 @@ public final class PaperEndpoint<T extends Record> {
     event.permit(exchange.credential());
     T record = check.checked(event, typed);
     Reply reply = folder.store(event.workspace(), event.key(), PaperCommand.ANY_REVISION, record);
-    Kept<T> kept = Kept.of(event, PaperFolder.revisionOf(reply), record);
+    Kept<T> kept = Kept.of(event, PaperFolder.revisionOf(reply), time.millis(), record);
     return Sender.stamped(view.shown(exchange, event, kept), reply);
   }
 }

@@ -67,8 +67,7 @@ public final class PaperFolder<T extends Record> implements EventPapers {
   public record Kept<T>(
       String workspace, String name, long revision, long storedWallMillis, T record) {
     /** What was just stored about an event. */
-    static <T> Kept<T> of(KnownEvent event, long revision, T record) {
-      long nowMillis = System.currentTimeMillis();
+    static <T> Kept<T> of(KnownEvent event, long revision, long nowMillis, T record) {
       return new Kept<>(event.workspace(), event.key(), revision, nowMillis, record);
     }
   }

@@ -15,6 +15,7 @@ import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.replication.Wanted;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.auth.ActingKey;
 import io.seatkeeper.server.exchange.Answer;
 import io.seatkeeper.server.exchange.Exchange;
@@ -24,12 +25,10 @@ import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.telemetry.CurrentTrace;
+import io.seatkeeper.server.work.Upkeep;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -45,15 +44,14 @@ public final class Sender {
   private static final long PATIENCE_NANOS = Duration.ofSeconds(3).toNanos();
 
   private static final long PAUSE_MILLIS = 20;
-  private static final Executor LATER =
-      CompletableFuture.delayedExecutor(
-          PAUSE_MILLIS, TimeUnit.MILLISECONDS, Thread::startVirtualThread);
 
+  private final TimeSource time;
   private final EventDirectory events;
   private final Meters meters;
   private final Behaviours behaviours = new Behaviours();
 
-  public Sender(EventDirectory events, Meters meters) {
+  public Sender(EventDirectory events, Meters meters, TimeSource time) {
+    this.time = time;
     this.events = events;
     this.meters = meters;
   }
@@ -70,7 +68,7 @@ public final class Sender {
       List<KnownEvent> about,
       Function<Shard, Request> asking,
       Function<Reply, Answer> then) {
-    submit(new Ask(exchange, about, asking, then, System.nanoTime()));
+    submit(new Ask(exchange, about, asking, then, time.nanos()));
   }
 
   /** A command that may have to be asked again somewhere else. */
@@ -84,8 +82,8 @@ public final class Sender {
       return new Ask(exchange, relocated, asking, then, sentNanos);
     }
 
-    boolean mayWait() {
-      return System.nanoTime() - sentNanos < PATIENCE_NANOS;
+    boolean mayWait(long nowNanos) {
+      return nowNanos - sentNanos < PATIENCE_NANOS;
     }
   }
 
@@ -94,7 +92,7 @@ public final class Sender {
     String key = ActingKey.nameOf(ask.exchange().credentialOrNull());
     Request request = behaviours.fitting(shard, ask.asking().apply(shard).by(key));
     ask.exchange().sentTo(shard.name(), shard.isLedHere());
-    long sentNanos = System.nanoTime();
+    long sentNanos = time.nanos();
     var _ =
         shard
             .submit(
@@ -104,8 +102,8 @@ public final class Sender {
                 ask.exchange().loop())
             .whenComplete(
                 (reply, failure) -> {
-                  if (reply != null && isMoving(reply) && ask.mayWait()) {
-                    LATER.execute(() -> submitWhereItIs(ask));
+                  if (reply != null && isMoving(reply) && ask.mayWait(time.nanos())) {
+                    Upkeep.after(time, PAUSE_MILLIS, () -> submitWhereItIs(ask));
                     return;
                   }
                   count(shard, request, reply, failure, sentNanos);
@@ -149,8 +147,8 @@ public final class Sender {
   private void submitWhereItIs(Ask ask) {
     try {
       List<KnownEvent> about = ask.about().stream().map(events::findAgain).toList();
-      if (EventDirectory.isFrozen(about.getFirst()) && ask.mayWait()) {
-        LATER.execute(() -> submitWhereItIs(ask));
+      if (EventDirectory.isFrozen(about.getFirst()) && ask.mayWait(time.nanos())) {
+        Upkeep.after(time, PAUSE_MILLIS, () -> submitWhereItIs(ask));
       } else {
         submit(ask.at(about));
       }
@@ -181,16 +179,15 @@ public final class Sender {
    * @throws io.seatkeeper.server.problem.ProblemException when it is refused
    */
   public <T> T whileMoving(Attempt<T> attempt) throws InterruptedException {
-    long beganNanos = System.nanoTime();
+    long beganNanos = time.nanos();
     while (true) {
       try {
         return attempt.make();
       } catch (ProblemException refused) {
-        if (!isMoving(refused.problem().number())
-            || System.nanoTime() - beganNanos > PATIENCE_NANOS) {
+        if (!isMoving(refused.problem().number()) || time.nanos() - beganNanos > PATIENCE_NANOS) {
           throw refused;
         }
-        TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+        time.sleep(Duration.ofMillis(PAUSE_MILLIS));
       }
     }
   }
@@ -223,7 +220,7 @@ public final class Sender {
   /** The same about an event that is looked up each time. */
   public Reply ask(Supplier<KnownEvent> event, Function<KnownEvent, Request> asking)
       throws InterruptedException {
-    long beganNanos = System.nanoTime();
+    long beganNanos = time.nanos();
     while (true) {
       KnownEvent about = event.get();
       Reply reply = replyOf(about.shard(), asking.apply(about));
@@ -232,16 +229,16 @@ public final class Sender {
         return reply;
       }
       events.forget(about);
-      if (System.nanoTime() - beganNanos > PATIENCE_NANOS) {
+      if (time.nanos() - beganNanos > PATIENCE_NANOS) {
         return reply;
       }
-      TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+      time.sleep(Duration.ofMillis(PAUSE_MILLIS));
     }
   }
 
   private Reply replyOf(Shard shard, Request wanted) throws InterruptedException {
     Request request = behaviours.fitting(shard, wanted.by(ActingKey.name()));
-    long sentNanos = System.nanoTime();
+    long sentNanos = time.nanos();
     try {
       Reply reply = shard.submit(request, CurrentTrace.get()).get();
       count(shard, request, reply, null, sentNanos);
@@ -334,7 +331,7 @@ public final class Sender {
           request.command(),
           reply.outcome(),
           reply.repeated(),
-          System.nanoTime() - sentNanos);
+          time.nanos() - sentNanos);
     } else if (failure != null) {
       Throwable cause = failure.getCause() == null ? failure : failure.getCause();
       meters.unanswered(shard.name(), request.command(), cause.getClass().getSimpleName());

@@ -3,6 +3,9 @@ package io.seatkeeper.server.api.buyers;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.WorkspaceView;
 import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.orders.BuyerTimes;
 import io.seatkeeper.server.api.orders.OrderBook;
 import io.seatkeeper.server.people.Buyer;
@@ -27,13 +30,16 @@ public final class BuyerUpkeep {
   private static final long EVERY_MILLIS = 60_000;
   private static final long SAME_MILLIS = Duration.ofMinutes(1).toMillis();
 
+  private final TimeSource time;
   private final ShardRouter shards;
   private final OrderBook orders;
   private final PeopleBook people;
   private final RecipientBook recipients;
   private final BuyerTimes times;
 
-  public BuyerUpkeep(ShardRouter shards, OrderBook orders, PeopleBook people, BuyerTimes times) {
+  public BuyerUpkeep(
+      ShardRouter shards, OrderBook orders, PeopleBook people, BuyerTimes times, TimeSource time) {
+    this.time = time;
     this.shards = shards;
     this.orders = orders;
     this.people = people;
@@ -41,8 +47,8 @@ public final class BuyerUpkeep {
     this.times = times;
   }
 
-  public Upkeep start() {
-    return Upkeep.every(EVERY_MILLIS, "buyer-upkeep", this::look);
+  public ScheduledTask start(Scheduler scheduler) {
+    return Upkeep.every(scheduler, EVERY_MILLIS, "buyer-upkeep", this::look);
   }
 
   /** Looks at every buyer once. */
@@ -87,8 +93,8 @@ public final class BuyerUpkeep {
   }
 
   /** Whether something is to be kept until another time than it is. */
-  private static boolean isOther(Instant end, long endsWallMillis) {
-    return end.isAfter(Instant.now())
+  private boolean isOther(Instant end, long endsWallMillis) {
+    return end.isAfter(time.instant())
         && Math.abs(end.toEpochMilli() - endsWallMillis) > SAME_MILLIS;
   }
 

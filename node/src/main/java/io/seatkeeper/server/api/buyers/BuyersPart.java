@@ -17,9 +17,9 @@ public final class BuyersPart extends ApiPart {
     PeopleBook people = ground.people();
     answers(new BuyerEndpoints(orders, people, part.times, mails.desk).routes());
     answers(new ConfirmationEndpoint(orders, people, mails.desk).route());
-    answers(new LostOrderEndpoint(mails.lost, mails.desk, ground.proxies()).route());
+    answers(new LostOrderEndpoint(mails.lost, mails.desk, ground.proxies(), ground.time()).route());
     DoorNotes notes = new DoorNotes(ground.past(), tickets.scans);
     answers(new PersonEndpoint(people, orders, receipts.receipts, notes).route());
-    repeats(new BuyerUpkeep(ground.shards(), orders, people, part.times)::start);
+    repeats(new BuyerUpkeep(ground.shards(), orders, people, part.times, ground.time())::start);
   }
 }

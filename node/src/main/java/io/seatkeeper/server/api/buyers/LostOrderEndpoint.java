@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.buyers;
 
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.mails.LostOrders;
 import io.seatkeeper.server.api.mails.MailDesk;
 import io.seatkeeper.server.auth.LoginTries;
@@ -24,12 +25,15 @@ public final class LostOrderEndpoint {
 
   private static final JsonBody<Person> PERSON = JsonBody.of(Person.class);
 
+  private final TimeSource time;
   private final LostOrders lost;
   private final MailDesk desk;
   private final TrustedProxies proxies;
   private final LoginTries tries = new LoginTries(MOST_ASKED);
 
-  public LostOrderEndpoint(LostOrders lost, MailDesk desk, TrustedProxies proxies) {
+  public LostOrderEndpoint(
+      LostOrders lost, MailDesk desk, TrustedProxies proxies, TimeSource time) {
+    this.time = time;
     this.lost = lost;
     this.desk = desk;
     this.proxies = proxies;
@@ -44,7 +48,7 @@ public final class LostOrderEndpoint {
     desk.requireServer();
     ClientConnection connection = proxies.connection(exchange.request());
     String caller = connection == null ? "nobody" : Long.toHexString(connection.network());
-    int waitSeconds = tries.waitSeconds(caller, System.nanoTime());
+    int waitSeconds = tries.waitSeconds(caller, time.nanos());
     if (waitSeconds > 0) {
       throw Problem.of(
               ProblemCode.TOO_MANY_REQUESTS,
@@ -54,7 +58,7 @@ public final class LostOrderEndpoint {
           .retryAfter(waitSeconds)
           .thrown();
     }
-    tries.wrong(caller, System.nanoTime());
+    tries.wrong(caller, time.nanos());
     if (!lost.ask(address)) {
       throw Problems.overloaded(1).thrown();
     }

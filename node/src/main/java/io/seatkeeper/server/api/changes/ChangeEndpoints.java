@@ -3,6 +3,7 @@ package io.seatkeeper.server.api.changes;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardException;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.changes.ChangeDocuments.ChangePage;
 import io.seatkeeper.server.api.changes.ChangeDocuments.WorkspaceChange;
@@ -48,13 +49,15 @@ final class ChangeEndpoints implements AutoCloseable {
   private static final Duration SIGN_OF_LIFE = Duration.ofSeconds(10);
   private static final long SLOWEST_READER_SECONDS = 30;
 
+  private final TimeSource time;
   private final ChangeFeed feed;
   private final EventDirectory events;
   private final Shard catalogue;
   private final Semaphore waiting = new Semaphore(MOST_WAITING);
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
-  ChangeEndpoints(ChangeFeed feed, EventDirectory events, Shard catalogue) {
+  ChangeEndpoints(ChangeFeed feed, EventDirectory events, Shard catalogue, TimeSource time) {
+    this.time = time;
     this.feed = feed;
     this.events = events;
     this.catalogue = catalogue;
@@ -137,11 +140,11 @@ final class ChangeEndpoints implements AutoCloseable {
    */
   private ChangePage await(Asked asked, ChangePage last, Duration wait, HttpServerResponse response)
       throws InterruptedException {
-    long endNanos = System.nanoTime() + wait.toNanos();
+    long endNanos = time.nanos() + wait.toNanos();
     ChangePage page = new ChangePage(List.of(), last.cursor(), false);
     boolean atOnce = last.more();
-    while (!isNews(page) && System.nanoTime() - endNanos < 0 && !response.closed()) {
-      Thread.sleep(atOnce ? Duration.ZERO : LOOK_EVERY);
+    while (!isNews(page) && time.nanos() - endNanos < 0 && !response.closed()) {
+      time.sleep(atOnce ? Duration.ZERO : LOOK_EVERY);
       atOnce = false;
       try {
         page = feed.read(asked.interest, Cursor.of(page.cursor()), asked.limit);

@@ -17,14 +17,16 @@ public final class ChangesPart extends ApiPart {
             new PaperStrand.Books(
                 ground.catalogue(), ground.events(), shows.book, shows.calledOff, tickets.scans),
             new TrailWords(ground.past(), ground.trail()));
-    ChangeEndpoints changes = new ChangeEndpoints(feed, ground.events(), ground.catalogue());
+    ChangeEndpoints changes =
+        new ChangeEndpoints(feed, ground.events(), ground.catalogue(), ground.time());
     ends(changes::close);
     answers(changes.routes());
-    Courier courier = new Courier(destinations);
+    Courier courier = new Courier(destinations, ground.time());
     ends(courier::close);
     WebhookBook book = new WebhookBook(ground, courier);
-    answers(new WebhookEndpoints(book, feed, destinations).routes());
-    WebhookSender sender = new WebhookSender(book, feed, ground.catalogue(), ground.meters());
+    answers(new WebhookEndpoints(book, feed, destinations, ground.time()).routes());
+    WebhookSender sender =
+        new WebhookSender(book, feed, ground.catalogue(), ground.meters(), ground.time());
     ends(sender::close);
     repeats(sender::start);
   }

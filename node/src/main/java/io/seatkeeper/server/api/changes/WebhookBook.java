@@ -4,6 +4,7 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.WorkspaceView;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.Ground;
 import io.seatkeeper.server.api.ask.PaperFolder;
 import io.seatkeeper.server.api.ask.PaperFolder.Kept;
@@ -19,6 +20,7 @@ import java.util.function.UnaryOperator;
 
 /** The webhooks of all workspaces, and how far each has come: two papers under its name. */
 final class WebhookBook {
+  private final TimeSource time;
   private final Shard catalogue;
   private final Courier courier;
   final PaperFolder<Hook> hooks;
@@ -35,6 +37,7 @@ final class WebhookBook {
   }
 
   WebhookBook(Ground ground, Courier courier) {
+    this.time = ground.time();
     this.catalogue = ground.catalogue();
     this.courier = courier;
     this.hooks = ground.papers("webhook/", Hook.class, Hook.NONE);
@@ -56,7 +59,7 @@ final class WebhookBook {
   Parcel send(Hook hook, WebhookSecret secret, Parcel parcel) throws InterruptedException {
     byte[] body = Json.type(WorkspaceChange.class).toJsonBytes(parcel.change());
     return parcel.tried(
-        courier.send(hook.url(), secret, parcel.change().id(), body), System.currentTimeMillis());
+        courier.send(hook.url(), secret, parcel.change().id(), body), time.millis());
   }
 
   /**

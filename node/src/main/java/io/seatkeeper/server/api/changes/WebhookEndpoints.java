@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.changes;
 
 import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.PaperFolder.Kept;
 import io.seatkeeper.server.api.ask.Sender;
 import io.seatkeeper.server.api.changes.ChangeDocuments.ChangeData;
@@ -44,11 +45,13 @@ final class WebhookEndpoints {
   /** Clocks of nodes may differ by that much. */
   private static final long EARLIER_MILLIS = Duration.ofHours(1).toMillis();
 
+  private final TimeSource time;
   private final WebhookBook book;
   private final ChangeFeed feed;
   private final Destinations destinations;
 
-  WebhookEndpoints(WebhookBook book, ChangeFeed feed, Destinations destinations) {
+  WebhookEndpoints(WebhookBook book, ChangeFeed feed, Destinations destinations, TimeSource time) {
+    this.time = time;
     this.book = book;
     this.feed = feed;
     this.destinations = destinations;
@@ -86,7 +89,7 @@ final class WebhookEndpoints {
                 "A workspace has " + MOST + " webhooks at most. Remove one.")
             .thrown();
       }
-      Progress fresh = Progress.from(feed.now(), System.currentTimeMillis() - EARLIER_MILLIS);
+      Progress fresh = Progress.from(feed.now(), time.millis() - EARLIER_MILLIS);
       book.progress.store(workspace, name, PaperCommand.ANY_REVISION, fresh);
     }
     Hook hook =
@@ -153,11 +156,11 @@ final class WebhookEndpoints {
     return Answer.json(200, Json.type(Delivery.class), shown(tried, id != null && tried.waits()));
   }
 
-  private static WorkspaceChange test() {
+  private WorkspaceChange test() {
     return new WorkspaceChange(
         "chg_t" + UUID.randomUUID(),
         "test",
-        Instant.now().toString(),
+        time.instant().toString(),
         new ChangeData("", null, null, null, null, null, null, null, null));
   }
 

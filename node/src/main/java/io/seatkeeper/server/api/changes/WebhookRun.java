@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.changes;
 
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.PaperFolder.Kept;
 import io.seatkeeper.server.api.changes.ChangeDocuments.ChangeData;
 import io.seatkeeper.server.api.changes.ChangeDocuments.ChangePage;
@@ -30,6 +31,7 @@ final class WebhookRun {
   /** After a restore, logs may stand at moments that are some time apart. */
   private static final long OVERLAP_MILLIS = Duration.ofHours(1).toMillis();
 
+  private final TimeSource time;
   private final WebhookBook book;
   private final ChangeFeed feed;
   private final ExecutorService threads;
@@ -40,7 +42,13 @@ final class WebhookRun {
 
   private String passed = "";
 
-  WebhookRun(WebhookBook book, ChangeFeed feed, ExecutorService threads, LongAdder failed) {
+  WebhookRun(
+      WebhookBook book,
+      ChangeFeed feed,
+      ExecutorService threads,
+      LongAdder failed,
+      TimeSource time) {
+    this.time = time;
     this.book = book;
     this.feed = feed;
     this.threads = threads;
@@ -64,7 +72,7 @@ final class WebhookRun {
       stored = before.cursor();
       passed = stored;
     }
-    long nowMillis = System.currentTimeMillis();
+    long nowMillis = time.millis();
     List<Parcel> parcels = new ArrayList<>(before.due(nowMillis));
     int room = before.room(parcels.size());
     ChangePage page =

@@ -1,6 +1,9 @@
 package io.seatkeeper.server.api.changes;
 
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.PaperFolder.Kept;
 import io.seatkeeper.server.api.changes.WebhookBook.Hook;
 import io.seatkeeper.server.metrics.Meters;
@@ -18,6 +21,7 @@ final class WebhookSender implements AutoCloseable {
   private static final long EVERY_MILLIS = 250;
   private static final String NAME = "webhooks";
 
+  private final TimeSource time;
   private final WebhookBook book;
   private final ChangeFeed feed;
   private final Shard catalogue;
@@ -28,7 +32,9 @@ final class WebhookSender implements AutoCloseable {
 
   private record Running(WebhookRun run, Future<?> round) {}
 
-  WebhookSender(WebhookBook book, ChangeFeed feed, Shard catalogue, Meters meters) {
+  WebhookSender(
+      WebhookBook book, ChangeFeed feed, Shard catalogue, Meters meters, TimeSource time) {
+    this.time = time;
     this.book = book;
     this.feed = feed;
     this.catalogue = catalogue;
@@ -42,8 +48,8 @@ final class WebhookSender implements AutoCloseable {
         failed::sum);
   }
 
-  Upkeep start() {
-    return Upkeep.every(EVERY_MILLIS, NAME, this::look);
+  ScheduledTask start(Scheduler scheduler) {
+    return Upkeep.every(scheduler, EVERY_MILLIS, NAME, this::look);
   }
 
   private void look() {
@@ -58,7 +64,8 @@ final class WebhookSender implements AutoCloseable {
       String name = hook.workspace() + "/" + hook.name();
       Running last = runs.get(name);
       if (last == null || last.round.isDone()) {
-        WebhookRun run = last == null ? new WebhookRun(book, feed, threads, failed) : last.run;
+        WebhookRun run =
+            last == null ? new WebhookRun(book, feed, threads, failed, time) : last.run;
         runs.put(name, new Running(run, threads.submit(() -> keepUp(run, hook))));
       }
     }

@@ -13,6 +13,7 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.Behaviours;
 import io.seatkeeper.server.api.ask.DeletedPapers;
 import io.seatkeeper.server.api.ask.EventDirectory;
@@ -46,6 +47,7 @@ public final class DeletionEndpoints {
   private static final String DELETED = "/v1/deleted-events";
   private static final JsonBody<Deletion> DELETION = JsonBody.of(Deletion.class);
 
+  private final TimeSource time;
   private final ShardRouter shards;
   private final EventDirectory events;
   private final Sender sender;
@@ -57,7 +59,9 @@ public final class DeletionEndpoints {
       EventDirectory events,
       Sender sender,
       ShowBook shows,
-      DeletedPapers papers) {
+      DeletedPapers papers,
+      TimeSource time) {
+    this.time = time;
     this.shards = shards;
     this.events = events;
     this.sender = sender;
@@ -111,7 +115,7 @@ public final class DeletionEndpoints {
     if (end == null) {
       return;
     }
-    if (end.isAfter(Instant.now())) {
+    if (end.isAfter(time.instant())) {
       throw Problem.of(
               ProblemCode.SHOW_TO_COME,
               "People have paid for event %s, and its show is not over before %s. If it does not"

@@ -41,7 +41,8 @@ public final class EventsPart extends ApiPart {
                 part.asked,
                 shows)
             .routes());
-    answers(new DeletionEndpoints(shards, events, sender, shows.book, deleted).routes());
+    answers(
+        new DeletionEndpoints(shards, events, sender, shows.book, deleted, ground.time()).routes());
     answers(new SaleEndpoints(events, sender, terms.sales).routes());
     copier =
         new EventCopier(
@@ -51,8 +52,9 @@ public final class EventsPart extends ApiPart {
             shows.book,
             terms.codes,
             papers);
-    answers(new ShowEndpoints(events, shows, copier).routes());
-    answers(new OtherDates(shards, part.orders, shows.book, shows.calledOff).route());
+    answers(new ShowEndpoints(events, shows, copier, ground.time()).routes());
+    answers(
+        new OtherDates(shards, part.orders, shows.book, shows.calledOff, ground.time()).route());
     answers(new ReportEndpoint(ground.past()).routes());
     answers(new AuditEndpoint(events, shards).routes());
   }

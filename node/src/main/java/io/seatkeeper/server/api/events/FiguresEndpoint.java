@@ -5,6 +5,7 @@ import io.seatkeeper.core.chart.VenueObject;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.MoneyView;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.events.EventAnswers.Figures;
@@ -22,7 +23,6 @@ import io.seatkeeper.server.metrics.Meters;
 import io.seatkeeper.server.metrics.PlacesOnSale;
 import io.seatkeeper.server.problem.Problems;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
@@ -32,17 +32,21 @@ import org.jspecify.annotations.Nullable;
 public final class FiguresEndpoint {
   private static final int EVERY_MILLIS = 1000;
 
+  private final TimeSource time;
   private final EventDirectory events;
   private final Meters meters;
   private final IntUnaryOperator watchers;
-  private final MoneyCounts moneyCounts = new MoneyCounts();
+  private final MoneyCounts moneyCounts;
 
   /**
    * The endpoint.
    *
    * @param watchers how many watch the event with a number on this node
    */
-  public FiguresEndpoint(EventDirectory events, Meters meters, IntUnaryOperator watchers) {
+  public FiguresEndpoint(
+      EventDirectory events, Meters meters, IntUnaryOperator watchers, TimeSource time) {
+    this.time = time;
+    this.moneyCounts = new MoneyCounts(time);
     this.events = events;
     this.meters = meters;
     this.watchers = watchers;
@@ -69,7 +73,7 @@ public final class FiguresEndpoint {
             Math.max(watchers.applyAsInt(event.number()), atGateway(exchange)),
             new Series(
                 EVERY_MILLIS,
-                Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(),
+                time.instant().truncatedTo(ChronoUnit.SECONDS).toString(),
                 series.sold(),
                 series.attempts(),
                 series.refusals(),

@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.events;
 
 import io.seatkeeper.replication.CausalToken;
 import io.seatkeeper.replication.CausalTokenException;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.exchange.Access;
 import io.seatkeeper.server.exchange.Answer;
 import io.seatkeeper.server.exchange.CausalReads;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class LiveEndpoints {
   private static final int WATCHERS_RETRY_SECONDS = 5;
 
+  private final TimeSource time;
   private final EventMaps maps;
   private final LiveFeed feed;
   private final Executor executor;
@@ -38,7 +40,8 @@ public final class LiveEndpoints {
    *
    * @param executor where maps are put together and compressed, off the event loops
    */
-  public LiveEndpoints(EventMaps maps, LiveFeed feed, Executor executor) {
+  public LiveEndpoints(EventMaps maps, LiveFeed feed, Executor executor, TimeSource time) {
+    this.time = time;
     this.maps = maps;
     this.feed = feed;
     this.executor = executor;
@@ -95,10 +98,10 @@ public final class LiveEndpoints {
     }
   }
 
-  private static Answer answer(
+  private Answer answer(
       Reading reading, long leastAgeMillis, @Nullable String ifNoneMatch, boolean gzip) {
     EventMap map = reading.map();
-    long ageMillis = Math.max(leastAgeMillis, reading.ageMillis(System.nanoTime()));
+    long ageMillis = Math.max(leastAgeMillis, reading.ageMillis(time.nanos()));
     Answer answer;
     if (map.isNamedBy(ifNoneMatch)) {
       answer = Answer.empty(304);

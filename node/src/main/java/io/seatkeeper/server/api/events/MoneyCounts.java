@@ -3,6 +3,7 @@ package io.seatkeeper.server.api.events;
 import io.seatkeeper.core.state.MoneyView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.events.EventAnswers.Money;
 import io.seatkeeper.server.api.terms.PriceDocuments;
 import java.util.ArrayList;
@@ -23,7 +24,12 @@ import org.jspecify.annotations.Nullable;
 final class MoneyCounts {
   private static final int REST = 50;
 
+  private final TimeSource time;
   private final Map<Integer, Counted> events = new ConcurrentHashMap<>();
+
+  MoneyCounts(TimeSource time) {
+    this.time = time;
+  }
 
   private record Counted(long againNanos, Map<String, MoneyView> byCurrency) {}
 
@@ -54,15 +60,15 @@ final class MoneyCounts {
 
   private Counted counted(Shard shard, int event) {
     Counted known = events.get(event);
-    if (known == null || System.nanoTime() - known.againNanos >= 0) {
+    if (known == null || time.nanos() - known.againNanos >= 0) {
       known = count(shard, event);
       events.put(event, known);
     }
     return known;
   }
 
-  private static Counted count(Shard shard, int event) {
-    long begun = System.nanoTime();
+  private Counted count(Shard shard, int event) {
+    long begun = time.nanos();
     Map<String, MoneyView> byCurrency = new TreeMap<>();
     for (OrderView order : shard.read(view -> view.orders(event))) {
       if (!order.currency().isEmpty()) {
@@ -71,7 +77,7 @@ final class MoneyCounts {
       }
     }
     byCurrency.values().removeIf(MoneyView.NONE::equals);
-    long ended = System.nanoTime();
+    long ended = time.nanos();
     return new Counted(ended + REST * (ended - begun), byCurrency);
   }
 

@@ -6,6 +6,7 @@ import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.orders.CorrectionDocuments.OtherDate;
 import io.seatkeeper.server.api.orders.CorrectionDocuments.OtherDateList;
@@ -33,12 +34,19 @@ import org.jspecify.annotations.Nullable;
 
 /** Says to which other dates and events a buyer can be moved, and why not to others. */
 public final class OtherDates {
+  private final TimeSource time;
   private final ShardRouter shards;
   private final OrderBook orders;
   private final ShowBook shows;
   private final CallOffBook calledOff;
 
-  public OtherDates(ShardRouter shards, OrderBook orders, ShowBook shows, CallOffBook calledOff) {
+  public OtherDates(
+      ShardRouter shards,
+      OrderBook orders,
+      ShowBook shows,
+      CallOffBook calledOff,
+      TimeSource time) {
+    this.time = time;
     this.shards = shards;
     this.orders = orders;
     this.shows = shows;
@@ -106,7 +114,7 @@ public final class OtherDates {
 
   private @Nullable String hindrance(KnownEvent event, OrderView order, Seen other, Show show) {
     Instant over = DoorTimes.over(ShowTimes.of(show));
-    if (over != null && over.isBefore(Instant.now())) {
+    if (over != null && over.isBefore(time.instant())) {
       return "over";
     }
     if (calledOff.of(event.workspace(), other.key) != null) {

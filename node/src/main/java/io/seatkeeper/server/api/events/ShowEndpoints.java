@@ -1,6 +1,7 @@
 package io.seatkeeper.server.api.events;
 
 import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.ask.PaperEndpoint;
@@ -40,6 +41,7 @@ import org.jspecify.annotations.Nullable;
 public final class ShowEndpoints {
   private static final JsonBody<Copies> COPIES = JsonBody.of(Copies.class);
 
+  private final TimeSource time;
   private final EventDirectory events;
   private final ShowBook book;
   private final CallOffBook calledOff;
@@ -48,7 +50,8 @@ public final class ShowEndpoints {
   private final ShowBoard board;
   private final EventCopier copier;
 
-  ShowEndpoints(EventDirectory events, ShowsPart shows, EventCopier copier) {
+  ShowEndpoints(EventDirectory events, ShowsPart shows, EventCopier copier, TimeSource time) {
+    this.time = time;
     this.events = events;
     this.book = shows.book;
     this.calledOff = shows.calledOff;
@@ -61,7 +64,7 @@ public final class ShowEndpoints {
   public List<Route> routes() {
     List<Route> routes =
         new ArrayList<>(
-            new PaperEndpoint<>(events, book.papers(), Show.class, this::checked, this::shown)
+            new PaperEndpoint<>(events, book.papers(), Show.class, this::checked, this::shown, time)
                 .routes("/v1/events/{event}/show", Access.OPEN));
     routes.add(
         Route.change(

@@ -19,6 +19,7 @@ import io.seatkeeper.core.state.OrderLine;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.people.PeopleChange;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.Ground;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.ask.Sender;
@@ -49,6 +50,7 @@ final class GuestBooker {
   private static final long HOLD_MILLIS = 120_000;
   private static final int MOST_ATTEMPTS = 50;
 
+  private final TimeSource time;
   private final Sender sender;
   private final PeopleBook people;
   private final OrderBook orders;
@@ -57,6 +59,7 @@ final class GuestBooker {
   private final SecureRandom random = new SecureRandom();
 
   GuestBooker(Ground ground, OrdersPart part, MailDesk desk) {
+    this.time = ground.time();
     this.sender = ground.sender();
     this.people = ground.people();
     this.orders = part.orders;
@@ -175,7 +178,9 @@ final class GuestBooker {
       return;
     }
     List<BuyerMail> before =
-        mails || party.mail().isEmpty() ? List.of() : List.of(MailDesk.ticketsHeldBack());
+        mails || party.mail().isEmpty()
+            ? List.of()
+            : List.of(MailDesk.ticketsHeldBack(time.instant()));
     people.keep(
         event.workspace(),
         event.group(),

@@ -1,6 +1,7 @@
 package io.seatkeeper.server.api.lists;
 
 import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.Ground;
 import io.seatkeeper.server.api.ask.KnownEvent;
@@ -36,6 +37,7 @@ final class OwnCodeEndpoint {
   /** What fits into one entry of the log, as nodes are usually set. */
   private static final int MOST_KEPT_BYTES = 1_000_000;
 
+  private final TimeSource time;
   private final EventDirectory events;
   private final CodeBook book;
   private final CodeHolders holders;
@@ -44,6 +46,7 @@ final class OwnCodeEndpoint {
   private final Imports imports;
 
   OwnCodeEndpoint(Ground ground, CodeBook book, ShowBook shows, BuyerTimes times, Imports imports) {
+    this.time = ground.time();
     this.events = ground.events();
     this.holders = new CodeHolders(ground.people());
     this.book = book;
@@ -104,7 +107,7 @@ final class OwnCodeEndpoint {
     BroughtList lines = BroughtList.of(exchange, OwnCodeReader.FORM, findings);
     Map<String, String> others = others(event, exchange.param("list"));
     OwnCodeReader.Read read =
-        new OwnCodeReader(lines, zone(event), CodeDownload.usedSpellings(event), findings)
+        new OwnCodeReader(lines, zone(event), CodeDownload.usedSpellings(event), findings, time)
             .read(code -> others.get(KeptCodes.plain(code)));
     if (Json.type(OwnCodes.class).toJsonBytes(read.codes()).length > MOST_KEPT_BYTES) {
       throw ListFindings.refusal(

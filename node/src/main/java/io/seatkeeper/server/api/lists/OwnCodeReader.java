@@ -11,6 +11,7 @@ import static io.seatkeeper.server.api.lists.ListHeader.UNTIL;
 import static io.seatkeeper.server.api.lists.ListHeader.USES;
 
 import io.seatkeeper.core.engine.Limits;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.terms.KeptCodes;
 import io.seatkeeper.server.api.terms.OwnCodes;
 import io.seatkeeper.server.api.terms.OwnCodes.OwnCode;
@@ -53,6 +54,7 @@ final class OwnCodeReader {
   private static final Set<String> ANY_NUMBER =
       Set.of("unlimited", "any", "unbegrenzt", "illimite", "ilimitado", "illimitato");
 
+  private final TimeSource time;
   private final BroughtList list;
   private final ListFindings findings;
   private final ZoneId zone;
@@ -77,7 +79,13 @@ final class OwnCodeReader {
    *
    * @param used how orders spell codes: their uses count on only under that name
    */
-  OwnCodeReader(BroughtList list, ZoneId zone, Map<String, String> used, ListFindings findings) {
+  OwnCodeReader(
+      BroughtList list,
+      ZoneId zone,
+      Map<String, String> used,
+      ListFindings findings,
+      TimeSource time) {
+    this.time = time;
     this.used = used;
     this.list = list;
     this.zone = zone;
@@ -226,7 +234,7 @@ final class OwnCodeReader {
     if (from != null && until != null && !until.isAfter(from)) {
       findings.fault(
           line.number(), "", Fault.Code.BAD_VALUE, "The code would end before it begins.");
-    } else if (until != null && until.isBefore(Instant.now())) {
+    } else if (until != null && until.isBefore(time.instant())) {
       over.add(() -> "line " + line.number());
     }
     return new OwnLimit(

@@ -4,6 +4,9 @@ import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.WorkspaceView;
 import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.orders.OrderBook;
 import io.seatkeeper.server.api.orders.OrderBook.Shown;
 import io.seatkeeper.server.auth.OrderKeys;
@@ -42,6 +45,7 @@ public final class LostOrders {
   /** So long it is tried again while the log of personal data takes nothing. */
   private static final long PATIENCE_NANOS = Duration.ofMinutes(1).toNanos();
 
+  private final TimeSource time;
   private final ShardRouter shards;
   private final OrderBook orders;
   private final PeopleBook people;
@@ -50,7 +54,9 @@ public final class LostOrders {
   /** Addresses that somebody has asked about, and since when. */
   private final Map<String, Long> asked = new ConcurrentHashMap<>();
 
-  public LostOrders(ShardRouter shards, OrderBook orders, PeopleBook people, MailBook mail) {
+  public LostOrders(
+      ShardRouter shards, OrderBook orders, PeopleBook people, MailBook mail, TimeSource time) {
+    this.time = time;
     this.shards = shards;
     this.orders = orders;
     this.people = people;
@@ -60,8 +66,8 @@ public final class LostOrders {
   /** An order with a link that its buyer may need. */
   record Lost(Kept kept, Shown shown) {}
 
-  public Upkeep start() {
-    return Upkeep.every(EVERY_MILLIS, "lost-orders", this::look);
+  public ScheduledTask start(Scheduler scheduler) {
+    return Upkeep.every(scheduler, EVERY_MILLIS, "lost-orders", this::look);
   }
 
   /** Has an address get its links shortly; false when too many others wait for theirs. */
@@ -69,13 +75,13 @@ public final class LostOrders {
     if (asked.size() >= MOST_ASKED) {
       return false;
     }
-    asked.putIfAbsent(same(address), System.nanoTime());
+    asked.putIfAbsent(same(address), time.nanos());
     return true;
   }
 
   /** However many have asked, the buyers are read once. */
   private void look() throws InterruptedException {
-    asked.values().removeIf(since -> System.nanoTime() - since > PATIENCE_NANOS);
+    asked.values().removeIf(since -> time.nanos() - since > PATIENCE_NANOS);
     Set<String> addresses = Set.copyOf(asked.keySet());
     if (addresses.isEmpty()) {
       return;
@@ -104,7 +110,7 @@ public final class LostOrders {
    * @return false when that was changed meanwhile, and nothing was done
    */
   private boolean write(String workspace, List<Kept> buyers) throws InterruptedException {
-    Instant lately = Instant.now().minus(PAUSE);
+    Instant lately = time.instant().minus(PAUSE);
     boolean told =
         buyers.stream()
             .map(kept -> kept.buyer().mail(MailDesk.ORDERS))

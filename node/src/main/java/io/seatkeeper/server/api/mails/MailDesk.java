@@ -87,8 +87,8 @@ public final class MailDesk {
   }
 
   /** What is noted at a buyer who is to get no tickets by mail, but later news. */
-  public static BuyerMail ticketsHeldBack() {
-    return new BuyerMail(TICKETS, 0, BuyerMail.DROPPED, Instant.now().toString(), "");
+  public static BuyerMail ticketsHeldBack(Instant now) {
+    return new BuyerMail(TICKETS, 0, BuyerMail.DROPPED, now.toString(), "");
   }
 
   /** Whether that is what a buyer has. */

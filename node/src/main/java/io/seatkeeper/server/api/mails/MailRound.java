@@ -7,6 +7,9 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.WorkspaceView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.orders.OrderBook;
 import io.seatkeeper.server.api.orders.OrderBook.Found;
 import io.seatkeeper.server.people.Buyer;
@@ -38,6 +41,7 @@ public final class MailRound implements AutoCloseable {
   /** More changes than that are found by looking at all orders again. */
   private static final int MOST_HEARD = 100_000;
 
+  private final TimeSource time;
   private final ShardRouter shards;
   private final OrderBook orders;
   private final PeopleBook people;
@@ -56,7 +60,9 @@ public final class MailRound implements AutoCloseable {
       PeopleBook people,
       MailDesk desk,
       Reminders reminders,
-      Postman postman) {
+      Postman postman,
+      TimeSource time) {
+    this.time = time;
     this.shards = shards;
     this.orders = orders;
     this.people = people;
@@ -79,8 +85,8 @@ public final class MailRound implements AutoCloseable {
   /** An order that has a new state. */
   private record Heard(Shard shard, int event, String order) {}
 
-  public Upkeep start() {
-    return Upkeep.every(EVERY_MILLIS, "mail-round", this::look);
+  public ScheduledTask start(Scheduler scheduler) {
+    return Upkeep.every(scheduler, EVERY_MILLIS, "mail-round", this::look);
   }
 
   private void hear(Shard shard, List<Change> changes) {
@@ -113,7 +119,7 @@ public final class MailRound implements AutoCloseable {
       forgetHeard();
       lookAtAll();
       leading = true;
-      remindedNanos = System.nanoTime() - REMINDERS_NANOS;
+      remindedNanos = time.nanos() - REMINDERS_NANOS;
     }
     for (Heard next = heard.peek(); next != null; next = heard.peek()) {
       look(next);
@@ -123,9 +129,9 @@ public final class MailRound implements AutoCloseable {
     for (UnsentMail sent = postman.nextSent(); sent != null; sent = postman.nextSent()) {
       look(sent.event(), sent.order());
     }
-    if (System.nanoTime() - remindedNanos > REMINDERS_NANOS) {
+    if (time.nanos() - remindedNanos > REMINDERS_NANOS) {
       reminders.look();
-      remindedNanos = System.nanoTime();
+      remindedNanos = time.nanos();
     }
     postman.goRound(workspaces());
   }
@@ -169,7 +175,7 @@ public final class MailRound implements AutoCloseable {
   }
 
   private void lookAtAll() throws InterruptedException {
-    long since = System.currentTimeMillis() - LATELY_MILLIS;
+    long since = time.millis() - LATELY_MILLIS;
     for (String workspace : workspaces()) {
       for (Kept kept : new ArrayList<>(people.buyers(workspace))) {
         Buyer buyer = kept.buyer();

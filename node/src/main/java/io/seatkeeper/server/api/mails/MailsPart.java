@@ -33,14 +33,15 @@ public final class MailsPart extends ApiPart {
       Duration handover) {
     OrderBook orders = part.orders;
     PeopleBook people = ground.people();
-    MailBook book = new MailBook(people);
+    MailBook book = new MailBook(people, ground.time());
     desk = new MailDesk(orders, people, book, part.times, ground.mail());
     PaperFolder<Reminder> hours = ground.papers("reminder/", Reminder.class, new Reminder(0));
     keeps(hours);
     Reminders reminders =
-        new Reminders(ground.events(), shows.book, shows.calledOff, people, desk, hours);
+        new Reminders(
+            ground.events(), shows.book, shows.calledOff, people, desk, hours, ground.time());
     answers(new MailEndpoints(orders, shows.book, desk, reminders).routes());
-    lost = new LostOrders(ground.shards(), orders, people, book);
+    lost = new LostOrders(ground.shards(), orders, people, book, ground.time());
     Outbox outbox =
         new Outbox(
             ground.mail(),
@@ -54,8 +55,9 @@ public final class MailsPart extends ApiPart {
                     settings,
                     new OrdersLetter(lost, shows.book, texts.texts.pages(), settings),
                     shows.profiles));
-    Postman postman = new Postman(book, outbox, handover);
-    MailRound round = new MailRound(ground.shards(), orders, people, desk, reminders, postman);
+    Postman postman = new Postman(book, outbox, handover, ground.time());
+    MailRound round =
+        new MailRound(ground.shards(), orders, people, desk, reminders, postman, ground.time());
     ends(round::close);
     repeats(round::start);
     repeats(lost::start);

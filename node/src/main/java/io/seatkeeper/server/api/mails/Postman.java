@@ -1,6 +1,7 @@
 package io.seatkeeper.server.api.mails;
 
 import io.seatkeeper.replication.ShardException;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.mail.Letter;
 import io.seatkeeper.server.mail.MailServer;
 import io.seatkeeper.server.mail.MailServer.Answer;
@@ -49,6 +50,7 @@ public final class Postman implements AutoCloseable {
       "More than %d mails an hour to this address or about this order"
           .formatted(MailLimit.MOST_AN_HOUR);
 
+  private final TimeSource time;
   private final MailBook book;
   private final Outbox outbox;
   private final Duration handover;
@@ -77,7 +79,8 @@ public final class Postman implements AutoCloseable {
    * @param handover how long a node that begins to lead leaves mails to the one before it, which
    *     may just be sending them
    */
-  Postman(MailBook book, Outbox outbox, Duration handover) {
+  Postman(MailBook book, Outbox outbox, Duration handover, TimeSource time) {
+    this.time = time;
     this.book = book;
     this.outbox = outbox;
     this.handover = handover;
@@ -95,35 +98,35 @@ public final class Postman implements AutoCloseable {
   }
 
   /**
-   * A pause until a moment of this process' monotonic clock.
+   * A pause until a moment of the node's monotonic clock.
    *
    * @param pause how long it is; the next one is twice as long
    * @param refused whether the server refused the mail at the last try
    */
   private record Rest(long untilNanos, Duration pause, boolean refused) {
-    static final Rest NONE = new Rest(System.nanoTime(), FIRST_PAUSE.dividedBy(2), false);
+    static final Rest NONE = new Rest(0, FIRST_PAUSE.dividedBy(2), false);
 
-    Rest whileOnItsWay() {
-      long never = System.nanoTime() + Duration.ofDays(100_000).toNanos() / 2;
+    Rest whileOnItsWay(long nowNanos) {
+      long never = nowNanos + Duration.ofDays(100_000).toNanos() / 2;
       return new Rest(never, FIRST_PAUSE, refused);
     }
 
-    boolean isOver() {
-      return System.nanoTime() - untilNanos >= 0;
+    boolean isOver(long nowNanos) {
+      return equals(NONE) || nowNanos - untilNanos >= 0;
     }
 
-    Rest next() {
-      return next(LONGEST_PAUSE, refused);
+    Rest next(long nowNanos) {
+      return next(nowNanos, LONGEST_PAUSE, refused);
     }
 
-    Rest afterRefusal() {
-      return next(LONGEST_PUT_OFF, true);
+    Rest afterRefusal(long nowNanos) {
+      return next(nowNanos, LONGEST_PUT_OFF, true);
     }
 
-    private Rest next(Duration longest, boolean isRefused) {
+    private Rest next(long nowNanos, Duration longest, boolean isRefused) {
       Duration longer = pause.multipliedBy(2);
       Duration next = longer.compareTo(longest) > 0 ? longest : longer;
-      return new Rest(System.nanoTime() + next.toNanos(), next, isRefused);
+      return new Rest(nowNanos + next.toNanos(), next, isRefused);
     }
   }
 
@@ -139,7 +142,7 @@ public final class Postman implements AutoCloseable {
   void goRound(List<String> workspaces) throws InterruptedException {
     if (!leads) {
       leads = true;
-      leadsSinceNanos = System.nanoTime();
+      leadsSinceNanos = time.nanos();
     }
     Outbox.Way way = outbox.way();
     if (!Objects.equals(way, tried)) {
@@ -147,7 +150,7 @@ public final class Postman implements AutoCloseable {
       tried = way;
       all = Rest.NONE;
     }
-    if (!all.isOver()) {
+    if (!all.isOver(time.nanos())) {
       return;
     }
     List<Waiting> mails =
@@ -161,17 +164,19 @@ public final class Postman implements AutoCloseable {
     oldestWallMillis = others.stream().mapToLong(mail -> mail.mail().since()).min().orElse(0);
     Set<Name> names = new HashSet<>();
     mails.forEach(mail -> names.add(Name.of(mail)));
-    rests.entrySet().removeIf(rest -> rest.getValue().isOver() && !names.contains(rest.getKey()));
-    if (System.nanoTime() - leadsSinceNanos < handover.toNanos()) {
+    rests
+        .entrySet()
+        .removeIf(rest -> rest.getValue().isOver(time.nanos()) && !names.contains(rest.getKey()));
+    if (time.nanos() - leadsSinceNanos < handover.toNanos()) {
       return;
     }
-    long untilNanos = System.nanoTime() + ROUND.toNanos();
+    long untilNanos = time.nanos() + ROUND.toNanos();
     for (Waiting mail : mails) {
-      if (!all.isOver()) {
+      if (!all.isOver(time.nanos())) {
         return;
       }
-      if (rests.getOrDefault(Name.of(mail), Rest.NONE).isOver()) {
-        if (!slots.tryAcquire(untilNanos - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+      if (rests.getOrDefault(Name.of(mail), Rest.NONE).isOver(time.nanos())) {
+        if (!slots.tryAcquire(untilNanos - time.nanos(), TimeUnit.NANOSECONDS)) {
           return;
         }
         begin(mail);
@@ -182,12 +187,12 @@ public final class Postman implements AutoCloseable {
   private void begin(Waiting mail) {
     Name name = Name.of(mail);
     Rest before = rests.getOrDefault(name, Rest.NONE);
-    rests.put(name, before.whileOnItsWay());
+    rests.put(name, before.whileOnItsWay(time.nanos()));
     Thread.ofVirtual()
         .name("mail")
         .start(
             () -> {
-              Rest after = before.next();
+              Rest after = before.next(time.nanos());
               try {
                 after = send(mail, before);
               } catch (InterruptedException _) {
@@ -215,7 +220,7 @@ public final class Postman implements AutoCloseable {
       book.settle(mail, BuyerMail.DROPPED, "", null);
       return Rest.NONE;
     }
-    if (!limit.permits(letter.counts(), mail.revision(), System.currentTimeMillis())) {
+    if (!limit.permits(letter.counts(), mail.revision(), time.millis())) {
       book.settle(mail, BuyerMail.DROPPED, TOO_MANY, null);
       tooMany.incrementAndGet();
       return Rest.NONE;
@@ -236,15 +241,15 @@ public final class Postman implements AutoCloseable {
       case LATER -> {
         LOG.info("The mail server refuses a mail for now: {}", withoutAddress(answer.reason()));
         book.putOff(mail, answer.reason());
-        return before.afterRefusal();
+        return before.afterRefusal(time.nanos());
       }
     }
     return Rest.NONE;
   }
 
   private synchronized void pause(String reason) {
-    if (all.isOver()) {
-      all = all.next();
+    if (all.isOver(time.nanos())) {
+      all = all.next(time.nanos());
       LOG.warn(
           "The mail server takes no mail, which waits for {} s: {}",
           all.pause.toSeconds(),
@@ -274,7 +279,7 @@ public final class Postman implements AutoCloseable {
   /** How long the oldest of the others has waited. */
   public long waitingSeconds() {
     long oldest = oldestWallMillis;
-    return oldest == 0 ? 0 : Math.max(0, (System.currentTimeMillis() - oldest) / 1000);
+    return oldest == 0 ? 0 : Math.max(0, (time.millis() - oldest) / 1000);
   }
 
   public long sent() {

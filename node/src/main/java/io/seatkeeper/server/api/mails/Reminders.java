@@ -4,6 +4,7 @@ import io.avaje.jsonb.JsonType;
 import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.replication.people.PeopleChange;
 import io.seatkeeper.replication.people.PeopleRecord;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.ask.PaperFolder;
@@ -27,6 +28,7 @@ public final class Reminders {
   private static final String KEY = "reminder";
   private static final JsonType<Reminder> RULE = Json.lenient(Reminder.class);
 
+  private final TimeSource time;
   private final EventDirectory events;
   private final ShowBook shows;
   private final CallOffBook calledOff;
@@ -43,7 +45,9 @@ public final class Reminders {
       CallOffBook calledOff,
       PeopleBook people,
       MailDesk desk,
-      PaperFolder<Reminder> own) {
+      PaperFolder<Reminder> own,
+      TimeSource time) {
+    this.time = time;
     this.events = events;
     this.shows = shows;
     this.calledOff = calledOff;
@@ -90,7 +94,7 @@ public final class Reminders {
 
   /** Writes to the buyers of the shows that begin soon, once for each beginning. */
   void look() throws InterruptedException {
-    Instant now = Instant.now();
+    Instant now = time.instant();
     for (Map.Entry<String, PaperFolder.Kept<Show>> show : shows.all().entrySet()) {
       String text = show.getValue().record().startsAt();
       Instant starts = text == null ? null : OffsetDateTime.parse(text).toInstant();
@@ -119,8 +123,8 @@ public final class Reminders {
   }
 
   /** Whoever has just got the tickets needs no reminder. */
-  private static boolean hadTicketsBefore(Instant time, Buyer buyer) {
+  private static boolean hadTicketsBefore(Instant moment, Buyer buyer) {
     BuyerMail tickets = buyer.mail(MailDesk.TICKETS);
-    return tickets == null || Instant.parse(tickets.at()).isBefore(time);
+    return tickets == null || Instant.parse(tickets.at()).isBefore(moment);
   }
 }

@@ -4,6 +4,7 @@ import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.MoneyView;
 import io.seatkeeper.core.state.OrderLine;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.shows.CallOffBook;
@@ -17,7 +18,6 @@ import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
-import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 
@@ -29,10 +29,12 @@ public final class CallOffEndpoints {
   private static final CallOffProgress NOT_CALLED_OFF =
       new CallOffProgress(null, "", false, 0, 0, 0, 0);
 
+  private final TimeSource time;
   private final EventDirectory events;
   private final CallOffBook book;
 
-  public CallOffEndpoints(EventDirectory events, CallOffBook book) {
+  public CallOffEndpoints(EventDirectory events, CallOffBook book, TimeSource time) {
+    this.time = time;
     this.events = events;
     this.book = book;
   }
@@ -58,7 +60,7 @@ public final class CallOffEndpoints {
     event.permit(exchange.credential());
     CalledOff said =
         new CalledOff(
-            Instant.now().toString(),
+            time.instant().toString(),
             Objects.requireNonNullElse(body.note(), ""),
             !Boolean.FALSE.equals(body.returnMoney()));
     return progress(event, book.callOff(event.workspace(), event.key(), said));

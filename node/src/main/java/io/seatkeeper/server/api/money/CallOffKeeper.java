@@ -17,6 +17,9 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.shows.CallOffBook;
 import io.seatkeeper.server.api.shows.CallOffDocuments.CalledOff;
 import io.seatkeeper.server.payment.OrderName;
@@ -54,6 +57,7 @@ public final class CallOffKeeper {
   /** The same where the node's provider has not taken the money: a person returns it. */
   private static final Duration LONG_PAUSE = Duration.ofHours(1);
 
+  private final TimeSource time;
   private final ShardRouter shards;
   private final CallOffBook book;
   private final Payments payments;
@@ -62,14 +66,15 @@ public final class CallOffKeeper {
   /** Until when nobody asks for a refund again, by this process' monotonic clock. */
   private final Map<OrderName, Long> resting = new ConcurrentHashMap<>();
 
-  public CallOffKeeper(ShardRouter shards, CallOffBook book, Payments payments) {
+  public CallOffKeeper(ShardRouter shards, CallOffBook book, Payments payments, TimeSource time) {
+    this.time = time;
     this.shards = shards;
     this.book = book;
     this.payments = payments;
   }
 
-  public Upkeep start() {
-    return Upkeep.every(EVERY_MILLIS, "call-off-keeper", this::goOn);
+  public ScheduledTask start(Scheduler scheduler) {
+    return Upkeep.every(scheduler, EVERY_MILLIS, "call-off-keeper", this::goOn);
   }
 
   private void goOn() throws InterruptedException {
@@ -167,7 +172,7 @@ public final class CallOffKeeper {
 
   private void refund(OrderName order) throws InterruptedException {
     Long until = resting.get(order);
-    if (until != null && until - System.nanoTime() > 0) {
+    if (until != null && until - time.nanos() > 0) {
       return;
     }
     slots.acquire();
@@ -194,7 +199,7 @@ public final class CallOffKeeper {
             });
   }
 
-  private void rest(OrderName order, Duration time) {
-    resting.put(order, System.nanoTime() + time.toNanos());
+  private void rest(OrderName order, Duration pause) {
+    resting.put(order, time.nanos() + pause.toNanos());
   }
 }

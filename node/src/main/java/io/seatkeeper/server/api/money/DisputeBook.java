@@ -3,6 +3,7 @@ package io.seatkeeper.server.api.money;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.PaperFolder;
 import io.seatkeeper.server.api.ask.PaperFolder.Kept;
@@ -48,12 +49,15 @@ public final class DisputeBook implements DisputeDesk {
               (DisputedPayment each) -> each.answerBy() == null ? "~" : each.answerBy())
           .thenComparing(DisputedPayment::openedAt, Comparator.reverseOrder());
 
+  private final TimeSource time;
   private final Shard catalogue;
   private final EventDirectory events;
   private final PastEvents past;
   private final PaperFolder<KeptDispute> papers;
 
-  public DisputeBook(ShardRouter shards, EventDirectory events, PastEvents past, Sender sender) {
+  public DisputeBook(
+      ShardRouter shards, EventDirectory events, PastEvents past, Sender sender, TimeSource time) {
+    this.time = time;
     this.catalogue = shards.catalogue();
     this.events = events;
     this.past = past;
@@ -178,7 +182,7 @@ public final class DisputeBook implements DisputeDesk {
   }
 
   private void forgetOld(String workspace) throws InterruptedException {
-    String oldest = Instant.now().minus(KEPT).toString();
+    String oldest = time.instant().minus(KEPT).toString();
     for (Map.Entry<String, Kept<KeptDispute>> paper : papers.all(workspace).entrySet()) {
       KeptDispute kept = paper.getValue().record();
       if (kept.isOver() && kept.openedAt().compareTo(oldest) < 0) {

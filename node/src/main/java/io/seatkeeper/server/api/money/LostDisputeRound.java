@@ -1,6 +1,8 @@
 package io.seatkeeper.server.api.money;
 
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.server.api.money.DisputeBook.Lost;
 import io.seatkeeper.server.payment.PaymentNews;
 import io.seatkeeper.server.work.Upkeep;
@@ -23,8 +25,8 @@ public final class LostDisputeRound {
     this.news = news;
   }
 
-  public Upkeep start() {
-    return Upkeep.every(EVERY_MILLIS, "lost-disputes", this::look);
+  public ScheduledTask start(Scheduler scheduler) {
+    return Upkeep.every(scheduler, EVERY_MILLIS, "lost-disputes", this::look);
   }
 
   private void look() throws InterruptedException {

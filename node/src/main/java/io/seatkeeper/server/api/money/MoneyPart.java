@@ -26,13 +26,14 @@ public final class MoneyPart extends ApiPart {
     ways =
         new PaymentWays(
             ground.papers("ways/", Ways.class, Ways.NONE), shows.book, ground.pageSale());
-    tills = new TillBook(ground.shards(), ground.sender());
+    tills = new TillBook(ground.shards(), ground.sender(), ground.time());
     keeps(ways.folder());
     keeps(tills);
-    answers(new CallOffEndpoints(ground.events(), shows.calledOff).routes());
+    answers(new CallOffEndpoints(ground.events(), shows.calledOff, ground.time()).routes());
     answers(new PaymentEndpoints(orders, payments, money.providers(), ways).routes());
     DisputeBook disputes =
-        new DisputeBook(ground.shards(), ground.events(), ground.past(), ground.sender());
+        new DisputeBook(
+            ground.shards(), ground.events(), ground.past(), ground.sender(), ground.time());
     answers(disputes.route());
     answers(new WebhookEndpoint(money.providers()).route());
     answers(
@@ -42,19 +43,22 @@ public final class MoneyPart extends ApiPart {
                 receipts.sellers,
                 event ->
                     ground.mail().sends()
-                        && !part.asked.of(event.workspace(), event.key()).record().mailOptional())
+                        && !part.asked.of(event.workspace(), event.key()).record().mailOptional(),
+                ground.time())
             .routes());
     answers(new TillEndpoints(orders, tills).routes());
-    LateNews news = new LateNews(orders, money, payments::lookAfter, disputes);
+    LateNews news = new LateNews(orders, money, payments::lookAfter, disputes, ground.time());
     ends(news::close);
-    Settler settler = new Settler(ground.shards().ofEvents(), payments, money.settleAfter());
+    Settler settler =
+        new Settler(ground.shards().ofEvents(), payments, money.settleAfter(), ground.time());
     starts(settler::start);
     ends(settler::close);
-    UnpaidEnder unpaid = new UnpaidEnder(ground.shards().ofEvents(), orders, Duration.ofSeconds(1));
+    UnpaidEnder unpaid =
+        new UnpaidEnder(ground.shards().ofEvents(), orders, Duration.ofSeconds(1), ground.time());
     starts(unpaid::start);
     ends(unpaid::close);
     repeats(new LostDisputeRound(ground.catalogue(), disputes, news)::start);
-    repeats(new CallOffKeeper(ground.shards(), shows.calledOff, payments)::start);
+    repeats(new CallOffKeeper(ground.shards(), shows.calledOff, payments, ground.time())::start);
     MoneyMeters.watch(ground.meters(), payments, settler);
     MoneyMeters.watch(ground.meters(), ground.shards(), disputes);
   }

@@ -5,6 +5,7 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.EventPapers;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.ask.PaperFolder;
@@ -25,7 +26,6 @@ import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.problem.Problems;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -38,12 +38,14 @@ import java.util.concurrent.CompletionException;
 public final class TillBook implements EventPapers {
   private static final Duration CATCH_UP = Duration.ofSeconds(5);
 
+  private final TimeSource time;
   private final ShardRouter shards;
   private final PaperFolder<KeptTill> tills;
   private final PaperFolder<Collected> collected;
   private final TillCount count;
 
-  public TillBook(ShardRouter shards, Sender sender) {
+  public TillBook(ShardRouter shards, Sender sender, TimeSource time) {
+    this.time = time;
     this.shards = shards;
     Shard catalogue = shards.catalogue();
     this.tills = new PaperFolder<>(catalogue, sender, "till/", KeptTill.class, KeptTill.NONE);
@@ -105,8 +107,8 @@ public final class TillBook implements EventPapers {
     return document(id, till, Map.of());
   }
 
-  private static String now() {
-    return Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
+  private String now() {
+    return time.instant().truncatedTo(ChronoUnit.SECONDS).toString();
   }
 
   /**

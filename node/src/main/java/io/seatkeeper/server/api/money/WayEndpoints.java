@@ -3,6 +3,7 @@ package io.seatkeeper.server.api.money;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.ask.PaperEndpoint;
 import io.seatkeeper.server.api.ask.PaperFolder.Kept;
@@ -26,7 +27,6 @@ import io.seatkeeper.server.payment.HousePayment;
 import io.seatkeeper.server.payment.HousePayment.Way;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -34,6 +34,7 @@ import java.util.function.Predicate;
 /** How events are paid, and what a buyer needs for a payment that is to come. */
 public final class WayEndpoints {
 
+  private final TimeSource time;
   private final OrderBook book;
   private final PaymentWays ways;
   private final SellerEndpoints sellers;
@@ -43,7 +44,12 @@ public final class WayEndpoints {
    * @param asksMail whether an event's page sells only to who says a mail address
    */
   public WayEndpoints(
-      OrderBook book, PaymentWays ways, SellerEndpoints sellers, Predicate<KnownEvent> asksMail) {
+      OrderBook book,
+      PaymentWays ways,
+      SellerEndpoints sellers,
+      Predicate<KnownEvent> asksMail,
+      TimeSource time) {
+    this.time = time;
     this.asksMail = asksMail;
     this.sellers = sellers;
     this.book = book;
@@ -58,7 +64,8 @@ public final class WayEndpoints {
                     ways.folder(),
                     Ways.class,
                     (_, typed) -> checked(typed),
-                    this::shown)
+                    this::shown,
+                    time)
                 .routes("/v1/events/{event}/payment-ways", Access.OPTIONAL));
     routes.add(
         Route.read(
@@ -82,7 +89,7 @@ public final class WayEndpoints {
         new KeptWays(
             event.key(),
             kept.revision(),
-            ways.offered(event, Instant.now()),
+            ways.offered(event, time.instant()),
             ways.timeZone(event),
             sellers.of(event.workspace()),
             asksMail.test(event),

@@ -4,6 +4,7 @@ import io.avaje.jsonb.JsonType;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.replication.people.PeopleChange;
 import io.seatkeeper.replication.people.PeopleRecord;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.orders.OrderBook.Found;
 import io.seatkeeper.server.api.shows.ShowBook;
@@ -32,10 +33,12 @@ public final class BuyerTimes {
   private static final String KEY = "keep";
   private static final JsonType<KeepingRule> RULE = Json.lenient(KeepingRule.class);
 
+  private final TimeSource time;
   private final PeopleBook people;
   private final ShowBook shows;
 
-  public BuyerTimes(PeopleBook people, ShowBook shows) {
+  public BuyerTimes(PeopleBook people, ShowBook shows, TimeSource time) {
+    this.time = time;
     this.people = people;
     this.shows = shows;
   }
@@ -85,7 +88,7 @@ public final class BuyerTimes {
 
   /** The same of a buyer who is kept from now on. */
   public long endWallMillis(String workspace, String event, boolean bought) {
-    Instant now = Instant.now();
+    Instant now = time.instant();
     if (!bought) {
       return now.plus(UNPAID).toEpochMilli();
     }

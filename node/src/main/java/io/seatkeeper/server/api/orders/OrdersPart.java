@@ -18,12 +18,13 @@ public final class OrdersPart extends ApiPart {
 
   public OrdersPart(Ground ground, TermsPart terms, ShowsPart shows) {
     orders = new OrderBook(ground.shards(), ground.events(), ground.past(), ground.sender());
-    OrderLookout lookout = new OrderLookout(ground.catalogue(), ground.shards().ofEvents());
+    OrderLookout lookout =
+        new OrderLookout(ground.catalogue(), ground.shards().ofEvents(), ground.time());
     ends(lookout::close);
     ground.money().providers().follow(lookout);
-    payments = new Payments(orders, ground.money());
+    payments = new Payments(orders, ground.money(), ground.time());
     ends(payments::close);
-    times = new BuyerTimes(ground.people(), shows.book);
+    times = new BuyerTimes(ground.people(), shows.book, ground.time());
     asked = ground.papers("asked/", AskedOfBuyers.class, AskedOfBuyers.USUAL);
     keeps(asked);
     OrderOpener opener = new OrderOpener(orders, terms.codeDesk);

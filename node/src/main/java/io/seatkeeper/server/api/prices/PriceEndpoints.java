@@ -6,6 +6,7 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.ask.Sender;
@@ -32,7 +33,6 @@ import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.problem.Problems;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -47,6 +47,7 @@ public final class PriceEndpoints {
   private static final List<String> ORDERS_KEEP_PRICES =
       List.of("Orders that are open keep what they cost.");
 
+  private final TimeSource time;
   private final EventDirectory events;
   private final Sender sender;
   private final Providers providers;
@@ -54,7 +55,13 @@ public final class PriceEndpoints {
   private final CodeDesk desk;
 
   public PriceEndpoints(
-      EventDirectory events, Sender sender, Providers providers, CodeBook codes, CodeDesk desk) {
+      EventDirectory events,
+      Sender sender,
+      Providers providers,
+      CodeBook codes,
+      CodeDesk desk,
+      TimeSource time) {
+    this.time = time;
     this.events = events;
     this.sender = sender;
     this.providers = providers;
@@ -105,7 +112,7 @@ public final class PriceEndpoints {
       check(prices, provider);
       codes
           .of(event)
-          .living(Instant.now())
+          .living(time.instant())
           .forEach((code, terms) -> check(prices, provider, code, terms));
     }
     List<String> before = codes.of(event).hidden();

@@ -11,7 +11,13 @@ public final class PricesPart extends ApiPart {
   public PricesPart(Ground ground, TermsPart terms) {
     Providers providers = ground.money().providers();
     answers(
-        new PriceEndpoints(ground.events(), ground.sender(), providers, terms.codes, terms.codeDesk)
+        new PriceEndpoints(
+                ground.events(),
+                ground.sender(),
+                providers,
+                terms.codes,
+                terms.codeDesk,
+                ground.time())
             .routes());
     answers(
         new CodeEndpoints(ground.events(), terms.codes, providers, new CodeHolders(ground.people()))

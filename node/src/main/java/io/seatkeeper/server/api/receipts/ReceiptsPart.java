@@ -16,7 +16,7 @@ public final class ReceiptsPart extends ApiPart {
   public final PaidOrders paid;
 
   public ReceiptsPart(Ground ground, ShowsPart shows, TextsPart texts, OrdersPart orders) {
-    taxes = new TaxBook(ground.papers("taxes/", TaxHistory.class, TaxHistory.NONE));
+    taxes = new TaxBook(ground.papers("taxes/", TaxHistory.class, TaxHistory.NONE), ground.time());
     sellers = new SellerEndpoints(ground.papers("seller/", Seller.class, Seller.NONE));
     receipts =
         new ReceiptBook(

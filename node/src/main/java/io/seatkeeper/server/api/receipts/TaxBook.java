@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.receipts;
 
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.EventPapers;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.ask.PaperFolder;
@@ -18,9 +19,11 @@ import io.seatkeeper.server.receipt.TaxRequests.Taxes;
 public final class TaxBook implements EventPapers {
   private static final int MOST_VERSIONS = 500;
 
+  private final TimeSource time;
   private final PaperFolder<TaxHistory> folder;
 
-  public TaxBook(PaperFolder<TaxHistory> folder) {
+  public TaxBook(PaperFolder<TaxHistory> folder, TimeSource time) {
+    this.time = time;
     this.folder = folder;
   }
 
@@ -46,7 +49,7 @@ public final class TaxBook implements EventPapers {
               "The taxes of this event were changed " + MOST_VERSIONS + " times: that is the most.")
           .thrown();
     }
-    TaxHistory longer = kept.record().with(System.currentTimeMillis(), taxes);
+    TaxHistory longer = kept.record().with(time.millis(), taxes);
     folder.store(workspace, name, kept.revision(), longer);
   }
 

@@ -5,6 +5,7 @@ import io.seatkeeper.core.state.RoomDraw;
 import io.seatkeeper.core.state.RoomEntry;
 import io.seatkeeper.core.state.RoomView;
 import io.seatkeeper.core.state.SlipBatch;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.exchange.Access;
@@ -34,10 +35,12 @@ public final class DrawEndpoints {
   static final String MILESTONES = "64 hashes on the way to the seed, which is the last.";
   static final String CLOSED = "When the draw closed, since 1970.";
 
+  private final TimeSource time;
   private final EventDirectory events;
   private final LineKeys keys;
 
-  DrawEndpoints(EventDirectory events, LineKeys keys) {
+  DrawEndpoints(EventDirectory events, LineKeys keys, TimeSource time) {
+    this.time = time;
     this.keys = keys;
     this.events = events;
   }
@@ -164,7 +167,7 @@ public final class DrawEndpoints {
     KnownEvent event = events.find(exchange.param("event"));
     Part<SlipBatch> seen = Rooms.read(event, room -> window.of(room.batches(), room::batch));
     Bytes puzzle = Rooms.read(event, room -> room.plan().puzzle());
-    long now = System.currentTimeMillis();
+    long now = time.millis();
     String signature =
         new BatchReceipt(
                 event.key(), puzzle, window.after(), now, BatchReceipt.Kind.LISTED, seen.items())

@@ -3,6 +3,7 @@ package io.seatkeeper.server.api.room;
 import io.seatkeeper.core.command.RoomPlan;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.room.DrawHashes;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.ask.PublicKeys;
 import io.seatkeeper.server.auth.Credential;
@@ -37,12 +38,19 @@ public final class JoinEndpoint {
 
   private static final int QUIET_PART = 8;
 
+  private final TimeSource time;
   private final LineBoard board;
   private final SlipIntake intake;
   private final RecentSlips recent;
   private final boolean signedBuyers;
 
-  JoinEndpoint(LineBoard board, SlipIntake intake, RecentSlips recent, boolean signedBuyers) {
+  JoinEndpoint(
+      LineBoard board,
+      SlipIntake intake,
+      RecentSlips recent,
+      boolean signedBuyers,
+      TimeSource time) {
+    this.time = time;
     this.board = board;
     this.intake = intake;
     this.recent = recent;
@@ -85,7 +93,7 @@ public final class JoinEndpoint {
         secret == null ? solved(exchange, notice, body) : new DrawHashes().slip(key, secret);
     String own = secret == null ? null : ByteText.of(secret);
     int event = notice.event().number();
-    long leftMillis = notice.drawAtWallMillis() - System.currentTimeMillis();
+    long leftMillis = notice.drawAtWallMillis() - time.millis();
     if (leftMillis >= 0 && leftMillis < quietMillis(notice.plan())) {
       RecentSlips.Told told = recent.of(event, slip);
       if (told == null) {

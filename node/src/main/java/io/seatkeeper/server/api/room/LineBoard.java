@@ -4,6 +4,7 @@ import io.seatkeeper.core.command.RoomPlan;
 import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.RoomView;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.exchange.Answer;
@@ -34,20 +35,25 @@ public final class LineBoard {
 
   private static final int MOST_KEPT = 1000;
 
+  private final TimeSource time;
   private final EventDirectory events;
   private final Function<KnownEvent, LineDocuments.Beside> besides;
   private final LineKeys keys;
   private final Map<String, Slot> slots = new ConcurrentHashMap<>();
 
   LineBoard(
-      EventDirectory events, Function<KnownEvent, LineDocuments.Beside> besides, LineKeys keys) {
+      EventDirectory events,
+      Function<KnownEvent, LineDocuments.Beside> besides,
+      LineKeys keys,
+      TimeSource time) {
+    this.time = time;
     this.events = events;
     this.besides = besides;
     this.keys = keys;
   }
 
   /** An event's place on the board. */
-  private static final class Slot {
+  private final class Slot {
     private final LinePace pace = new LinePace();
     private volatile @Nullable Notice notice;
     private @Nullable CompletableFuture<Notice> making;
@@ -65,7 +71,7 @@ public final class LineBoard {
 
     /** How fast the line moves, now that so many are called. */
     LinePace.@Nullable Range pace(long called) {
-      return pace.tell(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), called);
+      return pace.tell(TimeUnit.NANOSECONDS.toMillis(time.nanos()), called);
     }
 
     private synchronized void made(@Nullable Notice fresh) {
@@ -103,7 +109,7 @@ public final class LineBoard {
     }
     Slot slot = slots.computeIfAbsent(key, _ -> new Slot());
     Notice known = slot.notice;
-    long ageNanos = known == null ? Long.MAX_VALUE : System.nanoTime() - known.madeNanos();
+    long ageNanos = known == null ? Long.MAX_VALUE : time.nanos() - known.madeNanos();
     if (known != null && ageNanos < FRESH_NANOS) {
       then.accept(known);
       return;
@@ -161,7 +167,7 @@ public final class LineBoard {
   private Notice make(String key, Slot slot) {
     KnownEvent event = events.find(key);
     LineDocuments.Beside beside = besides.apply(event);
-    long now = System.currentTimeMillis();
+    long now = time.millis();
     Seen seen =
         event
             .shard()
@@ -186,6 +192,6 @@ public final class LineBoard {
         seen.over(),
         !beside.notes().ways().isEmpty(),
         keys.registrations(event),
-        System.nanoTime());
+        time.nanos());
   }
 }

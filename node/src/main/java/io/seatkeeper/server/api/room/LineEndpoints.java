@@ -7,6 +7,7 @@ import io.seatkeeper.core.command.SlipProof;
 import io.seatkeeper.core.outcome.Outcome.Entered;
 import io.seatkeeper.core.room.DrawHashes;
 import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.ask.Leases;
 import io.seatkeeper.server.api.ask.PublicKeys;
@@ -29,13 +30,16 @@ public final class LineEndpoints {
   private static final String PATH = "/v1/events/{event}/line";
   private static final JsonBody<LineRequests.Entry> ENTRY = JsonBody.of(LineRequests.Entry.class);
 
+  private final TimeSource time;
   private final LineBoard board;
   private final Sender sender;
   private final Leases leases;
   private final boolean signedBuyers;
   private final SecureRandom random = new SecureRandom();
 
-  LineEndpoints(LineBoard board, Sender sender, Leases leases, boolean signedBuyers) {
+  LineEndpoints(
+      LineBoard board, Sender sender, Leases leases, boolean signedBuyers, TimeSource time) {
+    this.time = time;
     this.board = board;
     this.sender = sender;
     this.leases = leases;
@@ -60,8 +64,9 @@ public final class LineEndpoints {
       @Says("Holds places of the event.") String holdToken,
       @Says("How long it holds.") long remainingMillis,
       @Says("A JSON Web Token that says the same to your own pages.") String pass) {
-    static LetIn of(Credential credential, String event, HoldToken token, long leftMillis) {
-      long until = Math.ceilDiv(System.currentTimeMillis() + leftMillis, 1000);
+    static LetIn of(
+        Credential credential, String event, HoldToken token, long leftMillis, long nowMillis) {
+      long until = Math.ceilDiv(nowMillis + leftMillis, 1000);
       return new LetIn(token.text(), leftMillis, credential.buyers().pass(event, until));
     }
   }
@@ -114,6 +119,6 @@ public final class LineEndpoints {
     return Answer.json(
         201,
         Json.type(LetIn.class),
-        LetIn.of(exchange.credential(), exchange.param("event"), first, left));
+        LetIn.of(exchange.credential(), exchange.param("event"), first, left, time.millis()));
   }
 }

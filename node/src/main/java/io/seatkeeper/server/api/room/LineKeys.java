@@ -5,6 +5,7 @@ import io.seatkeeper.core.outcome.Outcome.SlipsLogged;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.SlipBatch;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.auth.HoldTokens;
@@ -22,13 +23,15 @@ import java.util.concurrent.ConcurrentHashMap;
 /** The keys with which lines sign and register, which follow from their workspaces' secrets. */
 final class LineKeys {
 
+  private final TimeSource time;
   private final EventDirectory events;
   private final Shard catalogue;
   private final Map<String, Keys> workspaces = new ConcurrentHashMap<>();
 
   private record Keys(HoldTokens tokens, SigningKey signing) {}
 
-  LineKeys(EventDirectory events, Shard catalogue) {
+  LineKeys(EventDirectory events, Shard catalogue, TimeSource time) {
+    this.time = time;
     this.events = events;
     this.catalogue = catalogue;
   }
@@ -52,7 +55,7 @@ final class LineKeys {
   PlaceInLine.Receipt sign(String key, SlipsLogged logged, SlipBatch batch) {
     KnownEvent event = events.find(key);
     Bytes puzzle = Rooms.read(event, room -> room.plan().puzzle());
-    long now = System.currentTimeMillis();
+    long now = time.millis();
     BatchReceipt receipt =
         new BatchReceipt(
             key, puzzle, logged.batch(), now, BatchReceipt.Kind.of(logged.late()), List.of(batch));

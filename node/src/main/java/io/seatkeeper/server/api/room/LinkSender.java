@@ -3,6 +3,7 @@ package io.seatkeeper.server.api.room;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.ask.Sender;
 import io.seatkeeper.server.api.shows.ProfileBook;
@@ -43,6 +44,7 @@ final class LinkSender implements AutoCloseable {
   private static final int MOST_REMEMBERED = 100_000;
   private static final int MOST_WAITING = 64;
 
+  private final TimeSource time;
   private final MailChoice choice;
   private final Courier courier;
   private final LineKeys keys;
@@ -54,7 +56,13 @@ final class LinkSender implements AutoCloseable {
   private @Nullable MailServer server;
 
   LinkSender(
-      MailChoice choice, Courier courier, LineKeys keys, PageTexts texts, ProfileBook profiles) {
+      MailChoice choice,
+      Courier courier,
+      LineKeys keys,
+      PageTexts texts,
+      ProfileBook profiles,
+      TimeSource time) {
+    this.time = time;
     this.choice = choice;
     this.courier = courier;
     this.keys = keys;
@@ -186,7 +194,7 @@ final class LinkSender implements AutoCloseable {
   }
 
   private synchronized boolean begin(String person) {
-    long now = System.nanoTime();
+    long now = time.nanos();
     while (!sentNanos.isEmpty()
         && (sentNanos.size() >= MOST_REMEMBERED
             || now - sentNanos.firstEntry().getValue() > PAUSE_NANOS)) {

@@ -214,7 +214,7 @@ public final class RegistrationEndpoints {
     if (person.code() != null) {
       return registered(ByteText.of(ofCode(person.code(), notes, registrations, caller)));
     }
-    tries.wrong(caller, System.nanoTime());
+    tries.wrong(caller, ground.time().nanos());
     LinkSender.Link link =
         new LinkSender.Link(
             event,
@@ -238,7 +238,7 @@ public final class RegistrationEndpoints {
   private String callerOf(Exchange exchange) {
     ClientConnection connection = ground.proxies().connection(exchange.request());
     String caller = connection == null ? "nobody" : Long.toHexString(connection.network());
-    int waitSeconds = tries.waitSeconds(caller, System.nanoTime());
+    int waitSeconds = tries.waitSeconds(caller, ground.time().nanos());
     if (waitSeconds > 0) {
       throw Problem.of(
               ProblemCode.TOO_MANY_REQUESTS,
@@ -255,7 +255,7 @@ public final class RegistrationEndpoints {
     String plain = TypedText.fold(typed).replaceAll("[- ]", "");
     int number = ListCodes.number(plain);
     if (number < 0 || number >= notes.codes() || !registrations.codes().isCode(plain)) {
-      tries.wrong(caller, System.nanoTime());
+      tries.wrong(caller, ground.time().nanos());
       throw Problem.of(
               ProblemCode.CODE_UNKNOWN, "This line has no such code. Check how it is written.")
           .at("/code")

@@ -12,6 +12,7 @@ import io.seatkeeper.core.room.DrawHashes;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.RoomView;
 import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.ask.Leases;
@@ -64,6 +65,7 @@ public final class RoomEndpoints {
   /** With eight answers a phone needs a part of a second. */
   private static final int PUZZLE_BITS = 13;
 
+  private final TimeSource time;
   private final EventDirectory events;
   private final Sender sender;
   private final Leases leases;
@@ -76,7 +78,9 @@ public final class RoomEndpoints {
       Sender sender,
       Leases leases,
       LineBook book,
-      Destinations destinations) {
+      Destinations destinations,
+      TimeSource time) {
+    this.time = time;
     this.book = book;
     this.destinations = destinations;
     this.events = events;
@@ -331,7 +335,8 @@ public final class RoomEndpoints {
           LetIn command = new LetIn(event.number(), leases.in(event.shard(), token));
           Reply reply = sender.sendAndWait(event.shard(), event, Request.unkeyed(command));
           LineEndpoints.LetIn answer =
-              LineEndpoints.LetIn.of(exchange.credential(), event.key(), token, inside);
+              LineEndpoints.LetIn.of(
+                  exchange.credential(), event.key(), token, inside, time.millis());
           return Sender.stamped(
               Answer.json(201, Json.type(LineEndpoints.LetIn.class), answer), reply);
         });

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.room;
 
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.auth.Credential;
@@ -12,11 +13,13 @@ public final class ShopPasses implements ShopKeys {
   /** As long as people are inside where nobody says otherwise. */
   private static final Duration LASTS = Duration.ofMinutes(10);
 
+  private final TimeSource time;
   private final EventDirectory events;
   private final KeyRing keys;
 
   /** Passes for events of these workspaces. */
-  public ShopPasses(EventDirectory events, KeyRing keys) {
+  public ShopPasses(EventDirectory events, KeyRing keys, TimeSource time) {
+    this.time = time;
     this.events = events;
     this.keys = keys;
   }
@@ -30,7 +33,7 @@ public final class ShopPasses implements ShopKeys {
   @Override
   public String freePass(String event) {
     Credential credential = keys.known(lineKey(event));
-    long until = System.currentTimeMillis() / 1000 + LASTS.toSeconds();
+    long until = time.millis() / 1000 + LASTS.toSeconds();
     return credential == null ? "" : credential.buyers().pass(event, until);
   }
 }

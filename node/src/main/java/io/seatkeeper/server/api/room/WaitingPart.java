@@ -29,18 +29,22 @@ public final class WaitingPart extends ApiPart {
 
   public WaitingPart(
       Ground ground, TermsPart terms, ShowsPart shows, TextsPart texts, Destinations destinations) {
-    LineKeys keys = new LineKeys(ground.events(), ground.catalogue());
+    LineKeys keys = new LineKeys(ground.events(), ground.catalogue(), ground.time());
     LineBook book = new LineBook(ground);
     keeps(book);
     SlipIntake slips =
-        new SlipIntake((event, command) -> logged(ground.sender(), event, command), keys::sign);
+        new SlipIntake(
+            (event, command) -> logged(ground.sender(), event, command), keys::sign, ground.time());
     ends(slips::close);
-    RecentSlips recent = new RecentSlips();
-    repeats(() -> Upkeep.every(RecentSlips.BEFORE_MILLIS, "recent-slips", recent::tidy));
-    Courier courier = new Courier(destinations);
+    RecentSlips recent = new RecentSlips(ground.time());
+    repeats(
+        scheduler ->
+            Upkeep.every(scheduler, RecentSlips.BEFORE_MILLIS, "recent-slips", recent::tidy));
+    Courier courier = new Courier(destinations, ground.time());
     ends(courier::close);
     LinkSender links =
-        new LinkSender(ground.mail(), courier, keys, texts.texts.pages(), shows.profiles);
+        new LinkSender(
+            ground.mail(), courier, keys, texts.texts.pages(), shows.profiles, ground.time());
     ends(links::close);
 
     LineBoard board =
@@ -51,21 +55,31 @@ public final class WaitingPart extends ApiPart {
               return new LineDocuments.Beside(
                   terms.codes.of(event).hidden(), book.of(event), off == null ? null : off.note());
             },
-            keys);
+            keys,
+            ground.time());
     answers(
-        new LineEndpoints(board, ground.sender(), ground.leases(), ground.signedBuyers()).routes());
-    answers(new JoinEndpoint(board, slips, recent, ground.signedBuyers()).route());
+        new LineEndpoints(
+                board, ground.sender(), ground.leases(), ground.signedBuyers(), ground.time())
+            .routes());
+    answers(new JoinEndpoint(board, slips, recent, ground.signedBuyers(), ground.time()).route());
     answers(
-        new RoomEndpoints(ground.events(), ground.sender(), ground.leases(), book, destinations)
+        new RoomEndpoints(
+                ground.events(),
+                ground.sender(),
+                ground.leases(),
+                book,
+                destinations,
+                ground.time())
             .routes());
     answers(new RegistrationEndpoints(ground, book, keys, links, destinations).routes());
-    answers(new DrawEndpoints(ground.events(), keys).routes());
+    answers(new DrawEndpoints(ground.events(), keys, ground.time()).routes());
 
     RoomKeeper rooms =
         new RoomKeeper(
             ground.shards().ofEvents(),
             () -> isQuick(ground.meters().commandRates()),
-            new BeaconReader(courier));
+            new BeaconReader(courier, ground.time()),
+            ground.time());
     starts(rooms::start);
     ends(rooms::close);
   }

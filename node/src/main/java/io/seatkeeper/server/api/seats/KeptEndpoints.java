@@ -6,6 +6,7 @@ import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.state.EventSale;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.seats.SeatAnswers.Kept;
@@ -42,11 +43,13 @@ public final class KeptEndpoints {
   private static final int MOST_KNOWN = 256;
   private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+  private final TimeSource time;
   private final EventDirectory events;
   private final CodeDesk codes;
   private final Map<Reach, Known> known = new ConcurrentHashMap<>();
 
-  public KeptEndpoints(EventDirectory events, CodeDesk codes) {
+  public KeptEndpoints(EventDirectory events, CodeDesk codes, TimeSource time) {
+    this.time = time;
     this.events = events;
     this.codes = codes;
   }
@@ -92,7 +95,7 @@ public final class KeptEndpoints {
         known.compute(
             reach,
             (_, before) ->
-                before != null && System.nanoTime() - before.madeNanos() < FRESH_NANOS
+                before != null && time.nanos() - before.madeNanos() < FRESH_NANOS
                     ? before
                     : make(event, reach));
     return found.answer();
@@ -126,8 +129,8 @@ public final class KeptEndpoints {
     return new Reach(number, Set.copyOf(channels), codeOpens);
   }
 
-  private static Known make(KnownEvent event, Reach reach) {
-    long now = System.nanoTime();
+  private Known make(KnownEvent event, Reach reach) {
+    long now = time.nanos();
     List<Integer> ranges =
         event
             .shard()

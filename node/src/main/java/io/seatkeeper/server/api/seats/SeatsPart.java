@@ -23,7 +23,7 @@ public final class SeatsPart extends ApiPart {
     answers(new ObjectEndpoints(ground.events()).routes());
     answers(new UpdateEndpoint(ground.events(), ground.sender()).route());
     answers(new PlanEndpoint(ground.events()).routes());
-    answers(new KeptEndpoints(ground.events(), terms.codeDesk).routes());
+    answers(new KeptEndpoints(ground.events(), terms.codeDesk, ground.time()).routes());
     answers(new LabelEndpoint(ground.events()).route());
   }
 }

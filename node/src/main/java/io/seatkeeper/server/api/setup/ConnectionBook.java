@@ -99,7 +99,8 @@ final class ConnectionBook implements CertificateKeeper.Store {
             keys.equals(CardKeys.NONE)
                 ? null
                 : StripeProvider.chosen(
-                    StripeSettings.of(stripeKeys(keys)).answeredBy(outside.stripeStandIn())));
+                    StripeSettings.of(stripeKeys(keys)).answeredBy(outside.stripeStandIn()),
+                    ground.scheduler()));
     used.put(mode, keys);
     ground.events().readAgain();
   }

@@ -256,7 +256,7 @@ final class ConnectionEndpoints {
     Instant until =
         issued != null
                 && issued.name().equals(name)
-                && issued.untilMillis() > System.currentTimeMillis()
+                && issued.untilMillis() > ground.time().millis()
             ? Instant.ofEpochMilli(issued.untilMillis())
             : null;
     Failure failure = certificates.failure();

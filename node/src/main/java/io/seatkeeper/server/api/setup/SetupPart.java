@@ -43,14 +43,14 @@ public final class SetupPart extends ApiPart {
       KeyRing keys,
       OutsideSettings outside) {
     ConnectionBook book = new ConnectionBook(ground, outside);
-    certificates = new CertificateKeeper(outside.acme(), book);
+    certificates = new CertificateKeeper(outside.acme(), book, ground.time());
     TrialMove move =
         new TrialMove(ground, keys, new TrialEvents(ground, events, receipts.taxes), MOVED_PAPERS);
     answers(new ConnectionEndpoints(ground, book, certificates, move).routes(keys));
     answers(new ConnectionTests(ground, texts.texts.pages(), shows.profiles).routes(keys));
     answers(move.route());
     book.refresh();
-    repeats(() -> Upkeep.every(EVERY_MILLIS, "connections", book::refresh));
-    repeats(() -> Upkeep.every(EVERY_MILLIS, "certificate", certificates::look));
+    repeats(scheduler -> Upkeep.every(scheduler, EVERY_MILLIS, "connections", book::refresh));
+    repeats(scheduler -> Upkeep.every(scheduler, EVERY_MILLIS, "certificate", certificates::look));
   }
 }

@@ -9,6 +9,9 @@ import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.PaperFolder.Kept;
 import io.seatkeeper.server.api.shows.ShowRequests.Show;
 import io.seatkeeper.server.work.Upkeep;
@@ -24,16 +27,18 @@ import java.util.Map;
 public final class SaleEnder {
   private static final long EVERY_MILLIS = 1000;
 
+  private final TimeSource time;
   private final ShardRouter shards;
   private final ShowBook book;
 
-  public SaleEnder(ShardRouter shards, ShowBook book) {
+  public SaleEnder(ShardRouter shards, ShowBook book, TimeSource time) {
+    this.time = time;
     this.shards = shards;
     this.book = book;
   }
 
-  public Upkeep start() {
-    return Upkeep.every(EVERY_MILLIS, "sale-ender", this::endWhatIsDue);
+  public ScheduledTask start(Scheduler scheduler) {
+    return Upkeep.every(scheduler, EVERY_MILLIS, "sale-ender", this::endWhatIsDue);
   }
 
   private void endWhatIsDue() {
@@ -51,9 +56,9 @@ public final class SaleEnder {
    * Ends what is due by the log's time. An idle log's time stands still: where only this node's
    * clock says that something is due, the log is asked for the time that the voters agree on.
    */
-  private static List<Command> due(ShardView view, Map<String, Kept<Show>> shows) {
+  private List<Command> due(ShardView view, Map<String, Kept<Show>> shows) {
     Instant logged = Instant.ofEpochMilli(view.wallMillis());
-    Instant own = Instant.now();
+    Instant own = time.instant();
     List<Command> ends = new ArrayList<>();
     boolean late = false;
     for (Map.Entry<String, Kept<Show>> told : shows.entrySet()) {

@@ -9,6 +9,7 @@ import io.seatkeeper.core.state.PlaceCounts;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardException;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.Ground;
 import io.seatkeeper.server.api.ask.KnownEvent;
@@ -53,6 +54,7 @@ public final class ShowBoard implements ShowList {
               ListedShow::starts, Comparator.nullsLast(Comparator.<Instant>naturalOrder()))
           .thenComparing(ListedShow::event);
 
+  private final TimeSource time;
   private final EventDirectory events;
   private final ShowBook book;
   private final CallOffBook calledOff;
@@ -65,6 +67,7 @@ public final class ShowBoard implements ShowList {
 
   ShowBoard(
       Ground ground, ShowBook book, CallOffBook calledOff, CodeBook codes, ProfileBook profiles) {
+    this.time = ground.time();
     this.events = ground.events();
     this.catalogue = ground.catalogue();
     this.profiles = profiles;
@@ -79,9 +82,9 @@ public final class ShowBoard implements ShowList {
     long stores = book.papers().stores() + calledOff.stores();
     if (last == null
         || stores != readStores
-        || (last.isDone() && System.nanoTime() - readNanos > FRESH_NANOS)) {
+        || (last.isDone() && time.nanos() - readNanos > FRESH_NANOS)) {
       readStores = stores;
-      readNanos = System.nanoTime();
+      readNanos = time.nanos();
       last = CompletableFuture.supplyAsync(this::readAll, Thread::startVirtualThread);
       read = last;
     }
@@ -89,7 +92,7 @@ public final class ShowBoard implements ShowList {
   }
 
   private List<ListedShow> readAll() {
-    Instant now = Instant.now();
+    Instant now = time.instant();
     List<ListedShow> shows = new ArrayList<>();
     boolean real =
         catalogue.read(ShardView::workspaces).stream().anyMatch(each -> each.mode() == Mode.LIVE);

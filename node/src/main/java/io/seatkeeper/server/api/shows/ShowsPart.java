@@ -24,6 +24,6 @@ public final class ShowsPart extends ApiPart {
     keeps(calledOff);
     answers(new PictureEndpoints(pictures).routes());
     answers(profiles.routes());
-    repeats(new SaleEnder(ground.shards(), book)::start);
+    repeats(new SaleEnder(ground.shards(), book, ground.time())::start);
   }
 }

@@ -8,6 +8,7 @@ import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.TokenView;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.terms.CodeRequests.CodeTerms;
 import io.seatkeeper.server.api.terms.KeptCodes.Found;
@@ -27,10 +28,12 @@ import org.jspecify.annotations.Nullable;
 public final class CodeDesk {
   private static final String PRESALE_CODE = "/presaleCode";
 
+  private final TimeSource time;
   private final CodeBook book;
   private final CodeTries tries;
 
-  public CodeDesk(CodeBook book, CodeTries tries) {
+  public CodeDesk(CodeBook book, CodeTries tries, TimeSource time) {
+    this.time = time;
     this.book = book;
     this.tries = tries;
   }
@@ -54,7 +57,7 @@ public final class CodeDesk {
           ProblemCode.CODE_UNKNOWN, "There is no such code for this event. Compare what you typed");
     }
     CodeTerms terms = found.terms();
-    Instant now = Instant.now();
+    Instant now = time.instant();
     if (found.ended() || terms.isOver(now)) {
       throw refusal(ProblemCode.CODE_ENDED, "This code has ended. Buy without it");
     }

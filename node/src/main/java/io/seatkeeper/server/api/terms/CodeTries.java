@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.terms;
 
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.auth.LoginTries;
@@ -20,10 +21,12 @@ public final class CodeTries {
   /** Wrong codes that an address may try in a minute: a whole school may be behind one. */
   static final int MOST_WRONG = 30;
 
+  private final TimeSource time;
   private final TrustedProxies proxies;
   private final LoginTries tries = new LoginTries(MOST_WRONG);
 
-  public CodeTries(TrustedProxies proxies) {
+  public CodeTries(TrustedProxies proxies, TimeSource time) {
+    this.time = time;
     this.proxies = proxies;
   }
 
@@ -35,7 +38,7 @@ public final class CodeTries {
    */
   void permit(Exchange exchange, KnownEvent event, String place) {
     int waitSeconds =
-        isShop(exchange, event) ? 0 : tries.waitSeconds(caller(exchange), System.nanoTime());
+        isShop(exchange, event) ? 0 : tries.waitSeconds(caller(exchange), time.nanos());
     if (waitSeconds > 0) {
       throw Problem.of(
               ProblemCode.TOO_MANY_REQUESTS,
@@ -56,7 +59,7 @@ public final class CodeTries {
     if (!isShop(exchange, event)) {
       String tried = event.key() + ' ' + KeptCodes.plain(typed);
       byte[] hash = WorkspaceKeys.sha256().digest(tried.getBytes(StandardCharsets.UTF_8));
-      tries.wrongOnce(caller(exchange), ByteBuffer.wrap(hash).getLong(), System.nanoTime());
+      tries.wrongOnce(caller(exchange), ByteBuffer.wrap(hash).getLong(), time.nanos());
     }
   }
 

@@ -3,6 +3,7 @@ package io.seatkeeper.server.api.tickets;
 import io.avaje.jsonb.JsonType;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.ask.PackedAnswer;
@@ -62,6 +63,7 @@ public final class DoorEndpoints {
   private static final Duration SCANS_TAKEN = Duration.ofDays(7);
   private static final Pattern PHONE = Pattern.compile("[0-9a-f]{12}");
 
+  private final TimeSource time;
   private final EventDirectory events;
   private final ShowBook shows;
   private final ScanBook book;
@@ -74,12 +76,14 @@ public final class DoorEndpoints {
       ShowBook shows,
       ScanBook book,
       DoorNames names,
-      PlaceBook places) {
+      PlaceBook places,
+      TimeSource time) {
+    this.time = time;
     this.events = events;
     this.shows = shows;
     this.book = book;
     this.keys = keys;
-    this.lists = new PlaceLists(events, names, places);
+    this.lists = new PlaceLists(events, names, places, time);
   }
 
   public List<Route> routes() {
@@ -102,7 +106,7 @@ public final class DoorEndpoints {
       times.add(ShowTimes.of(shows.of(event.workspace(), event.key()).record()));
     }
     Instant until =
-        DoorTimes.end(body.until(), times, Instant.now()).truncatedTo(ChronoUnit.SECONDS);
+        DoorTimes.end(body.until(), times, time.instant()).truncatedTo(ChronoUnit.SECONDS);
     DoorPass pass = keys.make(exchange.credential(), body.events(), body.entrance().strip(), until);
     // What follows the # stays in the browser: it is in no log.
     String link = "/door#" + pass.text();
@@ -147,7 +151,7 @@ public final class DoorEndpoints {
         new OpenedDoor(
             pass.entrance(),
             pass.until().toString(),
-            System.currentTimeMillis(),
+            time.millis(),
             Base64.getEncoder().encodeToString(key),
             found);
     return Answer.json(200, Json.type(OpenedDoor.class), door);
@@ -217,8 +221,7 @@ public final class DoorEndpoints {
             event.workspace(), event.key(), body.phone(), pass.entrance(), body.from(), scans);
     List<OtherScans> others = others(event, body);
     return PackedAnswer.of(
-        exchange,
-        Json.type(Scans.class).toJsonBytes(new Scans(System.currentTimeMillis(), kept, others)));
+        exchange, Json.type(Scans.class).toJsonBytes(new Scans(time.millis(), kept, others)));
   }
 
   /** What the phone has not heard of the others. */

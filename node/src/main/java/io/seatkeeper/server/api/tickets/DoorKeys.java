@@ -5,6 +5,7 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.WorkspaceKey;
 import io.seatkeeper.core.state.WorkspaceView;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.ask.PaperFolder;
 import io.seatkeeper.server.api.ask.Sender;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /** What opens the doors of each workspace, and ends: with a key, or for an event. */
 public final class DoorKeys {
+  private final TimeSource time;
   private final Shard catalogue;
   private final PaperFolder<DoorSeries> series;
   private final Map<String, Keys> workspaces = new ConcurrentHashMap<>();
@@ -42,7 +44,8 @@ public final class DoorKeys {
     }
   }
 
-  public DoorKeys(Shard catalogue, Sender sender) {
+  public DoorKeys(Shard catalogue, Sender sender, TimeSource time) {
+    this.time = time;
     this.catalogue = catalogue;
     // No event's deletion forgets these papers: what was ended must not open the next event.
     this.series =
@@ -100,7 +103,7 @@ public final class DoorKeys {
     DoorPass pass = DoorPasses.claimed(text);
     String workspace = pass.workspace();
     DoorPasses passes = keys(workspace).passes;
-    passes.verify(pass, Instant.now().minus(afterEnd));
+    passes.verify(pass, time.instant().minus(afterEnd));
     boolean closed =
         pass.doors().stream().anyMatch(door -> door.series() != series(workspace, door.event()));
     boolean revoked =

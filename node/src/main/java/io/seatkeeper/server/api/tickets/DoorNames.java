@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.tickets;
 
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.shows.ShowBook;
 import io.seatkeeper.server.api.shows.ShowTimes;
@@ -17,10 +18,12 @@ import java.util.Set;
 public final class DoorNames {
   private static final Duration BEFORE = Duration.ofDays(1);
 
+  private final TimeSource time;
   private final PeopleBook people;
   private final ShowBook shows;
 
-  public DoorNames(PeopleBook people, ShowBook shows) {
+  public DoorNames(PeopleBook people, ShowBook shows, TimeSource time) {
+    this.time = time;
     this.people = people;
     this.shows = shows;
   }
@@ -42,8 +45,8 @@ public final class DoorNames {
     }
   }
 
-  private static boolean isNear(Instant begins, Instant until) {
-    Instant now = Instant.now();
+  private boolean isNear(Instant begins, Instant until) {
+    Instant now = time.instant();
     return now.isAfter(begins.minus(BEFORE)) && now.isBefore(until);
   }
 }

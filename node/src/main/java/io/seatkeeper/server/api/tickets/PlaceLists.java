@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.tickets;
 
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.problem.Problems;
@@ -14,18 +15,20 @@ import java.util.concurrent.ConcurrentHashMap;
 final class PlaceLists {
   private static final long FRESH_NANOS = Duration.ofSeconds(2).toNanos();
 
+  private final TimeSource time;
   private final EventDirectory events;
   private final DoorNames names;
   private final PlaceBook places;
   private final Map<String, Made> made = new ConcurrentHashMap<>();
 
   private record Made(int event, long nanos, PlaceList list) {
-    boolean isFresh(KnownEvent known) {
-      return event == known.number() && System.nanoTime() - nanos < FRESH_NANOS;
+    boolean isFresh(KnownEvent known, long nowNanos) {
+      return event == known.number() && nowNanos - nanos < FRESH_NANOS;
     }
   }
 
-  PlaceLists(EventDirectory events, DoorNames names, PlaceBook places) {
+  PlaceLists(EventDirectory events, DoorNames names, PlaceBook places, TimeSource time) {
+    this.time = time;
     this.events = events;
     this.names = names;
     this.places = places;
@@ -37,15 +40,16 @@ final class PlaceLists {
    * @throws io.seatkeeper.server.problem.ProblemException when there is no such event
    */
   PlaceList of(KnownEvent event) {
-    made.values().removeIf(each -> System.nanoTime() - each.nanos > 10 * FRESH_NANOS);
+    made.values().removeIf(each -> time.nanos() - each.nanos > 10 * FRESH_NANOS);
     return made.compute(
             event.key(),
-            (_, before) -> before != null && before.isFresh(event) ? before : make(event))
+            (_, before) ->
+                before != null && before.isFresh(event, time.nanos()) ? before : make(event))
         .list;
   }
 
   private Made make(KnownEvent event) {
-    long nanos = System.nanoTime();
+    long nanos = time.nanos();
     PlaceList.Seen seen = event.shard().read(view -> PlaceList.Seen.of(view, event.number()));
     if (seen == null) {
       // It has moved to another shard, or was deleted.

@@ -6,6 +6,7 @@ import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.WorkspaceView;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.ask.PastEvents;
@@ -47,6 +48,7 @@ public final class TicketBook {
   /** So many are made for one request at most: each is signed. */
   static final int MOST = 500;
 
+  private final TimeSource time;
   private final OrderBook orders;
   private final PastEvents past;
   private final ShowBook shows;
@@ -56,7 +58,13 @@ public final class TicketBook {
   private final Map<String, SigningKey> keys = new ConcurrentHashMap<>();
 
   public TicketBook(
-      OrderBook orders, PastEvents past, ShowsPart shows, Trail trail, PlaceBook places) {
+      OrderBook orders,
+      PastEvents past,
+      ShowsPart shows,
+      Trail trail,
+      PlaceBook places,
+      TimeSource time) {
+    this.time = time;
     this.orders = orders;
     this.past = past;
     this.shows = shows.book;
@@ -237,7 +245,7 @@ public final class TicketBook {
     private final Map<Integer, Optional<TicketedEvent>> events = new HashMap<>();
     private final Map<String, TicketShow> told = new HashMap<>();
     private final Map<Integer, Long> bookedAt;
-    private final long now = System.currentTimeMillis();
+    private final long now = time.millis();
 
     Maker(Booking booking, String origin) {
       KnownEvent event = booking.event;

@@ -17,16 +17,17 @@ public final class TicketsPart extends ApiPart {
     Trail trail = ground.trail();
     places = new PlaceBook(ground.past(), trail);
     scans = new ScanBook(ground.shards(), ground.sender());
-    tickets = new TicketBook(orders.orders, ground.past(), shows, trail, places);
+    tickets = new TicketBook(orders.orders, ground.past(), shows, trail, places, ground.time());
     keeps(scans);
     answers(
         new DoorEndpoints(
-                new DoorKeys(ground.catalogue(), ground.sender()),
+                new DoorKeys(ground.catalogue(), ground.sender(), ground.time()),
                 ground.events(),
                 shows.book,
                 scans,
-                new DoorNames(ground.people(), shows.book),
-                places)
+                new DoorNames(ground.people(), shows.book, ground.time()),
+                places,
+                ground.time())
             .routes());
     answers(new TicketEndpoints(tickets, ground.shards(), texts.texts.pages()).routes());
   }

@@ -3,6 +3,8 @@ package io.seatkeeper.server.payment.stripe;
 import com.stripe.exception.InvalidRequestException;
 import com.stripe.exception.PermissionException;
 import com.stripe.exception.StripeException;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.payment.Lookout;
 import io.seatkeeper.server.payment.PaymentProvider.Listening;
 import java.time.Duration;
@@ -28,36 +30,41 @@ final class MissedEvents {
   /** Few reads, and an alert in time when the key is refused. */
   private static final Duration WHEN_IDLE = Duration.ofMinutes(15);
 
+  private final Scheduler scheduler;
+  private final TimeSource time;
   private final StripeCalls calls;
   private final StripeEvents events;
   private final Rounds rounds;
-  private final Reader payments = new Reader(StripeEvents.OF_PAYMENTS, true);
-  private final Reader rare = new Reader(StripeEvents.RARE, false);
+  private final Reader payments;
+  private final Reader rare;
   private boolean forbidden;
 
-  MissedEvents(StripeCalls calls, StripeEvents events, Duration every, Supplier<Lookout> lookout) {
+  MissedEvents(
+      StripeCalls calls,
+      StripeEvents events,
+      Duration every,
+      Supplier<Lookout> lookout,
+      Scheduler scheduler) {
+    this.scheduler = scheduler;
+    this.time = scheduler.time();
     this.calls = calls;
     this.events = events;
-    this.rounds = new Rounds(every, WHEN_IDLE, lookout);
+    this.payments = new Reader(StripeEvents.OF_PAYMENTS, true);
+    this.rare = new Reader(StripeEvents.RARE, false);
+    this.rounds = new Rounds(every, WHEN_IDLE, lookout, time);
   }
 
   /** Reads them now and again and again, until it is closed. */
   Listening start() {
-    Thread thread = Thread.ofVirtual().name("stripe-events").start(this::run);
-    return thread::interrupt;
+    // No delay: the first round is due at once.
+    return Rounds.stopping(scheduler.every(Duration.ZERO, "stripe-events", this::run));
   }
 
-  private void run() {
-    try {
-      while (true) {
-        rounds.await();
-        boolean rareDone = rare.read();
-        // A node that starts may not know its orders yet.
-        rounds.ended(payments.read() && rareDone);
-      }
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-    }
+  private void run() throws InterruptedException {
+    rounds.await();
+    boolean rareDone = rare.read();
+    // A node that starts may not know its orders yet.
+    rounds.ended(payments.read() && rareDone);
   }
 
   /** Reads the events of some types from where it was. */
@@ -65,7 +72,7 @@ final class MissedEvents {
     private final Collection<String> types;
     private final boolean undelivered;
     private String last = "";
-    private long beganNanos = System.nanoTime();
+    private long beganNanos = time.nanos();
 
     private Reader(Collection<String> types, boolean undelivered) {
       this.types = types;
@@ -75,9 +82,9 @@ final class MissedEvents {
     /** Whether nothing has to come again. */
     private boolean read() throws InterruptedException {
       try {
-        if (System.nanoTime() - beganNanos > AGAIN_NANOS) {
+        if (time.nanos() - beganNanos > AGAIN_NANOS) {
           last = "";
-          beganNanos = System.nanoTime();
+          beganNanos = time.nanos();
         }
         return follow(last.isEmpty() ? all() : newer());
       } catch (PermissionException e) {

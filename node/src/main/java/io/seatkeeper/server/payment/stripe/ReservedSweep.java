@@ -2,15 +2,15 @@ package io.seatkeeper.server.payment.stripe;
 
 import com.stripe.exception.StripeException;
 import com.stripe.model.PaymentIntent;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.payment.Lookout;
 import io.seatkeeper.server.payment.OrderName;
 import io.seatkeeper.server.payment.PaymentProvider.Listening;
 import io.seatkeeper.server.payment.Standing.Authorised;
 import io.seatkeeper.server.payment.stripe.KnownPayments.Known;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -30,12 +30,21 @@ final class ReservedSweep {
   /** A search may find a payment hours late. */
   private static final Duration LOOKS_BACK = Duration.ofDays(1);
 
+  private final Scheduler scheduler;
+  private final TimeSource time;
   private final StripeCalls calls;
   private final KnownPayments known;
   private final Duration every;
   private final Supplier<Lookout> lookout;
 
-  ReservedSweep(StripeCalls calls, KnownPayments known, Duration every, Supplier<Lookout> lookout) {
+  ReservedSweep(
+      StripeCalls calls,
+      KnownPayments known,
+      Duration every,
+      Supplier<Lookout> lookout,
+      Scheduler scheduler) {
+    this.scheduler = scheduler;
+    this.time = scheduler.time();
     this.calls = calls;
     this.known = known;
     this.every = every;
@@ -44,23 +53,17 @@ final class ReservedSweep {
 
   /** Tells a listener of orders whose money is reserved, until it is closed. */
   Listening tell(Consumer<OrderName> listener) {
-    Thread thread =
-        Thread.ofVirtual()
-            .name("stripe-sweep")
-            .start(
-                () -> {
-                  Rounds rounds = new Rounds(every, WHEN_IDLE, lookout);
-                  try {
-                    TimeUnit.MILLISECONDS.sleep(every.toMillis());
-                    while (true) {
-                      rounds.await();
-                      look(listener);
-                    }
-                  } catch (InterruptedException e) {
-                    Thread.currentThread().interrupt();
-                  }
-                });
-    return thread::interrupt;
+    Rounds rounds = new Rounds(every, WHEN_IDLE, lookout, time);
+    long firstNanos = time.nanos() + every.toNanos();
+    return Rounds.stopping(
+        scheduler.every(
+            rounds.pollInterval(),
+            "stripe-sweep",
+            () -> {
+              if (time.nanos() - firstNanos >= 0 && rounds.tryBegin()) {
+                look(listener);
+              }
+            }));
   }
 
   private void look(Consumer<OrderName> listener) throws InterruptedException {
@@ -72,7 +75,7 @@ final class ReservedSweep {
           tell(listener, name, intent, its == null || !(its.standing() instanceof Authorised));
         }
       }
-      for (PaymentIntent intent : calls.differencesTaken(Instant.now().minus(LOOKS_BACK))) {
+      for (PaymentIntent intent : calls.differencesTaken(time.instant().minus(LOOKS_BACK))) {
         OrderName name = nameOf(intent);
         if (name != null) {
           tell(listener, name, intent, known.of(name) == null);

@@ -1,8 +1,10 @@
 package io.seatkeeper.server.payment.stripe;
 
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.payment.Lookout;
+import io.seatkeeper.server.payment.PaymentProvider.Listening;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
@@ -15,6 +17,7 @@ final class Rounds {
 
   private static final int MOST_DOUBLINGS = 10;
 
+  private final TimeSource time;
   private final Duration every;
   private final Duration whenIdle;
   private final Supplier<Lookout> lookout;
@@ -28,7 +31,8 @@ final class Rounds {
    * @param every how long after one the next is, while payments are begun
    * @param whenIdle the same when none are
    */
-  Rounds(Duration every, Duration whenIdle, Supplier<Lookout> lookout) {
+  Rounds(Duration every, Duration whenIdle, Supplier<Lookout> lookout, TimeSource time) {
+    this.time = time;
     this.every = every;
     this.whenIdle = every.compareTo(whenIdle) > 0 ? every : whenIdle;
     this.lookout = lookout;
@@ -36,11 +40,29 @@ final class Rounds {
 
   /** Waits for the next one. */
   void await() throws InterruptedException {
-    while (!isDue()) {
-      TimeUnit.NANOSECONDS.sleep(shorter(every, SOON).toNanos());
+    while (!tryBegin()) {
+      time.sleep(pollInterval());
+    }
+  }
+
+  /** Begins a round if one is due. */
+  boolean tryBegin() {
+    if (!isDue()) {
+      return false;
     }
     asked = true;
-    askedNanos = System.nanoTime();
+    askedNanos = time.nanos();
+    return true;
+  }
+
+  /** How often to check whether a round is due. */
+  Duration pollInterval() {
+    return shorter(every, SOON);
+  }
+
+  /** Ends a task without waiting for it: an interrupt does not end a call to Stripe. */
+  static Listening stopping(ScheduledTask task) {
+    return () -> Thread.startVirtualThread(task::close);
   }
 
   private boolean isDue() {
@@ -50,7 +72,7 @@ final class Rounds {
     }
     Duration usual = now.isBusy() ? every : whenIdle;
     Duration pause = faults == 0 ? usual : shorter(usual, SOON.multipliedBy(1L << (faults - 1)));
-    return !asked || System.nanoTime() - askedNanos >= pause.toNanos();
+    return !asked || time.nanos() - askedNanos >= pause.toNanos();
   }
 
   /** Says whether all went well, or the same is to be asked soon. */

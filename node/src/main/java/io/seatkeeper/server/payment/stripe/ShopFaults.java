@@ -3,6 +3,7 @@ package io.seatkeeper.server.payment.stripe;
 import com.stripe.exception.AuthenticationException;
 import com.stripe.exception.InvalidRequestException;
 import com.stripe.exception.StripeException;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.payment.OrderName;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
@@ -19,8 +20,14 @@ final class ShopFaults {
   /** Every call may meet the same fault, and one line says it as well as a thousand. */
   private static final long QUIET_NANOS = Duration.ofMinutes(1).toNanos();
 
+  private final TimeSource time;
   private final AtomicLong count = new AtomicLong();
-  private final AtomicLong toldNanos = new AtomicLong(System.nanoTime() - QUIET_NANOS);
+  private final AtomicLong toldNanos;
+
+  ShopFaults(TimeSource time) {
+    this.time = time;
+    this.toldNanos = new AtomicLong(time.nanos() - QUIET_NANOS);
+  }
 
   /** Whether the key is wrong, was replaced, or lacks a right: nothing was done then. */
   static boolean isOfKey(StripeException e) {
@@ -51,7 +58,7 @@ final class ShopFaults {
 
   private void tell(String what, StripeException e) {
     count.incrementAndGet();
-    long now = System.nanoTime();
+    long now = time.nanos();
     long before = toldNanos.get();
     if (now - before >= QUIET_NANOS && toldNanos.compareAndSet(before, now)) {
       LOG.error(

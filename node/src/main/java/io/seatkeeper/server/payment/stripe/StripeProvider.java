@@ -7,6 +7,8 @@ import com.stripe.exception.StripeException;
 import com.stripe.model.PaymentIntent;
 import com.stripe.model.StripeError;
 import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.payment.Card;
 import io.seatkeeper.server.payment.CardForm;
 import io.seatkeeper.server.payment.Charge;
@@ -65,7 +67,8 @@ public final class StripeProvider implements PaymentProvider {
 
   private final Mode mode;
   private final CardForm cardForm;
-  private final ShopFaults faults = new ShopFaults();
+  private final TimeSource time;
+  private final ShopFaults faults;
   private final StripeCalls calls;
   private final StripeRefunds refunds;
   private final KnownPayments known = new KnownPayments();
@@ -76,42 +79,44 @@ public final class StripeProvider implements PaymentProvider {
   private volatile Lookout lookout = Lookout.ALWAYS;
 
   /** A provider with an account's keys. */
-  public StripeProvider(StripeSettings settings) {
-    this(settings, PaymentClock.USUAL);
+  public StripeProvider(StripeSettings settings, Scheduler scheduler) {
+    this(settings, scheduler, new PaymentClock(scheduler.time(), 1));
   }
 
   /** The same by another clock. */
-  public StripeProvider(StripeSettings settings, PaymentClock clock) {
+  public StripeProvider(StripeSettings settings, Scheduler scheduler, PaymentClock clock) {
+    this.time = scheduler.time();
+    this.faults = new ShopFaults(time);
     this.mode = settings.keys().mode();
     this.cardForm = settings.cardForm();
     this.calls =
         new StripeCalls(settings.keys(), settings.api(), settings.callsPerSecond(), clock, faults);
     this.refunds = new StripeRefunds(calls);
-    this.sweep = new ReservedSweep(calls, known, settings.sweepEvery(), () -> lookout);
+    this.sweep = new ReservedSweep(calls, known, settings.sweepEvery(), () -> lookout, scheduler);
     this.events = new StripeEvents(mode == Mode.LIVE, calls, known);
-    this.missed = new MissedEvents(calls, events, settings.eventsEvery(), () -> lookout);
+    this.missed = new MissedEvents(calls, events, settings.eventsEvery(), () -> lookout, scheduler);
     this.signing = settings.keys().signing();
   }
 
   /**
    * How a node handles payments with an account; without one, only test workspaces have a provider.
    */
-  public static PaymentSettings settings(@Nullable StripeSettings settings) {
+  public static PaymentSettings settings(@Nullable StripeSettings settings, Scheduler scheduler) {
     if (settings == null) {
-      return PaymentSettings.builtIn();
+      return PaymentSettings.builtIn(scheduler.time());
     }
-    StripeProvider provider = new StripeProvider(settings);
+    StripeProvider provider = new StripeProvider(settings, scheduler);
     Providers providers =
         provider.mode == Mode.LIVE
-            ? new Providers(Providers.builtIn().test(), provider)
+            ? new Providers(Providers.builtIn(scheduler.time()).test(), provider)
             : new Providers(provider, null);
     // A bank may take its time, and buyers approve with their phones.
     return PaymentSettings.with(providers).answeredWithin(StripeCalls.ANSWER);
   }
 
   /** A provider with the keys that the owner has given. */
-  public static ProviderChoice.Chosen chosen(StripeSettings settings) {
-    return new ProviderChoice.Chosen(new StripeProvider(settings), StripeCalls.ANSWER);
+  public static ProviderChoice.Chosen chosen(StripeSettings settings, Scheduler scheduler) {
+    return new ProviderChoice.Chosen(new StripeProvider(settings, scheduler), StripeCalls.ANSWER);
   }
 
   @Override
@@ -431,7 +436,7 @@ public final class StripeProvider implements PaymentProvider {
   @Override
   public @Nullable String hear(Function<String, @Nullable String> header, byte[] body) {
     String signature = header.apply(StripeSignature.HEADER);
-    long nowSeconds = TimeUnit.MILLISECONDS.toSeconds(System.currentTimeMillis());
+    long nowSeconds = TimeUnit.MILLISECONDS.toSeconds(time.millis());
     String fault = StripeSignature.fault(signature, body, signing, nowSeconds);
     if (fault != null) {
       return fault;
