@@ -7,6 +7,8 @@ import com.microsoft.playwright.FrameLocator;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.payment.stripe.StripeKeys;
 import io.seatkeeper.server.payment.stripe.StripeProvider;
 import io.seatkeeper.server.payment.stripe.StripeSettings;
@@ -56,7 +58,11 @@ class LateMoneyTest {
     browser = chromium.launch();
     stripe = new StandInStripe(KEYS.secret());
     StripeSettings settings = StripeSettings.of(KEYS).at(stripe.url(), stripe.url() + "/stripe.js");
-    house = new RunningHouse(folder.resolve("house"), Mode.LIVE, StripeProvider.settings(settings));
+    house =
+        new RunningHouse(
+            folder.resolve("house"),
+            Mode.LIVE,
+            StripeProvider.settings(settings, new Scheduler(TimeSource.SYSTEM)));
     stripe.tell(URI.create(house.url("/v1/payments/webhook")), SECRET);
     house.putOnSale("gala", "Gala", SmallHall.drawing(), "");
     house.put(EVENT + "/prices", PRICES);

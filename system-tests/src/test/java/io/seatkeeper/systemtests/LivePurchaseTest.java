@@ -7,6 +7,8 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.payment.stripe.StripeKeys;
 import io.seatkeeper.server.payment.stripe.StripeProvider;
 import io.seatkeeper.server.payment.stripe.StripeSettings;
@@ -53,7 +55,11 @@ class LivePurchaseTest {
         StripeSettings.of(KEYS)
             .at(stripe.url(), stripe.url() + "/stripe.js")
             .asking(CALLS_PER_SECOND, Duration.ofMinutes(1));
-    house = new RunningHouse(folder.resolve("house"), Mode.LIVE, StripeProvider.settings(settings));
+    house =
+        new RunningHouse(
+            folder.resolve("house"),
+            Mode.LIVE,
+            StripeProvider.settings(settings, new Scheduler(TimeSource.SYSTEM)));
     house.putOnSale("gala", "Gala", SmallHall.drawing(), "");
     house.put("/v1/events/gala/prices", prices(4500));
   }

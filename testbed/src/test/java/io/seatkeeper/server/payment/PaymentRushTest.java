@@ -3,6 +3,8 @@ package io.seatkeeper.server.payment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.payment.stripe.StripeKeys;
 import io.seatkeeper.server.payment.stripe.StripeProvider;
 import io.seatkeeper.server.payment.stripe.StripeSettings;
@@ -37,7 +39,7 @@ import org.junit.jupiter.api.Test;
 class PaymentRushTest {
   private static final int CALLS_PER_SECOND = 25;
   private static final PaymentClock CLOCK =
-      new PaymentClock(Integer.getInteger("seatkeeper.speed", 5));
+      new PaymentClock(TimeSource.SYSTEM, Integer.getInteger("seatkeeper.speed", 5));
   private static final int BUYERS_PER_SECOND = 200;
   private static final int SECONDS = Integer.getInteger("seatkeeper.seconds", 10);
   private static final int NODES = Integer.getInteger("seatkeeper.nodes", 3);
@@ -66,8 +68,10 @@ class PaymentRushTest {
             .at(stripe.url(), stripe.url())
             .asking(CALLS_PER_SECOND, Duration.ofMinutes(1));
     for (int node = 0; node < NODES; node++) {
-      Providers providers = new Providers(new StripeProvider(settings, CLOCK), null);
-      nodes.add(new Payments(house, PaymentSettings.with(providers), CLOCK));
+      Providers providers =
+          new Providers(
+              new StripeProvider(settings, new Scheduler(TimeSource.SYSTEM), CLOCK), null);
+      nodes.add(new Payments(house, PaymentSettings.with(providers), TimeSource.SYSTEM, CLOCK));
     }
     warmUp();
     time = Thread.ofPlatform().daemon().start(this::passTime);

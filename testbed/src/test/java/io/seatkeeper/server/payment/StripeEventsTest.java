@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.seatkeeper.core.command.OrderCommand.CancelOrder;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.payment.Standing.AwaitsBuyer;
 import io.seatkeeper.server.payment.stripe.StripeKeys;
 import io.seatkeeper.server.payment.stripe.StripeProvider;
@@ -63,15 +65,17 @@ class StripeEventsTest {
               StripeSettings.of(KEYS)
                   .at(stripe.url(), stripe.url())
                   .asking(100_000, NEVER)
-                  .readingEvents(eventsEvery));
+                  .readingEvents(eventsEvery),
+              new Scheduler(TimeSource.SYSTEM));
       provider = Objects.requireNonNull(settings.providers().test());
-      payments = new Payments(house, settings);
+      payments = new Payments(house, settings, TimeSource.SYSTEM);
       news =
           new LateNews(
               house,
               settings,
               payments::lookAfter,
-              (order, dispute) -> disputes.put(order.reference(), dispute));
+              (order, dispute) -> disputes.put(order.reference(), dispute),
+              TimeSource.SYSTEM);
     }
 
     private int hear(String signature, byte[] body) {

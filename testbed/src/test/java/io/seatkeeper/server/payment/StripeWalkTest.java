@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.OrderCommand.CancelOrder;
 import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.payment.Standing.AwaitsBuyer;
 import io.seatkeeper.server.payment.stripe.StripeKeys;
 import io.seatkeeper.server.payment.stripe.StripeProvider;
@@ -74,10 +76,10 @@ class StripeWalkTest {
             .at(stripe.url(), stripe.url())
             .asking(100_000, Duration.ofMillis(20))
             .readingEvents(Duration.ofMillis(50));
-    PaymentSettings payments = StripeProvider.settings(settings);
+    PaymentSettings payments = StripeProvider.settings(settings, new Scheduler(TimeSource.SYSTEM));
     provider = Objects.requireNonNull(payments.providers().test());
-    node = new Payments(house, payments);
-    news = new LateNews(house, payments, node::lookAfter, (_, _) -> {});
+    node = new Payments(house, payments, TimeSource.SYSTEM);
+    news = new LateNews(house, payments, node::lookAfter, (_, _) -> {}, TimeSource.SYSTEM);
   }
 
   private void end() {

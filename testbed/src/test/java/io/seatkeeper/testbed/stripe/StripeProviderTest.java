@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.payment.Card;
 import io.seatkeeper.server.payment.Charge;
 import io.seatkeeper.server.payment.NotDoneException;
@@ -55,7 +57,7 @@ class StripeProviderTest {
 
   /** A node that knows nothing of what others did. */
   private StripeProvider node() {
-    return new StripeProvider(settings());
+    return new StripeProvider(settings(), new Scheduler(TimeSource.SYSTEM));
   }
 
   private StripeSettings settings() {
@@ -211,7 +213,11 @@ class StripeProviderTest {
   void shouldReturnAPartAgainOnlyOnceItsRefundWouldShow() throws InterruptedException {
     Charge charge = charge(reserved());
     provider.capture(charge);
-    StripeProvider later = new StripeProvider(settings(), new PaymentClock(1_000_000));
+    StripeProvider later =
+        new StripeProvider(
+            settings(),
+            new Scheduler(TimeSource.SYSTEM),
+            new PaymentClock(TimeSource.SYSTEM, 1_000_000));
     stripe.next(Mood.FAULTY);
 
     for (StripeProvider node : List.of(provider, provider, later)) {
@@ -225,7 +231,11 @@ class StripeProviderTest {
 
   @Test
   void shouldNotSlowDownForALockedPayment() throws InterruptedException {
-    StripeProvider node = new StripeProvider(settings(), new PaymentClock(1000));
+    StripeProvider node =
+        new StripeProvider(
+            settings(),
+            new Scheduler(TimeSource.SYSTEM),
+            new PaymentClock(TimeSource.SYSTEM, 1000));
     Duration pace = node.pace();
 
     for (int number = 0; number < 3; number++) {

@@ -2,6 +2,8 @@ package io.seatkeeper.testbed.stripe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.payment.Dispute;
 import io.seatkeeper.server.payment.Lookout;
 import io.seatkeeper.server.payment.OrderName;
@@ -46,7 +48,8 @@ class StripeReadsTest {
               StripeSettings.of(KEYS)
                   .at(stripe.url(), stripe.url())
                   .asking(100_000, EVERY)
-                  .readingEvents(EVERY));
+                  .readingEvents(EVERY),
+              new Scheduler(TimeSource.SYSTEM));
       provider.follow(duty);
       return new Node(stripe, provider.listen(_ -> {}), provider.listen(NOBODY));
     }

@@ -3,6 +3,8 @@ package io.seatkeeper.testbed.stripe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.payment.Card;
 import io.seatkeeper.server.payment.Charge;
 import io.seatkeeper.server.payment.OrderName;
@@ -68,7 +70,8 @@ class StripeRushTest {
     return new StripeProvider(
         StripeSettings.of(KEYS)
             .at(stripe.url(), stripe.url())
-            .asking(CALLS_PER_SECOND, Duration.ofMinutes(1)));
+            .asking(CALLS_PER_SECOND, Duration.ofMinutes(1)),
+        new Scheduler(TimeSource.SYSTEM));
   }
 
   /** As the order's page does: it asks again in a moment while nothing is decided. */
