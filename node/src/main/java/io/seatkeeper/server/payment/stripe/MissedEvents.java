@@ -3,6 +3,7 @@ package io.seatkeeper.server.payment.stripe;
 import com.stripe.exception.InvalidRequestException;
 import com.stripe.exception.PermissionException;
 import com.stripe.exception.StripeException;
+import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.payment.Lookout;
@@ -56,15 +57,17 @@ final class MissedEvents {
 
   /** Reads them now and again and again, until it is closed. */
   Listening start() {
-    // No delay: the first round is due at once.
-    return Rounds.stopping(scheduler.every(Duration.ZERO, "stripe-events", this::run));
+    ScheduledTask task = scheduler.unstarted(rounds::pollInterval, "stripe-events", this::run);
+    task.startNow();
+    return Rounds.stopping(task);
   }
 
   private void run() throws InterruptedException {
-    rounds.await();
-    boolean rareDone = rare.read();
-    // A node that starts may not know its orders yet.
-    rounds.ended(payments.read() && rareDone);
+    if (rounds.tryBegin()) {
+      boolean rareDone = rare.read();
+      // A node that starts may not know its orders yet.
+      rounds.ended(payments.read() && rareDone);
+    }
   }
 
   /** Reads the events of some types from where it was. */

@@ -38,13 +38,6 @@ final class Rounds {
     this.lookout = lookout;
   }
 
-  /** Waits for the next one. */
-  void await() throws InterruptedException {
-    while (!tryBegin()) {
-      time.sleep(pollInterval());
-    }
-  }
-
   /** Begins a round if one is due. */
   boolean tryBegin() {
     if (!isDue()) {
