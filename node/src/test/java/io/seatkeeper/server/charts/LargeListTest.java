@@ -17,10 +17,12 @@ import java.util.function.ObjIntConsumer;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Lists that are larger than any house, or look as if they were. */
 @Order(1)
+@Tag("integration")
 class LargeListTest {
   private static final int LAST_COLUMN_OF_EXCEL = 16_383;
 

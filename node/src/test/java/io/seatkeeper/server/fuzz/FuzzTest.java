@@ -13,6 +13,7 @@ import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * and {@code -Dseatkeeper.fuzz.input} gives one input, in base64, instead of all that.
  */
 @Order(1)
+@Tag("integration")
 class FuzzTest {
   private static final Path FOLDER = Path.of("target", "fuzz").toAbsolutePath();
   private static final String CHOSEN = System.getProperty("seatkeeper.fuzz.target", "");

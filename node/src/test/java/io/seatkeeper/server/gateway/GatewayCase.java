@@ -6,6 +6,7 @@ import io.seatkeeper.server.exchange.AllowedOrigins;
 import io.seatkeeper.server.exchange.HttpBounds;
 import io.seatkeeper.server.exchange.Rate;
 import io.seatkeeper.server.exchange.TrustedProxies;
+import io.seatkeeper.testsupport.Until;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
@@ -20,8 +21,6 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -128,12 +127,6 @@ abstract class GatewayCase {
   }
 
   static void await(String what, BooleanSupplier condition) {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-    while (!condition.getAsBoolean()) {
-      if (System.nanoTime() - deadline > 0) {
-        throw new AssertionError("in vain: " + what);
-      }
-      LockSupport.parkNanos(10_000_000);
-    }
+    Until.holds(what, condition);
   }
 }

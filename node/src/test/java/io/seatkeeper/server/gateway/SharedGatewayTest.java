@@ -23,12 +23,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A gateway to which several people speak over one HTTP/2 connection. */
 @Timeout(60)
+@Tag("integration")
 final class SharedGatewayTest {
   @TempDir private Path folder;
   private final Vertx vertx = Vertx.vertx();

@@ -31,14 +31,18 @@ class BusyPaymentTest {
 
   @Test
   void shouldTellABuyerWhoHasPaidHoweverMuchThereIsToDo() throws Exception {
+    ServerConfig config = TestServer.adjustableConfig(directory).withBounds(onePlace());
+    WatchedProvider watched = new WatchedProvider(1, config.node().time());
     PaymentSettings settings =
         new PaymentSettings(
-            new Providers(provider(), null), 10, Duration.ofSeconds(20), Duration.ofMinutes(1));
-    try (TestServer server =
-        TestServer.start(TestServer.config(directory).withBounds(onePlace()), settings)) {
-      TestShop late = TestShop.open(server, "late", 1500);
+            new Providers(blocking(watched), null),
+            10,
+            Duration.ofSeconds(20),
+            Duration.ofMinutes(1));
+    try (TestServer server = TestServer.start(config, settings)) {
+      TestShop late = TestShop.open(server, "late", 60_000);
       Opened due = late.order("Stalls-A-1");
-      assertThat(late.pay(due, TestCard.LATE).json("state")).isEqualTo("refund-due");
+      assertThat(watched.payLate(late, due).json("state")).isEqualTo("refund-due");
       TestShop shop = TestShop.open(server, "show");
       Opened order = shop.order("Stalls-A-1");
 
@@ -55,8 +59,7 @@ class BusyPaymentTest {
   }
 
   /** Takes money only while a refund, which waits for that, has the node's one place. */
-  private PaymentProvider provider() {
-    WatchedProvider provider = new WatchedProvider(1);
+  private PaymentProvider blocking(WatchedProvider provider) {
     Card sound = new Card(TestCard.SUCCEEDS.number());
     return (PaymentProvider)
         Proxy.newProxyInstance(

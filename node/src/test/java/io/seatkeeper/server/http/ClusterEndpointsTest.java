@@ -16,12 +16,14 @@ import java.util.Objects;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The operator's routes on two nodes with two shards. */
 @Timeout(180)
+@Tag("integration")
 class ClusterEndpointsTest {
   private static final String CLUSTER = "/v1/cluster";
 

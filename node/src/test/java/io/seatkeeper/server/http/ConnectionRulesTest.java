@@ -30,12 +30,14 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What proxies may do on a connection, and strangers may not. */
 @Timeout(60)
+@Tag("integration")
 final class ConnectionRulesTest {
   private static final int MANY = ResetLimit.MOST + 50;
   private static final int SHORT_MILLIS = 300;

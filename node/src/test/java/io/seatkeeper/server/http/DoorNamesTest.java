@@ -27,7 +27,7 @@ class DoorNamesTest {
 
   @BeforeAll
   static void start() {
-    server = TestServer.start(directory);
+    server = TestServer.start(TestServer.adjustableConfig(directory));
   }
 
   @AfterAll
@@ -47,7 +47,7 @@ class DoorNamesTest {
   }
 
   private static void begin(TestShop shop, Duration from) {
-    sound(put(shop.path("/show"), "{\"startsAt\":\"" + Instant.now().plus(from) + "\"}"));
+    sound(put(shop.path("/show"), "{\"startsAt\":\"" + server.time().instant().plus(from) + "\"}"));
   }
 
   private static Response put(String path, String body) {
@@ -55,7 +55,7 @@ class DoorNamesTest {
   }
 
   private static String pass(String event) {
-    String until = Instant.now().plus(Duration.ofDays(20)).toString();
+    String until = server.time().instant().plus(Duration.ofDays(20)).toString();
     String body =
         "{\"events\":[\"%s\"],\"entrance\":\"North\",\"until\":\"%s\"}".formatted(event, until);
     return (String) sound(server.post("/v1/door-passes", body)).json("pass");
@@ -82,7 +82,7 @@ class DoorNamesTest {
 
     assertThat(names(places)).containsExactly("Jürg Müller", "Jürg Müller");
     assertThat(Instant.parse(String.valueOf(places.json("namesUntil"))))
-        .isBetween(Instant.now(), Instant.now().plus(Duration.ofDays(1)));
+        .isBetween(server.time().instant(), server.time().instant().plus(Duration.ofDays(1)));
   }
 
   @Test
@@ -104,6 +104,7 @@ class DoorNamesTest {
 
     begin(shop, Duration.ofHours(-11));
 
+    server.advance(Duration.ofSeconds(2));
     Until.holds("the names are gone", () -> names(places(pass, "over")).isEmpty());
   }
 
@@ -115,6 +116,7 @@ class DoorNamesTest {
 
     sound(server.post("/v1/people/removal", "{\"mail\":\"forgotten@example.org\"}"));
 
+    server.advance(Duration.ofSeconds(2));
     Until.holds("the name is gone", () -> names(places(pass, "forgotten")).isEmpty());
   }
 }

@@ -13,6 +13,7 @@ import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -33,7 +34,7 @@ class DoorTest {
 
   @BeforeAll
   static void start() {
-    server = TestServer.start(directory);
+    server = TestServer.start(TestServer.adjustableConfig(directory));
   }
 
   @AfterAll
@@ -151,6 +152,7 @@ class DoorTest {
 
     Response same = sound(ask("/places", pass, known));
     sound(server.post(shop.path("/orders/" + order.order() + "/cancellation"), "{}"));
+    server.advance(Duration.ofSeconds(2));
     Until.holds(
         "the list is read again", () -> !ask("/places", pass, known).list("parts").isEmpty());
     Response changed = ask("/places", pass, known);

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.seatkeeper.server.exchange.HttpBounds;
 import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(180)
 class DrainTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
-  private static final long DRAIN_MILLIS = 10_000;
+  private static final long DRAIN_MILLIS = 600_000;
 
   @TempDir private Path directory;
 
@@ -35,9 +35,10 @@ class DrainTest {
             usual.causalMillis(),
             usual.watchers(),
             DRAIN_MILLIS);
-    try (TestServer node = TestServer.start(TestServer.config(directory).withBounds(draining))) {
+    try (TestServer node =
+        TestServer.start(TestServer.adjustableConfig(directory).withBounds(draining))) {
       assertThat(node.get("/health/ready").status()).isEqualTo(200);
-      long began = System.nanoTime();
+
       Thread stopping = Thread.ofPlatform().start(() -> node.server().close());
 
       Response ready = awaitNotReady(node);
@@ -47,23 +48,24 @@ class DrainTest {
       assertThat(node.get("/health/live").status()).isEqualTo(200);
       assertThat(node.token()).isNotEmpty();
 
+      Until.holds("it waits", () -> stopping.getState() == Thread.State.TIMED_WAITING);
+      Duration rest = PATIENCE.multipliedBy(2);
+      node.advance(Duration.ofMillis(DRAIN_MILLIS).minus(rest));
+      assertThat(node.token()).isNotEmpty();
+      assertThat(stopping.isAlive()).isTrue();
+
+      node.advance(rest);
       stopping.join(PATIENCE);
       assertThat(stopping.isAlive()).isFalse();
-      assertThat(Duration.ofNanos(System.nanoTime() - began).toMillis())
-          .isGreaterThanOrEqualTo(DRAIN_MILLIS);
+
       assertThatExceptionOfType(IOException.class)
           .isThrownBy(() -> new Socket(InetAddress.getLoopbackAddress(), node.port()).close());
     }
   }
 
   private static Response awaitNotReady(TestServer node) {
-    long deadlineNanos = System.nanoTime() + PATIENCE.toNanos();
+    Until.holds("it is not ready", () -> node.get("/health/ready").status() != 200);
     Response ready = node.get("/health/ready");
-    while (ready.status() == 200) {
-      assertThat(System.nanoTime()).as("not ready in time").isLessThan(deadlineNanos);
-      LockSupport.parkNanos(1_000_000);
-      ready = node.get("/health/ready");
-    }
     assertThat(ready.status()).isEqualTo(503);
     return ready;
   }

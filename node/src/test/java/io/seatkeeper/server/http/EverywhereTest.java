@@ -7,6 +7,7 @@ import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
 import io.seatkeeper.testsupport.Until;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterAll;
@@ -29,7 +30,7 @@ class EverywhereTest {
 
   @BeforeAll
   static void start() {
-    server = TestServer.start(directory);
+    server = TestServer.start(TestServer.adjustableConfig(directory));
   }
 
   @AfterAll
@@ -244,8 +245,9 @@ class EverywhereTest {
 
   @Test
   void shouldShowMoneyThatCameTooLate() {
-    TestShop shop = dated(TestShop.open(server, "late", 1000), "2099-03-05");
+    TestShop shop = dated(TestShop.open(server, "late", 60_000), "2099-03-05");
     Opened order = shop.order("Stalls-A-1", "Stalls-A-2");
+    server.advance(Duration.ofMinutes(1));
     Until.holds("its time is over", () -> shop.state(order).equals("expired"));
 
     sound(shop.step(order, "payments", "{\"payment\":\"late-1\"}"));

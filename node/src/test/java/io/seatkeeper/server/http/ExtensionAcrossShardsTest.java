@@ -6,6 +6,7 @@ import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tokens that hold something on several shards, and live longer on all of them. */
 class ExtensionAcrossShardsTest {
-  private static final long SHORT_MILLIS = 3000;
+  private static final long SHORT_MILLIS = 30_000;
   private static final long EXTENSION_MILLIS = 600_000;
 
   @TempDir static Path directory;
@@ -56,11 +57,11 @@ class ExtensionAcrossShardsTest {
   void shouldHoldOnAnotherShardAfterTheTokensFirstDeadline() {
     List<String> events = twoShards("late");
     String token = token(SHORT_MILLIS);
-    long endNanos = System.nanoTime() + SHORT_MILLIS * 1_000_000;
+
     assertThat(hold(events.getFirst(), token).status()).isEqualTo(201);
     assertThat(extend(token).status()).isEqualTo(200);
 
-    Until.holds("the first deadline has passed", () -> System.nanoTime() - endNanos > 0);
+    server.advance(Duration.ofMillis(SHORT_MILLIS));
     Response elsewhere = hold(events.getLast(), token);
     Response unknown = hold(events.getLast(), expired());
 
@@ -97,6 +98,7 @@ class ExtensionAcrossShardsTest {
 
   private static String expired() {
     String token = token(1000);
+    server.advance(Duration.ofSeconds(1));
     Until.holds("a token ends", () -> server.get("/v1/hold-tokens/" + token).status() == 410);
     return token;
   }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.problem.ProblemCode;
-import io.seatkeeper.testsupport.Until;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -13,22 +12,18 @@ import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the box office shows of an event: figures, and what is set aside. */
-@Order(1)
 class FiguresTest {
-  private static final long PATIENCE_NANOS = Duration.ofSeconds(15).toNanos();
-
   @TempDir Path directory;
 
   private TestServer server;
 
   @BeforeEach
   void start() {
-    server = TestServer.start(directory);
+    server = TestServer.start(TestServer.adjustableConfig(directory));
     server.createEvent("show");
   }
 
@@ -160,9 +155,9 @@ class FiguresTest {
     String booking = "{\"objects\":[\"Stalls-A-1\"]}";
     assertThat(server.post("/v1/events/show/bookings", booking).status()).isEqualTo(201);
 
-    Until.holds(
+    server.advanceUntil(
         "it stands still",
-        Duration.ofSeconds(90),
+        Duration.ofMillis(200),
         () -> {
           server.post("/v1/events/show/bookings", booking);
           return !Objects.equals(figures().json().get("standstillMillis"), 0L);
@@ -170,17 +165,18 @@ class FiguresTest {
 
     assertThat(server.post("/v1/events/show/bookings", "{\"objects\":[\"T1\"]}").status())
         .isEqualTo(201);
-    Until.holds("it sells", () -> Objects.equals(figures().json().get("standstillMillis"), 0L));
+    server.advanceUntil(
+        "it sells",
+        Duration.ofSeconds(1),
+        () -> Objects.equals(figures().json().get("standstillMillis"), 0L));
   }
 
   /** A second is shown when it is over. */
   private void awaitSum(String name, long sum) {
-    long beganNanos = System.nanoTime();
-    long found = -1;
-    while (found != sum && System.nanoTime() - beganNanos < PATIENCE_NANOS) {
-      found = series(name).stream().mapToLong(count -> ((Number) count).longValue()).sum();
-    }
-    assertThat(found).as(name).isEqualTo(sum);
+    server.advanceUntil(
+        name + " add up to " + sum,
+        Duration.ofSeconds(1),
+        () -> series(name).stream().mapToLong(count -> ((Number) count).longValue()).sum() == sum);
   }
 
   private List<?> series(String name) {

@@ -35,12 +35,14 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Only who has a certificate of the cluster's authorities is connected to a gateway port. */
 @Timeout(180)
+@Tag("integration")
 class GatewayPortTest {
   private static final String PASSWORD = "for tests";
 

@@ -26,12 +26,14 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node that shows browsers a certificate by itself. */
 @Timeout(180)
+@Tag("integration")
 final class HttpsPortTest {
   @TempDir private static Path folder;
   private static int port;

@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.seatkeeper.server.auth.BuyerSignatures;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterAll;
@@ -22,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Keys that are added and revoked while a node sells. */
 class KeyEndpointsTest {
   private static final String KEYS = "/v1/keys";
-  private static final long PATIENCE_NANOS = Duration.ofSeconds(30).toNanos();
 
   @TempDir static Path directory;
 
@@ -54,10 +53,7 @@ class KeyEndpointsTest {
   }
 
   private static void until(BooleanSupplier condition) {
-    long startNanos = System.nanoTime();
-    while (!condition.getAsBoolean()) {
-      assertThat(System.nanoTime() - startNanos).isLessThan(PATIENCE_NANOS);
-    }
+    Until.holds("the node has seen the change of keys", condition);
   }
 
   private static void awaitUnknown(String key) {

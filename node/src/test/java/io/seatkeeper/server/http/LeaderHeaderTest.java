@@ -6,12 +6,14 @@ import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What load balancers go by when they send changes to the node that decides them. */
 @Timeout(180)
+@Tag("integration")
 class LeaderHeaderTest {
   @TempDir Path directory;
 

@@ -38,7 +38,7 @@ class LeaderlessShardTest {
 
   @BeforeEach
   void start() throws IOException {
-    founder = new MovingNode(directory.resolve("n1"));
+    founder = MovingNode.withProductionTimeouts(directory.resolve("n1"));
     first = founder.server();
     second = founder.join(directory.resolve("n2"));
     for (int number = 1; events.size() < 2; number++) {

@@ -34,27 +34,30 @@ class LineEveningTest {
 
   @BeforeAll
   static void start() {
-    server = TestServer.start(directory);
+    server = TestServer.start(TestServer.adjustableConfig(directory));
     server.createEvent("house-is-there");
   }
 
   @Test
   void shouldKeepThoseInsideAndTheirSeatsThroughAPauseThatIsLongerThanTheirTime() {
-    TestLine line = TestLine.open(server, "paused", ",'insideMillis':10000");
+    TestLine line = TestLine.open(server, "paused", ",'insideMillis':60000");
     String looking = line.enter(line.join());
     String holding = line.enter(line.join());
     sound(line.hold(holding, "Stalls-A-1"));
     String elsewhere =
-        sound(server.post("/v1/hold-tokens", "{\"holdMillis\":12000}"))
+        sound(server.post("/v1/hold-tokens", "{\"holdMillis\":62000}"))
             .json("holdToken")
             .toString();
 
     Response paused = line.turn("paused");
-    Until.holds("more than their time has passed", PATIENCE, () -> line.leftMillis(elsewhere) == 0);
+    server.advanceUntil(
+        "more than their time has passed",
+        Duration.ofSeconds(1),
+        () -> line.leftMillis(elsewhere) == 0);
     line.turn("on-sale");
 
     assertThat(paused.body()).contains("The pause holds up 0 people in line");
-    assertThat(line.leftMillis(holding)).isBetween(1L, 16_000L);
+    assertThat(line.leftMillis(holding)).isBetween(1L, 66_000L);
     assertThat(line.hold(looking, "Stalls-A-1").status()).isEqualTo(409);
     assertThat(line.hold(looking, "Stalls-A-2").status()).isEqualTo(201);
   }
@@ -99,6 +102,7 @@ class LineEveningTest {
     line.await("message", "<b>Soon</b>");
     sound(line.put("/waiting-room/message", "{'text':''}"));
 
+    server.advance(Duration.ofSeconds(1));
     Until.holds("it is gone", () -> !line.read("/line").containsKey("message"));
   }
 
@@ -147,6 +151,7 @@ class LineEveningTest {
     Kept lost = line.join();
 
     line.opensIn(134_000);
+    server.advance(Duration.ofSeconds(1));
     Until.holds("the draw closes soon", () -> line.read("/line").getLong("drawInMillis") < 14_500);
     Kept stranger = line.join(TestLine.secret(), ",'again':true");
     Kept again = line.join(lost.secret(), ",'again':true");

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import io.seatkeeper.server.http.TestLine.Kept;
 import io.seatkeeper.server.http.TestServer.Response;
-import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -43,15 +42,19 @@ class LineRegistrationTest {
   @BeforeAll
   static void start() {
     post = TestPost.open();
-    server = TestServer.start(TestServer.config(directory).withMail(post.settings(PAGES)));
+    server =
+        TestServer.start(TestServer.adjustableConfig(directory).withMail(post.settings(PAGES)));
     server.createEvent("house-is-there");
   }
 
   private static TestLine line(String ways) {
     TestLine line =
-        TestLine.open(server, "gala-" + EVENTS.incrementAndGet(), ",'insideMillis':10000");
+        TestLine.open(server, "gala-" + EVENTS.incrementAndGet(), ",'insideMillis':60000");
     sound(line.put("/waiting-room/registration", ways));
-    Until.holds("the line says so", () -> line.read("/line").containsKey("registration"));
+    server.advanceUntil(
+        "the line says so",
+        Duration.ofSeconds(1),
+        () -> line.read("/line").containsKey("registration"));
     return line;
   }
 
@@ -164,9 +167,11 @@ class LineRegistrationTest {
     Kept second = line.joinRegistered(registration);
     String token = line.enter(first);
 
-    Until.holds("the time is over", Duration.ofSeconds(60), () -> line.leftMillis(token) == 0);
+    server.advanceUntil(
+        "the time is over", Duration.ofSeconds(10), () -> line.leftMillis(token) == 0);
 
-    Until.holds("the turn is used", () -> line.tryEntry(second).status() == 410);
+    server.advanceUntil(
+        "the turn is used", Duration.ofSeconds(1), () -> line.tryEntry(second).status() == 410);
     assertThat(line.tryEntry(line.joinRegistered(registration)).code()).isEqualTo("SLIP_USED");
   }
 

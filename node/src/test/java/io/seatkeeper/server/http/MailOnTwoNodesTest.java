@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.cluster.ClusterSetup;
+import io.seatkeeper.replication.time.AdjustableTime;
 import io.seatkeeper.server.cli.FreePort;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,14 +25,16 @@ import org.junit.jupiter.api.io.TempDir;
 /** Two nodes know the same mail server, and one of them sends. */
 @Timeout(180)
 @Order(2)
+@Tag("integration")
 class MailOnTwoNodesTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private final AdjustableTime time = new AdjustableTime();
 
   @TempDir private Path directory;
 
   private NodeConfig node(String name, String address, String seed) {
-    return NodeConfig.in(directory.resolve(name))
-        .inCluster(ClusterConfig.of(name, address, List.of(seed)));
+    return TestServer.stableMember(
+            directory.resolve(name), ClusterConfig.of(name, address, List.of(seed)))
+        .withTime(time);
   }
 
   private static ServerConfig config(NodeConfig node, TestPost post) {
@@ -64,7 +68,9 @@ class MailOnTwoNodesTest {
           sound(where.pay(order, TestCard.SUCCEEDS));
         }
 
-        Until.holds("all are there", PATIENCE, () -> post.letters().size() >= 4);
+        // A new sender first leaves some time to its predecessor.
+        first.advanceUntil(
+            "all are there", Duration.ofSeconds(1), () -> post.letters().size() >= 4);
 
         assertThat(post.letters())
             .extracting(letter -> letter.header("To"))

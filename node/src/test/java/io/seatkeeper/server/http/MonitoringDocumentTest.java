@@ -24,12 +24,14 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code docs/MONITORING.md} lists exactly the meters that nodes show. */
 @Timeout(180)
+@Tag("integration")
 class MonitoringDocumentTest {
   private static final Path DOCUMENT = Path.of("..", "docs", "MONITORING.md");
   private static final Pattern ROW =
@@ -217,8 +219,8 @@ class MonitoringDocumentTest {
   }
 
   private NodeConfig node(String name, String address, List<String> seeds, TlsFiles tls) {
-    return NodeConfig.in(folder.resolve(name))
-        .inCluster(ClusterConfig.of(name, address, seeds).withTls(tls));
+    return TestServer.stableMember(
+        folder.resolve(name), ClusterConfig.of(name, address, seeds).withTls(tls));
   }
 
   private static TestServer server(NodeConfig node) {

@@ -15,6 +15,7 @@ import io.seatkeeper.server.moves.MoveStep;
 import io.seatkeeper.testsupport.Until;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +51,7 @@ class MovedMomentTest {
         CompletableFuture<Void> moving =
             CompletableFuture.runAsync(() -> move(node, to), Thread::startVirtualThread);
         Until.holds("it moves", () -> node.placement("opera").lastEpoch() > sold.size());
+        Until.holds("it waits after " + step, node::isHeld);
         soldUntil.put(passTime(node), List.copyOf(sold));
         node.goOn();
         moving.join();
@@ -76,12 +78,14 @@ class MovedMomentTest {
 
   /** So much that the copies know of a time without a move; the last moment of it. */
   private static long passTime(MovingNode node) {
-    long from = System.currentTimeMillis();
-    Until.holds(
-        "time passes",
-        () ->
-            node.server().shard().status().wallMillis() > from + APART_MILLIS
-                && node.server().shard().read(ShardView::wallMillis) > from + APART_MILLIS);
+    long from = node.server().time().millis();
+    node.server()
+        .advanceUntil(
+            "time passes",
+            Duration.ofSeconds(1),
+            () ->
+                node.server().shard().status().wallMillis() > from + APART_MILLIS
+                    && node.server().shard().read(ShardView::wallMillis) > from + APART_MILLIS);
     return from + APART_MILLIS;
   }
 

@@ -11,16 +11,20 @@ import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.cluster.ClusterSetup;
+import io.seatkeeper.replication.time.AdjustableTime;
 import io.seatkeeper.server.moves.MoveStep;
 import io.seatkeeper.server.payment.PaymentSettings;
+import io.seatkeeper.testsupport.Until;
 import io.seatkeeper.testsupport.UnusedPort;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +35,8 @@ final class MovingNode implements AutoCloseable {
   private static final long EVERY_MILLIS = 300;
   private static final long HELD_SECONDS = 60;
 
+  private final AdjustableTime time = new AdjustableTime();
+  private final BiFunction<Path, ClusterConfig, NodeConfig> members;
   private final String address;
   private final NodeConfig node;
   private final TestServer server;
@@ -48,13 +54,28 @@ final class MovingNode implements AutoCloseable {
   private final AtomicInteger lost = new AtomicInteger();
 
   MovingNode(Path directory) throws IOException {
-    this(directory, PaymentSettings.builtIn());
+    this(directory, null, TestServer::stableMember);
   }
 
   /** A node whose buyers' money somebody else takes. */
   MovingNode(Path directory, PaymentSettings payments) throws IOException {
+    this(directory, payments, TestServer::stableMember);
+  }
+
+  /** One for tests of failover, which wait for the failure detectors. */
+  static MovingNode withProductionTimeouts(Path directory) throws IOException {
+    return new MovingNode(
+        directory, null, (path, cluster) -> NodeConfig.in(path).inCluster(cluster));
+  }
+
+  private MovingNode(
+      Path directory,
+      @Nullable PaymentSettings payments,
+      BiFunction<Path, ClusterConfig, NodeConfig> members)
+      throws IOException {
+    this.members = members;
     address = "127.0.0.1:" + UnusedPort.any();
-    node = NodeConfig.in(directory).inCluster(ClusterConfig.of("n1", address, List.of(address)));
+    node = member(directory, "n1", address);
     try (ClusterSetup setup = new ClusterSetup(node)) {
       setup.init(2);
     }
@@ -64,7 +85,11 @@ final class MovingNode implements AutoCloseable {
             this::done,
             EVERY_MILLIS,
             this::carriedOut,
-            payments);
+            payments == null ? PaymentSettings.builtIn(time) : payments);
+  }
+
+  private NodeConfig member(Path directory, String name, String own) {
+    return members.apply(directory, ClusterConfig.of(name, own, List.of(address))).withTime(time);
   }
 
   private void done(MoveStep step) {
@@ -101,6 +126,11 @@ final class MovingNode implements AutoCloseable {
     goingOn.countDown();
   }
 
+  /** Whether the driver has reached the step that it waits after. */
+  boolean isHeld() {
+    return heldAfter == null;
+  }
+
   /** Loses the driver once, after its next step of a kind. */
   void loseAfter(MoveStep step) {
     lostAfter = step;
@@ -132,13 +162,16 @@ final class MovingNode implements AutoCloseable {
 
   /** A second node of the cluster, with a memory of its own. */
   TestServer join(Path directory, RetryMemory retries) throws IOException {
-    NodeConfig second =
-        NodeConfig.in(directory)
-            .inCluster(ClusterConfig.of("n2", "127.0.0.1:" + UnusedPort.any(), List.of(address)));
+    NodeConfig second = member(directory, "n2", "127.0.0.1:" + UnusedPort.any());
     try (ClusterSetup setup = new ClusterSetup(second)) {
       setup.join();
     }
-    return server.joinedBy(TestServer.config(directory).withNode(second).withRetries(retries));
+    TestServer joined =
+        server.joinedBy(TestServer.config(directory).withNode(second).withRetries(retries));
+    Until.holds(
+        "the second node is ready",
+        () -> joined.send("GET", "/health/ready", null, null, Map.of()).status() == 200);
+    return joined;
   }
 
   /** What an operator does from this node. */

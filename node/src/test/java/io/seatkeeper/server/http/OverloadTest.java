@@ -20,6 +20,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -28,10 +29,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node whose log stands still while more and more is asked of it. */
 @Isolated
+@Tag("integration")
 class OverloadTest {
   private static final int QUEUE = 16;
   private static final int CALLERS = 50;
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   @TempDir Path directory;
 

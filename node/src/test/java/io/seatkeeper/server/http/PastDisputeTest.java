@@ -10,8 +10,8 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Outcome.PaperStored;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
-import io.seatkeeper.testsupport.Until;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,8 +41,11 @@ class PastDisputeTest {
           .isInstanceOf(PaperStored.class);
     }
 
-    try (TestServer after = before.joinedBy(TestServer.config(directory))) {
-      Until.holds("nothing is due", () -> after.get("/v1/refunds-due").list("items").isEmpty());
+    try (TestServer after = before.joinedBy(TestServer.adjustableConfig(directory))) {
+      after.advanceUntil(
+          "nothing is due",
+          Duration.ofSeconds(5),
+          () -> after.get("/v1/refunds-due").list("items").isEmpty());
     }
   }
 }

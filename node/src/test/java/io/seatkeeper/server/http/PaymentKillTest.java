@@ -12,6 +12,7 @@ import io.seatkeeper.testsupport.Until;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * another goes on with what is on the disk.
  */
 @Order(2)
+@Tag("integration")
 class PaymentKillTest {
   @TempDir Path directory;
 

@@ -17,11 +17,13 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One order paid on two nodes, and orders that move from shard to shard. */
 @Order(2)
+@Tag("integration")
 class PaymentsOnTwoNodesTest {
   @TempDir Path directory;
 

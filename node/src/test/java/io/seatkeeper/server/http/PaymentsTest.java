@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,8 +37,9 @@ class PaymentsTest {
 
   @BeforeAll
   static void start() {
-    provider = new WatchedProvider(SLOW_MILLIS);
-    server = TestServer.start(TestServer.config(directory), settings(2));
+    ServerConfig config = TestServer.adjustableConfig(directory);
+    provider = new WatchedProvider(SLOW_MILLIS, config.node().time());
+    server = TestServer.start(config, settings(2));
   }
 
   @AfterAll
@@ -83,6 +85,7 @@ class PaymentsTest {
   }
 
   @Test
+  @Tag("integration")
   void shouldAnswerBeforeASlowPaymentEndsAndFinishIt() {
     TestShop shop = TestShop.open(server, "slow");
     Opened order = shop.order("Stalls-A-1");
@@ -115,10 +118,10 @@ class PaymentsTest {
 
   @Test
   void shouldListMoneyThatCameTooLateToBeReturned() {
-    TestShop shop = TestShop.open(server, "late", 1500);
+    TestShop shop = TestShop.open(server, "late", 60_000);
     Opened order = shop.order("Stalls-A-1");
 
-    Response late = shop.pay(order, TestCard.LATE);
+    Response late = provider.payLate(shop, order);
     Response due = server.get("/v1/refunds-due?limit=1000");
 
     assertThat(late.status()).isEqualTo(200);
@@ -128,13 +131,17 @@ class PaymentsTest {
   }
 
   @Test
+  @Tag("integration")
   void shouldOwnUpToMoneyThatCameWhenNobodyWaitedForItAnyMore() {
-    TestShop shop = TestShop.open(server, "much-too-late", 7500);
+    TestShop shop = TestShop.open(server, "much-too-late", 60_000);
     Opened order = shop.order("Stalls-A-1");
 
     Response underWay = shop.pay(order, TestCard.LATE);
 
     assertThat(underWay.status()).isEqualTo(202);
+    Until.holds(
+        "nobody waits", () -> server.get("/metrics").body().contains("payments_under_way 0"));
+    server.advance(Duration.ofMinutes(2));
     Until.holds("the payment is there", () -> shop.state(order).equals("refund-due"));
   }
 
@@ -197,6 +204,7 @@ class PaymentsTest {
   }
 
   @Test
+  @Tag("integration")
   void shouldRefusePaymentsBeyondItsBoundAndSayWhenToAskAgain(@TempDir Path other) {
     try (TestServer busy = TestServer.start(TestServer.config(other), settings(1))) {
       TestShop shop = TestShop.open(busy, "busy");

@@ -7,6 +7,7 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.testsupport.Until;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -123,6 +124,7 @@ class RetryMemoryTest {
   }
 
   @Test
+  @Tag("integration")
   void shouldHaveTheMemoryOfWhoComesToLeadLater() throws Exception {
     RetryMemory larger = new RetryMemory(9_000_000, 3_600_000);
     try (MovingNode first = new MovingNode(folder.resolve("first"));

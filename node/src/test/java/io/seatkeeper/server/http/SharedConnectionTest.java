@@ -19,12 +19,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Several people on one HTTP/2 connection: what one of them does is nothing to the others. */
 @Timeout(60)
+@Tag("integration")
 final class SharedConnectionTest {
   private static final String MAP = "/v1/events/gala/changes";
   private static final int MANY = ResetLimit.MOST + 50;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.testsupport.Until;
 import java.nio.file.Path;
-import java.time.Instant;
+import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,7 +34,7 @@ class ShowTest {
 
   @BeforeEach
   void start() {
-    server = TestServer.start(directory);
+    server = TestServer.start(TestServer.adjustableConfig(directory));
     server.createEvent("gala");
   }
 
@@ -334,10 +334,11 @@ class ShowTest {
 
   @Test
   void shouldEndTheSaleAtItsTime() {
-    String end = Instant.now().plusSeconds(1).toString();
+    String end = server.time().instant().plusSeconds(600).toString();
 
     set("gala", "{\"saleEndsAt\":\"" + end + "\"}");
 
+    server.advance(Duration.ofMinutes(10));
     Until.holds(
         "the sale is over",
         () -> server.get("/v1/events/gala/sale").json("state").equals("closed"));

@@ -9,7 +9,6 @@ import io.seatkeeper.server.json.ByteText;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Base64;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -67,7 +66,8 @@ record TestLine(TestServer server, String event) {
   }
 
   Response opensIn(long millis) {
-    return sound(put("/sale/schedule", "{'onSaleAt':'" + Instant.now().plusMillis(millis) + "'}"));
+    return sound(
+        put("/sale/schedule", "{'onSaleAt':'" + server.time().instant().plusMillis(millis) + "'}"));
   }
 
   JsonObject read(String rest) {
@@ -76,6 +76,7 @@ record TestLine(TestServer server, String event) {
 
   /** The line's document, once it says so. */
   JsonObject await(String field, Object value) {
+    tick();
     Until.holds("the line has " + value, () -> value.equals(read("/line").getValue(field)));
     return read("/line");
   }
@@ -110,6 +111,7 @@ record TestLine(TestServer server, String event) {
 
   /** Comes in once that is possible; the hold token. */
   String enter(Kept kept) {
+    tick();
     Until.holds(
         "it is somebody's turn", Duration.ofSeconds(60), () -> tryEntry(kept).status() == 201);
     return tryEntry(kept).json("holdToken").toString();
@@ -127,5 +129,10 @@ record TestLine(TestServer server, String event) {
   long leftMillis(String token) {
     Response known = server.get("/v1/hold-tokens/" + token);
     return known.status() == 200 ? known.number("remainingMillis") : 0;
+  }
+
+  /** Skips the second until the next admission, for which the line's status is also cached. */
+  private void tick() {
+    server.advance(Duration.ofSeconds(1));
   }
 }

@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.ClusterConfig;
+import io.seatkeeper.replication.NodeConfig;
+import io.seatkeeper.replication.NodeConfig.Patience;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.time.AdjustableTime;
 import io.seatkeeper.replication.time.TimeSource;
@@ -44,6 +47,9 @@ public final class TestServer implements AutoCloseable {
   private static final String CROWDED = "More people come than this node lets in.";
   private static final long PATIENCE_NANOS = Duration.ofSeconds(60).toNanos();
   private static final long PAUSE_NANOS = Duration.ofMillis(100).toNanos();
+
+  /** Not longer: the last node to stop has no majority, and waits about this long to learn it. */
+  private static final long STABLE_MILLIS = 5_000;
 
   /** Whatever a test's owner connects, nothing leaves this machine. */
   private static final OutsideSettings NOTHING_OUTSIDE =
@@ -135,6 +141,17 @@ public final class TestServer implements AutoCloseable {
   public static ServerConfig adjustableConfig(Path dataDirectory) {
     ServerConfig config = config(dataDirectory);
     return config.withNode(config.node().withTime(new AdjustableTime()));
+  }
+
+  /**
+   * A member of a cluster for tests that are not about failover: a leader on a busy machine is not
+   * taken for a dead one.
+   */
+  public static NodeConfig stableMember(Path dataDirectory, ClusterConfig cluster) {
+    Patience usual = Patience.DEFAULT;
+    return NodeConfig.in(dataDirectory)
+        .withPatience(new Patience(usual.stuckMillis(), usual.standstillMillis(), STABLE_MILLIS))
+        .inCluster(cluster.withElectionTimeouts(cluster.firstElectionMillis(), STABLE_MILLIS));
   }
 
   /** The node's time source. */

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.server.http.TestServer.Response;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,14 +17,12 @@ class TokenLifeTest {
 
   @Test
   void shouldNotLiveLongerThanTheyWereMadeForWhenANodeStartsAfterAQuietTime() {
-    TestServer before = TestServer.start(directory);
+    ServerConfig config = TestServer.adjustableConfig(directory);
+    TestServer before = TestServer.start(config);
     String token;
     try (before) {
       before.createEvent("show");
-      long saidLogMillis = before.shard().logMillis();
-      while (before.shard().logMillis() - saidLogMillis < QUIET_MILLIS) {
-        LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
-      }
+      before.advance(Duration.ofMillis(QUIET_MILLIS));
       token =
           (String)
               before
@@ -33,7 +30,7 @@ class TokenLifeTest {
                   .json("holdToken");
     }
 
-    try (TestServer after = before.joinedBy(TestServer.config(directory))) {
+    try (TestServer after = before.joinedBy(config)) {
       Response held =
           after.post(
               "/v1/events/show/holds",

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 /** What a collector is told of requests. */
 @ResourceLock(CapturedLog.LOCK)
 @Order(2)
+@Tag("integration")
 class TracesTest {
   private static final String TRACE = "0af7651916cd43dd8448eb211c80319c";
   private static final String CALLER = "b7ad6b7169203331";
@@ -236,8 +238,8 @@ class TracesTest {
     }
 
     private static NodeConfig node(Path directory, String name, String address, String seed) {
-      return NodeConfig.in(directory.resolve(name))
-          .inCluster(ClusterConfig.of(name, address, List.of(seed)));
+      return TestServer.stableMember(
+          directory.resolve(name), ClusterConfig.of(name, address, List.of(seed)));
     }
 
     TestServer get(String name) {

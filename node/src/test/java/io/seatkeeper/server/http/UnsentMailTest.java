@@ -12,6 +12,7 @@ import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -47,7 +48,8 @@ class UnsentMailTest {
   }
 
   private ServerConfig config(int port) {
-    return TestServer.config(directory).withMail(TestPost.settings(port, "https://t.example"));
+    return TestServer.adjustableConfig(directory)
+        .withMail(TestPost.settings(port, "https://t.example"));
   }
 
   @Test
@@ -63,7 +65,7 @@ class UnsentMailTest {
       assertThat(shop.state(order)).isEqualTo("captured");
 
       try (TestPost post = TestPost.at(port)) {
-        Until.holds("it is there", () -> post.letters().size() == 1);
+        server.advanceUntil("it is there", Duration.ofSeconds(1), () -> post.letters().size() == 1);
         Until.holds("the office knows", () -> mails(shop, order).contains("state=sent"));
       }
     }
@@ -110,7 +112,7 @@ class UnsentMailTest {
 
       say(shop, order, "ada@example.com");
 
-      Until.holds("it is there", () -> post.letters().size() == 1);
+      server.advanceUntil("it is there", Duration.ofSeconds(1), () -> post.letters().size() == 1);
       assertThat(post.letters().getFirst().header("To")).isEqualTo("ada@example.com");
     }
   }
@@ -130,7 +132,7 @@ class UnsentMailTest {
 
       hindered.refuseLetters("nobody", "");
 
-      Until.holds("it is there", () -> post.letters().size() == 1);
+      server.advanceUntil("it is there", Duration.ofSeconds(1), () -> post.letters().size() == 1);
       Until.holds("the office knows", () -> mails(shop, order).contains("state=sent"));
     }
   }
@@ -163,7 +165,8 @@ class UnsentMailTest {
         HinderedPost hindered = new HinderedPost(post)) {
       hindered.admit("tickets@example.org", "new");
       MailSettings settings = TestPost.settings(hindered.port(), token);
-      try (TestServer server = TestServer.start(TestServer.config(directory).withMail(settings))) {
+      try (TestServer server =
+          TestServer.start(TestServer.adjustableConfig(directory).withMail(settings))) {
         TestShop shop = TestShop.open(server, "token");
         Opened order = bought(shop, "Stalls-A-1", MAIL);
         Until.holds("it was refused", () -> server.get("/metrics").body().contains(WAITS));
@@ -171,7 +174,7 @@ class UnsentMailTest {
 
         Files.writeString(token, "new\n");
 
-        Until.holds("it is there", () -> post.letters().size() == 1);
+        server.advanceUntil("it is there", Duration.ofSeconds(1), () -> post.letters().size() == 1);
       }
     }
   }
@@ -188,7 +191,7 @@ class UnsentMailTest {
 
       hindered.refuse("nobody", "");
 
-      Until.holds("it is there", () -> post.letters().size() == 1);
+      server.advanceUntil("it is there", Duration.ofSeconds(1), () -> post.letters().size() == 1);
     }
   }
 }

@@ -5,18 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.room.DrawHashes;
 import io.seatkeeper.server.http.TestServer.Response;
-import io.seatkeeper.testsupport.Until;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
-import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -34,7 +33,7 @@ class WaitingRoomTest {
 
   @BeforeAll
   static void start() {
-    server = TestServer.start(directory);
+    server = TestServer.start(TestServer.adjustableConfig(directory));
     server.createEvent("house-is-there");
   }
 
@@ -85,14 +84,15 @@ class WaitingRoomTest {
 
   /** The first answer that is no refusal. */
   private static Response once(Supplier<Response> asked) {
-    long untilNanos = System.nanoTime() + Duration.ofSeconds(30).toNanos();
-    Response answer = asked.get();
-    while (answer.status() != 201) {
-      assertThat(System.nanoTime()).as(answer.body()).isLessThan(untilNanos);
-      LockSupport.parkNanos(10_000_000);
-      answer = asked.get();
-    }
-    return answer;
+    List<Response> answers = new ArrayList<>();
+    server.advanceUntil(
+        "somebody is let in",
+        Duration.ofSeconds(1),
+        () -> {
+          answers.add(asked.get());
+          return answers.getLast().status() == 201;
+        });
+    return answers.getLast();
   }
 
   @Test
@@ -101,11 +101,15 @@ class WaitingRoomTest {
     put(
         "big/waiting-room",
         "{\"on\":true,\"opensBeforeMillis\":60000,\"drawBeforeMillis\":2000,\"puzzleBits\":0}");
-    put("big/sale/schedule", "{\"onSaleAt\":\"%s\"}".formatted(Instant.now().plusSeconds(50)));
+    put(
+        "big/sale/schedule",
+        "{\"onSaleAt\":\"%s\"}".formatted(server.time().instant().plusSeconds(50)));
     Kept early = join("big", "");
     assertThat(early.place().status()).isEqualTo(201);
     assertThat(enter("big", early).code()).isEqualTo("NOT_ON_SALE_YET");
-    put("big/sale/schedule", "{\"onSaleAt\":\"%s\"}".formatted(Instant.now().plusSeconds(4)));
+    put(
+        "big/sale/schedule",
+        "{\"onSaleAt\":\"%s\"}".formatted(server.time().instant().plusSeconds(4)));
 
     Response entered = once(() -> enter("big", early));
 
@@ -116,7 +120,8 @@ class WaitingRoomTest {
     assertThat(hold("big", another, "Stalls-A-2").code()).isEqualTo("ROOM_FIRST");
     assertThat(line("big").header("Cache-Control"))
         .isEqualTo("public, max-age=1, stale-while-revalidate=1, stale-if-error=30");
-    Until.holds("the line moves", () -> line("big").json("state").equals("moving"));
+    server.advanceUntil(
+        "the line moves", Duration.ofSeconds(1), () -> line("big").json("state").equals("moving"));
   }
 
   private static Response line(String event) {

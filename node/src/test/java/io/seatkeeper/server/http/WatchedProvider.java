@@ -1,6 +1,8 @@
 package io.seatkeeper.server.http;
 
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.payment.Card;
 import io.seatkeeper.server.payment.Charge;
 import io.seatkeeper.server.payment.OrderName;
@@ -8,9 +10,13 @@ import io.seatkeeper.server.payment.PartRefund;
 import io.seatkeeper.server.payment.PaymentProvider;
 import io.seatkeeper.server.payment.Standing;
 import io.seatkeeper.server.payment.TestProvider;
+import io.seatkeeper.server.payment.TestProvider.TestCard;
 import io.seatkeeper.server.payment.UnansweredException;
+import io.seatkeeper.testsupport.Until;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
@@ -40,7 +46,11 @@ final class WatchedProvider implements PaymentProvider {
   }
 
   WatchedProvider(long slowMillis) {
-    this.provider = new TestProvider(slowMillis, TimeSource.SYSTEM);
+    this(slowMillis, TimeSource.SYSTEM);
+  }
+
+  WatchedProvider(long slowMillis, TimeSource time) {
+    this.provider = new TestProvider(slowMillis, time);
   }
 
   /** Answers nothing any more once it is asked this, without doing it. */
@@ -61,6 +71,18 @@ final class WatchedProvider implements PaymentProvider {
     } finally {
       letGo.countDown();
     }
+  }
+
+  /** Pays with the late card, and advances the node's time until the money has come. */
+  Response payLate(TestShop shop, Opened order) {
+    int before = calls(Call.AUTHORISE);
+    CompletableFuture<Response> paid =
+        CompletableFuture.supplyAsync(
+            () -> shop.pay(order, TestCard.LATE), Thread::startVirtualThread);
+    Until.holds("the provider is asked", () -> calls(Call.AUTHORISE) > before);
+    shop.server()
+        .advanceUntil("it is answered", Duration.ofMillis(shop.holdMillis()), paid::isDone);
+    return paid.join();
   }
 
   /** Answers again. */

@@ -13,6 +13,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -150,9 +151,9 @@ class WebhooksTest {
     server.close();
 
     takes = _ -> true;
-    server = server.joinedBy(TestServer.config(directory));
+    server = server.joinedBy(TestServer.adjustableConfig(directory));
 
-    Until.holds("it is there", () -> taken.size() == 1);
+    server.advanceUntil("it is there", Duration.ofSeconds(5), () -> taken.size() == 1);
   }
 
   @Test

@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** Many watch while much changes, some of them badly. */
 @Timeout(180)
 @Isolated
+@Tag("integration")
 class LiveFeedLoadTest {
   private static final long SEED = Long.getLong("seatkeeper.seed", System.nanoTime());
   private static final String REPLAY =

@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code -Dseatkeeper.seed} chooses others, {@code -Dseatkeeper.requests} more.
  */
 @Order(2)
+@Tag("integration")
 class HostileRequestsTest {
   private static final long SEED = Long.getLong("seatkeeper.seed", 1);
   private static final int REQUESTS = Integer.getInteger("seatkeeper.requests", 7000);

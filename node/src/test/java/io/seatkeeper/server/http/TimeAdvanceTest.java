@@ -1,0 +1,174 @@
+package io.seatkeeper.server.http;
+
+import static io.seatkeeper.server.http.TestShop.sound;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+import io.seatkeeper.server.exchange.Rate;
+import io.seatkeeper.server.exchange.RateLimits;
+import io.seatkeeper.server.exchange.TrustedProxies;
+import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.http.TestShop.Opened;
+import io.seatkeeper.server.payment.TestProvider.TestCard;
+import io.seatkeeper.testsupport.Until;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A real node follows its time source through hours and days. */
+class TimeAdvanceTest {
+  private static final String SEAT = "Stalls-A-1";
+
+  @TempDir Path directory;
+
+  private TestServer start() {
+    return TestServer.start(TestServer.adjustableConfig(directory));
+  }
+
+  private static void put(TestServer server, String path, String body) {
+    sound(server.send("PUT", path, server.secretKey(), body.replace('\'', '"'), Map.of()));
+  }
+
+  @Test
+  void shouldRemindCloseTheSaleAndEraseTheBuyerOverSixWeeks() {
+    try (TestPost post = TestPost.open();
+        TestServer server =
+            TestServer.start(
+                TestServer.adjustableConfig(directory)
+                    .withMail(post.settings("https://tickets.example")))) {
+      TestShop shop = TestShop.open(server, "gala");
+      Instant starts = server.time().instant().plus(Duration.ofDays(7));
+      put(
+          server,
+          shop.path("/show"),
+          "{'startsAt':'%s','saleEndsAt':'%s'}".formatted(starts, starts));
+      put(server, "/v1/mails/reminder", "{'hours':24}");
+      Opened order = shop.order(SEAT);
+      sound(shop.pay(order, TestCard.SUCCEEDS));
+      String buyer = shop.path("/orders/" + order.order() + "/buyer");
+      put(server, buyer, "{'name':'Ada','mail':'ada@example.org'}");
+      Until.holds("the tickets are sent", () -> server.get(buyer).body().contains("\"sent\""));
+
+      server.advance(Duration.ofDays(5));
+      assertThat(server.get(buyer).body()).doesNotContain("reminder");
+
+      server.advance(Duration.ofHours(25));
+      Until.holds("the reminder arrives", () -> post.letters().size() == 2);
+      assertThat(post.letters().getLast().subject()).startsWith("Soon");
+      assertThat(server.get(shop.path("/sale")).json("state")).isEqualTo("on-sale");
+
+      server.advance(Duration.ofDays(1));
+      Until.holds(
+          "the sale closes", () -> server.get(shop.path("/sale")).json("state").equals("closed"));
+
+      server.advance(Duration.ofDays(29));
+      assertThat(server.get(buyer).json("name")).isEqualTo("Ada");
+
+      server.advance(Duration.ofDays(2));
+      Until.holds("the buyer is erased", () -> "".equals(server.get(buyer).json().get("name")));
+      assertThat(shop.state(order)).isEqualTo("captured");
+    }
+  }
+
+  @Test
+  void shouldExpireHoldsAndOpenOrders() {
+    try (TestServer server = start()) {
+      TestShop shop = TestShop.open(server, "gala");
+      shop.holding(SEAT);
+      Opened order = shop.order("Stalls-A-2");
+
+      server.advance(Duration.ofMinutes(5));
+      assertThat(shop.status(SEAT)).isNotEqualTo("free");
+      assertThat(shop.state(order)).isEqualTo("open");
+
+      server.advance(Duration.ofHours(1));
+      Until.holds("the hold expires", () -> shop.status(SEAT).equals("free"));
+      Until.holds("the order expires", () -> shop.state(order).equals("expired"));
+      assertThat(shop.pay(shop.order(SEAT), TestCard.SUCCEEDS).json("state")).isEqualTo("captured");
+    }
+  }
+
+  @Test
+  void shouldEndASessionAfterTwelveHours() {
+    try (TestServer server = start()) {
+      String login = "{\"secretKey\":\"" + server.secretKey() + "\"}";
+      String set =
+          sound(server.send("POST", "/admin/session", null, login, Map.of())).header("set-cookie");
+      Map<String, String> cookie = Map.of("Cookie", set.substring(0, set.indexOf(';')));
+
+      server.advance(Duration.ofHours(11));
+      assertThat(server.send("GET", "/v1/events", null, null, cookie).status()).isEqualTo(200);
+
+      server.advance(Duration.ofHours(1));
+      assertThat(server.send("GET", "/v1/events", null, null, cookie).code())
+          .isEqualTo("SESSION_UNKNOWN");
+    }
+  }
+
+  @Test
+  void shouldRefillARateLimit() {
+    int burst = 20;
+    RateLimits limits =
+        new RateLimits(
+            Rate.UNLIMITED,
+            Rate.UNLIMITED,
+            new Rate(1, burst),
+            Rate.UNLIMITED,
+            TrustedProxies.NONE);
+    try (TestServer server =
+        TestServer.start(TestServer.adjustableConfig(directory).withLimits(limits))) {
+      server.createEvent("gala");
+      Until.holds("the limit is reached", () -> readSale(server).status() == 429);
+
+      server.advance(Duration.ofMinutes(1));
+
+      for (int request = 0; request < burst; request++) {
+        assertThat(readSale(server).status()).isEqualTo(200);
+      }
+    }
+  }
+
+  private static Response readSale(TestServer server) {
+    return server.send("GET", "/v1/events/gala/sale", server.publicKey(), null, Map.of());
+  }
+
+  @Test
+  void shouldRetryAWebhookForHours() throws IOException {
+    // The delays between so many attempts add up to hours.
+    int failures = 14;
+    AtomicInteger attempts = new AtomicInteger();
+    HttpServer receiver =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    receiver.createContext(
+        "/",
+        exchange -> {
+          exchange.sendResponseHeaders(attempts.incrementAndGet() > failures ? 204 : 500, -1);
+          exchange.close();
+        });
+    receiver.start();
+    try (TestServer server = start()) {
+      server.createEvent("gala");
+      put(
+          server,
+          "/v1/webhooks/shop",
+          "{'url':'http://127.0.0.1:%d/','types':['place.booked']}"
+              .formatted(receiver.getAddress().getPort()));
+      sound(server.post("/v1/events/gala/bookings", "{\"objects\":[\"" + SEAT + "\"]}"));
+
+      server.advanceUntil(
+          "it is delivered",
+          Duration.ofMinutes(5),
+          () -> server.get("/v1/webhooks").body().contains("\"delivered\""));
+      assertThat(attempts).hasValue(failures + 1);
+    } finally {
+      receiver.stop(0);
+    }
+  }
+}
