@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.replication.NodeConfig;
+import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.server.certificate.AcmeSettings;
 import io.seatkeeper.server.exchange.Rate;
 import io.seatkeeper.server.exchange.RateLimits;
@@ -31,7 +32,10 @@ class ConfigurationTest {
   void shouldDocumentEverySettingWithItsDefault() throws IOException {
     Configuration documented = Configuration.read(file(example()));
 
-    assertThat(documented).isEqualTo(Configuration.read(null));
+    assertThat(documented)
+        .usingRecursiveComparison()
+        .withEqualsForType((one, other) -> one.time().equals(other.time()), Scheduler.class)
+        .isEqualTo(Configuration.read(null));
     assertThat(example().lines().map(String::strip))
         .as("settings in the example")
         .filteredOn(line -> line.matches("[a-z-]+: \\S.*"))

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.exchange.CrowdedNode.Figures;
 import io.seatkeeper.server.exchange.MeasuredAdmission.Ended;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A crowd that wants more than a node can do, in simulated time. */
+@Tag("integration")
 class MeasuredAdmissionTest {
   private static final long SEED = 7;
 

@@ -15,10 +15,12 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One basket over shows in several logs, and what a shop says of its orders. */
+@Tag("integration")
 class BasketTest {
   private static final String PAID = "{\"payment\":\"pay-1\"}";
 

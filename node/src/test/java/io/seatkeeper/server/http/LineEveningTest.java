@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -117,6 +118,7 @@ class LineEveningTest {
   }
 
   @Test
+  @Tag("integration")
   void shouldGiveNewcomersADrawOfTheirOwnAfterAPostponement() {
     TestLine line = TestLine.draft(server, "postponed", ",'drawBeforeMillis':1000");
     line.opensIn(600_000);
@@ -174,6 +176,7 @@ class LineEveningTest {
   }
 
   @Test
+  @Tag("integration")
   void shouldLetNobodyInByABeaconThatLiesUntilItIsGivenUp() throws IOException {
     try (TestBeacon beacon = new TestBeacon()) {
       beacon.lie();

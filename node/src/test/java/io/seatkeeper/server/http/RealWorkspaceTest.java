@@ -12,10 +12,12 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** From the trial to the real sale, on two shards: everything moves over but the sales. */
+@Tag("integration")
 class RealWorkspaceTest {
   private static final String PATH = "/v1/real-workspace";
   private static final String WISH = "{\"endTrial\":true}";

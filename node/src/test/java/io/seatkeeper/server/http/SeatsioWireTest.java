@@ -11,6 +11,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * The requests of Seats.io's clients as they differ from each other; SeatsioClientTest runs one.
  */
+@Tag("integration")
 class SeatsioWireTest {
   private static final String BOOK = "/events/gala/actions/change-object-status?expand=objects";
   private static final String THREE =

@@ -20,6 +20,7 @@ import org.dhatim.fastexcel.reader.Row;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * What bookkeepers get agrees with receipts and tills, whatever became of the orders. A failure of
  * the random season names its seed; {@code -Dseatkeeper.seed} runs it again.
  */
+@Tag("integration")
 class SettlementTest {
   private static final String ALWAYS = "?from=2000-01-01&until=2999-12-31";
 

@@ -118,8 +118,8 @@ class TimeAdvanceTest {
     RateLimits limits =
         new RateLimits(
             Rate.UNLIMITED,
-            Rate.UNLIMITED,
             new Rate(1, burst),
+            Rate.UNLIMITED,
             Rate.UNLIMITED,
             TrustedProxies.NONE);
     try (TestServer server =

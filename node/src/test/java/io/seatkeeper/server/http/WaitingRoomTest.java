@@ -19,10 +19,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** People join, are drawn, are called, and buy. */
+@Tag("integration")
 class WaitingRoomTest {
   private static final Base64.Encoder TEXT = Base64.getUrlEncoder().withoutPadding();
 
