@@ -13,12 +13,14 @@ import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A lone node in a process of its own, kept running. */
 @Timeout(240)
+@Tag("integration")
 class SupervisedNodeTest {
   /** Two Java programs start, on a machine that has other things to do. */
   private static final Duration START = Duration.ofSeconds(90);

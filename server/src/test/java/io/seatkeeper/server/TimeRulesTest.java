@@ -31,10 +31,36 @@ class TimeRulesTest {
   private static final Pattern REAL_TIME = Pattern.compile("TimeSource\\.SYSTEM\\b");
 
   /** They choose the time source of a node, a gateway or a command. */
-  private static final Set<String> COMPOSITION_ROOTS = Set.of(ROOTS);
+  private static final Set<String> COMPOSITION_ROOTS =
+      Set.of(
+          "Configuration",
+          "EnterCommand",
+          "GatewayServer",
+          "LastWords",
+          "LaterSalesCommand",
+          "NodeCall",
+          "NodeConfig",
+          "OperatedCluster",
+          "RestoreCommand",
+          "Supervisor",
+          "TestProvider");
 
   /** They measure or wait for sockets, disks and threads, which no advance of time speeds up. */
-  private static final Set<String> REAL_TIME_WAITS = Set.of(WAITS);
+  private static final Set<String> REAL_TIME_WAITS =
+      Set.of(
+          "AuditTrails",
+          "Connection",
+          "DiskWatch",
+          "EntrySender",
+          "FreedPort",
+          "Loop",
+          "ProgressWatch",
+          "SeedWork",
+          "Threads");
+
+  /** Their times are compared with the machine's: by TLS, a trace collector, or in a file name. */
+  private static final Set<String> MACHINE_TIMES =
+      Set.of("DroppedEntries", "OldLife", "PeerCertificates", "Tracing");
 
   @Test
   void shouldReadNoSystemClockOutsideTheTimePackage() throws IOException {
@@ -45,8 +71,19 @@ class TimeRulesTest {
   void shouldUseRealTimeOnlyWhereItWasDecided() throws IOException {
     Set<String> decided = new TreeSet<>(COMPOSITION_ROOTS);
     decided.addAll(REAL_TIME_WAITS);
+    decided.addAll(MACHINE_TIMES);
 
     assertThat(classesWith(REAL_TIME)).containsExactlyElementsOf(decided);
+  }
+
+  @Test
+  void shouldKeepTheEventLoopsClockInTheHttpServer() throws IOException {
+    Pattern elsewhere =
+        Pattern.compile(
+            "(?s)\\Apackage"
+                + " io\\.seatkeeper\\.server\\.(?!exchange;|http;|gateway;).*Loop(?:\\.|::)nanos");
+
+    assertThat(classesWith(elsewhere)).isEmpty();
   }
 
   @ParameterizedTest
@@ -71,7 +108,8 @@ class TimeRulesTest {
     for (String module : MODULES) {
       try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main/java"))) {
         for (Path file : files.filter(Files::isRegularFile).toList()) {
-          if (!file.toString().contains(TIME_PACKAGE) && pattern.matcher(Files.readString(file)).find()) {
+          if (!file.toString().contains(TIME_PACKAGE)
+              && pattern.matcher(Files.readString(file)).find()) {
             found.add(String.valueOf(file.getFileName()).replace(".java", ""));
           }
         }

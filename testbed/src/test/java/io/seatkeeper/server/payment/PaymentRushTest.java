@@ -27,6 +27,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.Test;
  * <p>{@code -Dseatkeeper.seconds=60} has them come for a minute, {@code -Dseatkeeper.speed=1} in
  * real time.
  */
+@Tag("integration")
 class PaymentRushTest {
   private static final int CALLS_PER_SECOND = 25;
   private static final PaymentClock CLOCK =

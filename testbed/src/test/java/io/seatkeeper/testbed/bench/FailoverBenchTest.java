@@ -8,6 +8,7 @@ import io.seatkeeper.testbed.cluster.LocalCluster;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 @Timeout(180)
 @Isolated
+@Tag("integration")
 class FailoverBenchTest {
   private static final int RUNS = 2;
   private static final long ELECTION_MILLIS = 400;

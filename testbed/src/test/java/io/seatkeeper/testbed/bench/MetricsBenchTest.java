@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.testbed.bench.MetricsReport.Pair;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("integration")
 class MetricsBenchTest {
   private final List<String> ran = new ArrayList<>();
   private final List<String> said = new ArrayList<>();

@@ -16,12 +16,14 @@ import java.util.Deque;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The demo on a cluster in this process. */
 @Timeout(180)
+@Tag("integration")
 class ClusterDemoTest {
   private static final int SEATS = 40;
   private static final byte[] DRAWING = "{}".getBytes(UTF_8);

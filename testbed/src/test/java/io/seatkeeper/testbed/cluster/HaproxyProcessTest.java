@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +32,7 @@ import org.opentest4j.TestAbortedException;
 
 /** HAProxy in front of two servers, where it is installed. */
 @Timeout(180)
+@Tag("integration")
 class HaproxyProcessTest {
   @TempDir private Path folder;
   private final HttpClient client = NodeReadiness.client();

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Most of each test is waiting: they run side by side. */
 @Execution(ExecutionMode.CONCURRENT)
 @Timeout(180)
+@Tag("integration")
 class OnSaleTest {
   private static final int SEATS = 300;
   private static final int STANDING = 100;

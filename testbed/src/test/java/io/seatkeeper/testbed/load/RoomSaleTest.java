@@ -13,12 +13,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Fans buy an event that has a waiting room. */
 @Timeout(180)
+@Tag("integration")
 class RoomSaleTest {
   private static final String EVENT = "gala";
 
