@@ -91,7 +91,10 @@ public enum Behaviour {
    * People inside get more time, a postponed sale has a further draw, a beacon is mixed into seeds,
    * and a named buyer has one turn.
    */
-  FAIR_WAITING(14);
+  FAIR_WAITING(14),
+
+  /** A move neither replaces nor drops the cached outcome of ending or extending a token. */
+  TOKEN_RETRIES(15);
 
   private final int since;
 

@@ -1,5 +1,6 @@
 package io.seatkeeper.core.engine;
 
+import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.CreateEvent;
 import io.seatkeeper.core.command.Command.EndToken;
@@ -17,10 +18,7 @@ final class RequestGroups {
     this.state = state;
   }
 
-  /**
-   * The group of a command that is about to be carried out; empty for none. Ending or extending a
-   * token is about the group of what it has held for longest.
-   */
+  /** The group of a command that is about to be carried out; empty for none. */
   String of(Command command) {
     if (command instanceof CreateEvent create) {
       return EventOrigin.groupOf(create.key());
@@ -35,7 +33,14 @@ final class RequestGroups {
     return event == Fence.NO_EVENT ? "" : ofEvent(event);
   }
 
+  /**
+   * None: a token can hold seats in several groups, so the outcome must stay here and be copied
+   * with each group that leaves. Before version 15, the group of its oldest hold.
+   */
   private String ofToken(long token) {
+    if (Behaviour.TOKEN_RETRIES.isIn(state.behaviourVersion())) {
+      return "";
+    }
     TokenTable tokens = state.tokens();
     int slot = tokens.slotOf(token);
     return slot == TokenTable.UNKNOWN || tokens.holdings(slot) == 0

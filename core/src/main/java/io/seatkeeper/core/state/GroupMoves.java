@@ -1,5 +1,6 @@
 package io.seatkeeper.core.state;
 
+import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.GroupState;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -110,7 +111,8 @@ public final class GroupMoves {
     for (ParkedToken ended : content.ended()) {
       state.tokens().markEnded(state.tokens().slotOf(ended.token()));
     }
-    state.requests().merge(content.requests(), state.logMillis());
+    boolean keepOwn = Behaviour.TOKEN_RETRIES.isIn(state.behaviourVersion());
+    state.requests().merge(content.requests(), state.logMillis(), keepOwn);
     return tokens;
   }
 

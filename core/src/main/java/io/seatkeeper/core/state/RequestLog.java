@@ -199,13 +199,17 @@ public final class RequestLog {
   /**
    * Remembers what {@link #about} gave, each as long ago as it was then; of two with one identity
    * the later one stays.
+   *
+   * @param keepOwn whether an outcome of no group never replaces one that is here: it is only a
+   *     copy, and a retry on this shard must get this shard's first outcome
    */
-  void merge(RequestsImage others, long nowLogMillis) {
+  void merge(RequestsImage others, long nowLogMillis, boolean keepOwn) {
     RequestsImage arriving = new RequestsImage();
     for (RememberedRequest told : others) {
       long logMillis = nowLogMillis - Math.max(0, told.logMillis());
       int known = find(told.key());
-      if (known >= 0 && rows.logMillis(known) < logMillis) {
+      boolean mayReplace = !keepOwn || !told.group().isEmpty();
+      if (known >= 0 && mayReplace && rows.logMillis(known) < logMillis) {
         forget(known);
         known = RequestRows.NONE;
       }

@@ -137,12 +137,13 @@ class RequestLogModelTest {
     assertThat(told.size()).isEqualTo(others.size());
     assertThat(log.firmAmong(told)).isEqualTo(firm);
 
-    log.merge(told, now);
+    boolean keepOwn = random.nextBoolean();
+    log.merge(told, now, keepOwn);
 
-    mergeModel(others, now - otherNow);
+    mergeModel(others, now - otherNow, keepOwn);
   }
 
-  private void mergeModel(List<RememberedRequest> others, long laterMillis) {
+  private void mergeModel(List<RememberedRequest> others, long laterMillis, boolean keepOwn) {
     List<RememberedRequest> merged = new ArrayList<>();
     for (RememberedRequest request : others) {
       RememberedRequest told =
@@ -152,9 +153,11 @@ class RequestLogModelTest {
               request.group(),
               request.light(),
               later(request.outcome(), laterMillis));
+      boolean yields = keepOwn && told.group().isEmpty();
       boolean outdated =
           model.stream()
-              .anyMatch(own -> own.key().equals(told.key()) && own.logMillis() >= told.logMillis());
+              .filter(own -> own.key().equals(told.key()))
+              .anyMatch(own -> yields || own.logMillis() >= told.logMillis());
       if (!outdated) {
         model.removeIf(own -> own.key().equals(told.key()));
         merged.add(told);

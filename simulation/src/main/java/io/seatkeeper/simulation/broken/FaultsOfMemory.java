@@ -61,7 +61,7 @@ final class FaultsOfMemory {
             List.of(
                 new Edit(
                     "state/GroupMoves.java",
-                    "state.requests().merge(content.requests(), state.logMillis());",
+                    "state.requests().merge(content.requests(), state.logMillis(), keepOwn);",
                     "content.requests();"))),
         new BrokenEngine(
             "snapshot-forgets-uses",

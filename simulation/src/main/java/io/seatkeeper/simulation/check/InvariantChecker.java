@@ -402,10 +402,11 @@ public final class InvariantChecker {
     if (!Behaviour.MOVING.isIn(view.behaviourVersion())) {
       return "";
     }
+    String ofToken = Behaviour.TOKEN_RETRIES.isIn(view.behaviourVersion()) ? "" : null;
     return switch (command) {
       case Command.CreateEvent create -> EventOrigin.groupOf(create.key());
-      case EndToken end -> null;
-      case Command.ExtendToken extend -> null;
+      case EndToken end -> ofToken;
+      case Command.ExtendToken extend -> ofToken;
       case HoldObjects hold -> ofFirst(hold.selections());
       case BookObjects book -> ofFirst(book.selections());
       case Command.ReleaseObjects release -> ofFirst(release.selections());

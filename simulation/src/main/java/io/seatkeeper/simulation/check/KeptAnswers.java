@@ -1,5 +1,6 @@
 package io.seatkeeper.simulation.check;
 
+import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.Applied;
@@ -35,6 +36,9 @@ final class KeptAnswers {
 
   private boolean movedEver;
 
+  /** Whether an answer given here must survive the arrival of a copy that is about no group. */
+  private boolean keepsOwn;
+
   /** The window that the next request finds: a new one counts from the request after. */
   private long windowMillis = Long.MAX_VALUE / 2;
 
@@ -66,6 +70,7 @@ final class KeptAnswers {
       oldest.remove();
     }
     windowMillis = view.requestWindowMillis();
+    keepsOwn = Behaviour.TOKEN_RETRIES.isIn(view.behaviourVersion());
     RequestKey key = request.key();
     if (key != null) {
       boolean light =
@@ -227,11 +232,17 @@ final class KeptAnswers {
     return taken;
   }
 
-  /** Remembers what came from elsewhere; of two with one identity the later one stays. */
+  /**
+   * Remembers what came from elsewhere. Of two with one identity the later one stays, but from
+   * behaviour version 15 on one about no group replaces nothing.
+   */
   void give(List<Answer> given, long logMillis) {
     movedEver = true;
     for (Answer answer : given) {
       Identity identity = Identity.of(answer.key());
+      if (keepsOwn && "".equals(answer.group())) {
+        continue;
+      }
       if (answer.group() == null || answer.group().isEmpty()) {
         answers.remove(identity);
         if (answer.group() == null) {

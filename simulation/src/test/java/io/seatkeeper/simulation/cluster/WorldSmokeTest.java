@@ -24,4 +24,10 @@ class WorldSmokeTest {
     assertThat(result.faults()).isEmpty();
     assertThat(result.happened().get(Happening.MOVE)).isGreaterThanOrEqualTo(2);
   }
+
+  /** EndToken runs under one key on both shards, and then a group moves between them. */
+  @Test
+  void shouldKeepTheOutcomeOfAKeyThatRanOnBothShards() {
+    assertThat(World.run(Options.USUAL, 326).faults()).isEmpty();
+  }
 }
