@@ -94,7 +94,10 @@ public enum Behaviour {
   FAIR_WAITING(14),
 
   /** A move neither replaces nor drops the cached outcome of ending or extending a token. */
-  TOKEN_RETRIES(15);
+  TOKEN_RETRIES(15),
+
+  /** A frozen group is unfrozen only under the epoch that it is frozen for. */
+  UNFREEZE_FENCING(15);
 
   private final int since;
 

@@ -381,7 +381,8 @@ public sealed interface Command
 
   /**
    * Takes a freeze back: what was held is held again, for as long as was left then. A freeze or an
-   * activation with this epoch that comes later is refused, also where the group is not.
+   * activation with this epoch that comes later is refused, also where the group is not. From
+   * behaviour version 15 on, a group that is frozen for an earlier move stays frozen.
    */
   record UnfreezeGroup(String group, long epoch) implements GroupCommand {}
 

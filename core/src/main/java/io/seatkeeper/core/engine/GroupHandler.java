@@ -127,7 +127,11 @@ final class GroupHandler implements Handler<GroupCommand> {
             ? new GroupUnfrozen(command.group(), command.epoch())
             : stale(command);
       }
-      case FROZEN -> null;
+      // Frozen for an earlier move, this may be a stale copy of a group that sells elsewhere.
+      case FROZEN ->
+          command.epoch() > latest && Behaviour.UNFREEZE_FENCING.isIn(state.behaviourVersion())
+              ? new Refused(Rejection.MOVE_UNDER_WAY, command.group())
+              : null;
       case MOVED ->
           command.epoch() > latest ? null : new Refused(Rejection.GROUP_MOVED, command.group());
     };

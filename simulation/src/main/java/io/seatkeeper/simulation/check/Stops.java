@@ -55,6 +55,9 @@ final class Stops {
   void before(Applied applied, ShardView view, List<String> faults) {
     long logMillis = view.logMillis();
     if (applied.outcome() instanceof GroupUnfrozen unfrozen) {
+      if (left.contains(unfrozen.group())) {
+        faults.add("I1: a stale copy of a group that has left was unfrozen: " + unfrozen);
+      }
       Stopped here = stopped.remove(unfrozen.group());
       if (here != null) {
         goOn(here, logMillis);

@@ -16,6 +16,8 @@ import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.Outcome.GroupUnfrozen;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.snapshot.GroupExport;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.GroupView;
@@ -126,7 +128,20 @@ final class MoveDriver {
       givenUp.put(move, send(destination, new UnfreezeGroup(group, epoch)));
       return false;
     }
+    if (sent.answer() instanceof Refused refused
+        && refused.rejection() == Rejection.MOVE_UNDER_WAY) {
+      forgetStaleCopy(group, epoch, destination);
+      givenUp.put(move, send(destination, new UnfreezeGroup(group, epoch)));
+    }
     return sent.answer() instanceof GroupUnfrozen;
+  }
+
+  /** What an earlier move left frozen at the destination is in the way, also of an abort. */
+  private void forgetStaleCopy(String group, long epoch, SimulatedShard destination) {
+    GroupView there = Town.view(destination).group(group);
+    if (there.state() == GroupState.FROZEN && there.epoch() < epoch) {
+      send(destination, new ForgetGroup(group, there.epoch()));
+    }
   }
 
   private void upload(String group, long epoch, SimulatedShard source, SimulatedShard destination) {

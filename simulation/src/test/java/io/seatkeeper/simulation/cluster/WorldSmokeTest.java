@@ -30,4 +30,10 @@ class WorldSmokeTest {
   void shouldKeepTheOutcomeOfAKeyThatRanOnBothShards() {
     assertThat(World.run(Options.USUAL, 326).faults()).isEmpty();
   }
+
+  /** A move is aborted while its target still has the frozen copy from the move before. */
+  @Test
+  void shouldKeepAStaleCopyFrozen() {
+    assertThat(World.run(Options.USUAL, 1814).faults()).isEmpty();
+  }
 }
