@@ -27,7 +27,8 @@ function useElement(tag, settings, events, { ref, ...props }) {
     }
     return () => ended.abort();
   }, [events]);
-  const own = [...settings, ...events.map((name) => `on${name}`)];
+  // A map starts loading as soon as it is in the document, before any effect: by then it must know its node and event.
+  const own = [...settings.filter((name) => name !== 'node' && name !== 'event'), ...events.map((name) => `on${name}`)];
   const others = Object.fromEntries(Object.entries(props).filter(([name]) => !own.includes(name)));
   // The element gives itself a role, a name and its colours.
   return [createElement(tag, { ...others, ref: element, suppressHydrationWarning: true }), element];

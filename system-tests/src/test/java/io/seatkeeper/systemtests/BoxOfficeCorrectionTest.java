@@ -149,7 +149,7 @@ class BoxOfficeCorrectionTest {
       buyer.find("#card").fill("4242 4242 4242 4242");
       buyer.click("#difference button");
       buyer.awaitGone("#difference");
-      assertThat(buyer.complaints()).allMatch(complaint -> complaint.contains("402"));
+      assertThat(buyer.complaints()).allMatch(complaint -> complaint.contains("status of 402"));
     }
 
     clerk.page().reload();

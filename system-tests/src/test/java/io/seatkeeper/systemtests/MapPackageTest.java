@@ -15,6 +15,7 @@ import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -119,6 +120,24 @@ class MapPackageTest {
     await("['S-A-1', 'S-A-2'].every((label) => map.locate(label).status === 'booked')");
     await("document.querySelector('seatkeeper-list').map === map");
     visitor.assertContent();
+  }
+
+  @Test
+  void shouldRequestOnlyItsOwnEventWhenReactMountsItAgain() {
+    open("react");
+    visitor.click("#show");
+    visitor.awaitGone("seatkeeper-map");
+    ask(
+        "{ const real = fetch; window.fetched = []; window.fetch = (address, options) => {"
+            + " fetched.push(String(address)); return real(address, options); }; }");
+
+    visitor.click("#show");
+    await("map?.ready");
+
+    assertThat(ask("fetched.filter((address) => address.includes('/v1/events/'))"))
+        .asInstanceOf(InstanceOfAssertFactories.list(String.class))
+        .isNotEmpty()
+        .allMatch(address -> address.startsWith(house.url(show.path(""))));
   }
 
   @Test

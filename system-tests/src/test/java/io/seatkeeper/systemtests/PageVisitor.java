@@ -97,7 +97,7 @@ final class PageVisitor implements AutoCloseable {
     page.onConsoleMessage(
         message -> {
           if (message.type().equals("error")) {
-            complaints.add(message.text());
+            complaints.add(message.text() + " at " + message.location());
           }
         });
   }
@@ -247,6 +247,8 @@ final class PageVisitor implements AutoCloseable {
 
   @Override
   public void close() {
+    // For the report of a test that timed out waiting for the page.
+    complaints.forEach(complaint -> System.err.println("Browser: " + complaint));
     context.close();
   }
 }
