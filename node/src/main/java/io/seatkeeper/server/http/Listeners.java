@@ -273,12 +273,14 @@ public final class Listeners implements AutoCloseable {
 
     private Handler<HttpConnection> came(Loop loop) {
       Doorway doorway = front.doorway(loop);
-      Newcomers newcomers = new Newcomers(vertx, doorway == null);
+      Newcomers newcomers = new Newcomers(doorway == null);
       return connection -> {
         rules.came(connection);
-        newcomers.came(connection);
-        if (doorway != null && connection instanceof ConnectionBase base) {
-          doorway.came(base.channel());
+        if (connection instanceof ConnectionBase base) {
+          newcomers.came(base.channel());
+          if (doorway != null) {
+            doorway.came(base.channel());
+          }
         }
       };
     }

@@ -1,16 +1,15 @@
 package io.seatkeeper.server.http;
 
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.util.ReferenceCountUtil;
+import io.netty.util.concurrent.EventExecutor;
 import io.seatkeeper.server.exchange.Doorway;
 import io.seatkeeper.server.exchange.Front;
 import io.seatkeeper.server.exchange.Loop;
-import io.vertx.core.Vertx;
-import io.vertx.core.http.HttpConnection;
-import io.vertx.core.net.impl.ConnectionBase;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
@@ -31,7 +30,6 @@ final class Newcomers {
   /** What Vert.x calls its own handler. */
   private static final String NEXT = "handler";
 
-  private final Vertx vertx;
   private final boolean pacesHoldTokens;
   private final Queue<Runnable> waiting = new ArrayDeque<>();
   private int aTurn = 32;
@@ -42,16 +40,13 @@ final class Newcomers {
   /**
    * @param pacesHoldTokens false where admission control queues and rejects them itself
    */
-  Newcomers(Vertx vertx, boolean pacesHoldTokens) {
-    this.vertx = vertx;
+  Newcomers(boolean pacesHoldTokens) {
     this.pacesHoldTokens = pacesHoldTokens;
   }
 
   /** A connection was made, and nothing of it was read yet. */
-  void came(HttpConnection connection) {
-    if (connection instanceof ConnectionBase base) {
-      base.channel().pipeline().addBefore(NEXT, "first-request", new FirstRequest());
-    }
+  void came(Channel channel) {
+    channel.pipeline().addBefore(NEXT, "first-request", new FirstRequest());
   }
 
   /** Reads and joins of a waiting room are paced; so is HTTP/2, which is not decoded yet. */
@@ -66,10 +61,10 @@ final class Newcomers {
     return uri.endsWith("/line") || (pacesHoldTokens && uri.equals(Doorway.HOLD_TOKENS));
   }
 
-  private boolean takeTurn() {
+  private boolean takeTurn(EventExecutor loop) {
     if (!turning) {
       turning = true;
-      next();
+      next(loop);
     }
     if (left == 0) {
       return false;
@@ -78,13 +73,13 @@ final class Newcomers {
     return true;
   }
 
-  private void next() {
+  private void next(EventExecutor loop) {
     turnedNanos = Loop.nanos();
-    vertx.setTimer(TURN_MILLIS, _ -> turn());
+    var _ = loop.schedule(() -> turn(loop), TURN_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   /** Fewer at a time when the loop was held up since the last turn, else more. */
-  private void turn() {
+  private void turn(EventExecutor loop) {
     long lateNanos = Loop.nanos() - turnedNanos - TimeUnit.MILLISECONDS.toNanos(TURN_MILLIS);
     if (lateNanos > LATE_NANOS) {
       aTurn = Math.max(FEWEST, aTurn / 2);
@@ -98,7 +93,7 @@ final class Newcomers {
     }
     turning = left < aTurn;
     if (turning) {
-      next();
+      next(loop);
     }
   }
 
@@ -110,7 +105,7 @@ final class Newcomers {
     public void channelRead(ChannelHandlerContext here, Object message) {
       if (!buffered.isEmpty()) {
         buffered.add(message);
-      } else if (isPaced(message) && !takeTurn()) {
+      } else if (isPaced(message) && !takeTurn(here.executor())) {
         buffered.add(message);
         here.channel().config().setAutoRead(false);
         waiting.add(() -> resume(here));

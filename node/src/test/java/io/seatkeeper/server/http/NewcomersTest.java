@@ -3,23 +3,19 @@ package io.seatkeeper.server.http;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.netty.channel.ChannelHandler;
-import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.handler.codec.http.HttpRequest;
-import io.seatkeeper.testsupport.Until;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.http.DefaultHttpRequest;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpVersion;
 import io.vertx.core.Vertx;
-import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.net.impl.ConnectionBase;
 import java.io.IOException;
-import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,7 +43,10 @@ class NewcomersTest {
   void shouldServeEverybodyInTheEnd() throws IOException {
     int port = listen();
     for (int number = 0; number < MANY; number++) {
-      send(port, REQUEST);
+      Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
+      sockets.add(socket);
+      socket.setSoTimeout(20_000);
+      socket.getOutputStream().write(REQUEST);
     }
 
     for (Socket socket : sockets) {
@@ -67,67 +66,35 @@ class NewcomersTest {
     "POST /v1/hold-tokens, false",
     "POST /v1/events/show/line, false"
   })
-  void shouldServeOnlyPurchasesAndHealthChecksAheadOfTheCrowd(String request, boolean served)
-      throws IOException {
-    Newcomers newcomers = new Newcomers(withoutTimers(), true);
-    List<String> seen = new CopyOnWriteArrayList<>();
-    AtomicInteger read = new AtomicInteger();
-    int port =
-        vertx
-            .createHttpServer(new HttpServerOptions().setHttp2ClearTextEnabled(false))
-            .connectionHandler(
-                connection -> {
-                  countRequests(connection, read);
-                  newcomers.came(connection);
-                })
-            .requestHandler(each -> seen.add(each.method() + " " + each.uri()))
-            .listen(0, "127.0.0.1")
-            .await()
-            .actualPort();
+  void shouldServeOnlyPurchasesAndHealthChecksAheadOfTheCrowd(String request, boolean served) {
+    Newcomers newcomers = new Newcomers(true);
     for (int number = 0; number < CROWD; number++) {
-      send(port, REQUEST);
+      connect(newcomers, "GET /");
     }
-    Until.holds("the crowd's requests are read", () -> read.get() == CROWD);
 
-    send(port, (request + " HTTP/1.1\r\nhost: here\r\n\r\n").getBytes(US_ASCII));
-    Until.holds("the request is read", () -> read.get() == CROWD + 1);
+    EmbeddedChannel last = connect(newcomers, request);
 
-    assertThat(seen).hasSizeLessThan(CROWD);
-    assertThat(seen.contains(request)).isEqualTo(served);
+    assertThat(last.inboundMessages()).hasSize(served ? 1 : 0);
   }
 
-  /** The next turn never comes. */
-  private static Vertx withoutTimers() {
-    return (Vertx)
-        Proxy.newProxyInstance(
-            Vertx.class.getClassLoader(), new Class<?>[] {Vertx.class}, (_, _, _) -> 0L);
-  }
-
-  /** Counts each request after the handlers behind this one have had it. */
-  private static void countRequests(HttpConnection connection, AtomicInteger count) {
-    ChannelHandler counter =
-        new ChannelInboundHandlerAdapter() {
-          @Override
-          public void channelRead(ChannelHandlerContext here, Object message) {
-            here.fireChannelRead(message);
-            count.addAndGet(message instanceof HttpRequest ? 1 : 0);
-          }
-        };
-    ((ConnectionBase) connection).channel().pipeline().addBefore("handler", "counter", counter);
-  }
-
-  private void send(int port, byte[] request) throws IOException {
-    Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
-    sockets.add(socket);
-    socket.setSoTimeout(20_000);
-    socket.getOutputStream().write(request);
+  /** A connection whose clock stands still, so that the next turn never comes. */
+  private static EmbeddedChannel connect(Newcomers newcomers, String request) {
+    EmbeddedChannel channel = new EmbeddedChannel();
+    channel.freezeTime();
+    channel.pipeline().addLast("handler", new ChannelInboundHandlerAdapter());
+    newcomers.came(channel);
+    String[] words = request.split(" ", -1);
+    channel.writeInbound(
+        new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.valueOf(words[0]), words[1]));
+    return channel;
   }
 
   /** One event loop, as each listener has one. */
   private int listen() {
+    Newcomers newcomers = new Newcomers(true);
     return vertx
-        .createHttpServer()
-        .connectionHandler(new Newcomers(vertx, true)::came)
+        .createHttpServer(new HttpServerOptions().setHttp2ClearTextEnabled(false))
+        .connectionHandler(connection -> newcomers.came(((ConnectionBase) connection).channel()))
         .requestHandler(request -> request.response().end())
         .listen(0, "127.0.0.1")
         .await()
