@@ -23,7 +23,9 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated("a process that another test starts holds copies of all sockets for a moment")
 @Tag("integration")
 final class ListenCheckTest {
   private static final String HERE = "127.0.0.1";

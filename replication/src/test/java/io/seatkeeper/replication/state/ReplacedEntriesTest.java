@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -41,20 +42,13 @@ final class ReplacedEntriesTest {
   void shouldKeepAsideWhatReachedNoMajority() throws Exception {
     try (Cluster cluster = Cluster.of(temporary.resolve("cluster"), 3, 1)) {
       Map<String, CompletableFuture<Reply>> asked = new HashMap<>();
-      int leader = cluster.leader("main");
-      while (!leftAlone(cluster, leader, asked)) {
-        cluster.reviveTogether(others(leader));
+      int leader;
+      do {
         leader = cluster.leader("main");
-      }
-      int[] others = others(leader);
-      cluster.kill(leader);
-      cluster.reviveTogether(others);
-      Nodes.get(cluster.node(others[0]).shard().submit(Cluster.book("after")));
-
-      cluster.start(leader);
+      } while (!losesItsLastEntry(cluster, leader, asked));
 
       Set<String> sold = cluster.settled("main").keySet();
-      assertThat(sold).contains("after");
+      assertThat(sold).contains("after-" + asked.size());
       asked.values().removeIf(answer -> !answer.isDone() || answer.isCompletedExceptionally());
       assertThat(sold).containsAll(asked.keySet());
       assertThat(kept(cluster.config(leader).dataDirectory()))
@@ -68,25 +62,47 @@ final class ReplacedEntriesTest {
   }
 
   /**
+   * Crashes the followers under load, then the leader. The followers go on without it, and it
+   * returns.
+   *
+   * @return whether they replaced its last entry: that may also have reached one of them in time
+   */
+  private static boolean losesItsLastEntry(
+      Cluster cluster, int leader, Map<String, CompletableFuture<Reply>> asked) throws Exception {
+    TermIndex last = leftAlone(cluster, leader, asked);
+    cluster.kill(leader);
+    cluster.reviveTogether(others(leader));
+    Node survivor = cluster.node(others(leader)[0]);
+    Nodes.get(survivor.shard().submit(Cluster.book("after-" + asked.size())));
+    RaftLog log = cluster.node(cluster.leader("main")).member("main").division().getRaftLog();
+    boolean replaced = !log.contains(last);
+    cluster.start(leader);
+    return replaced;
+  }
+
+  /**
    * Loses all but the leader, which is asked for orders until it gives up.
    *
-   * @return whether its log ends with entries that nobody else has: a busy machine may have another
-   *     node lead just then
+   * @return the last entry with commands on its disk
    */
-  private static boolean leftAlone(
+  private static TermIndex leftAlone(
       Cluster cluster, int leader, Map<String, CompletableFuture<Reply>> asked) throws Exception {
     CompletableFuture<Void> losing =
         CompletableFuture.runAsync(
             () -> IntStream.of(others(leader)).forEach(cluster::crash), Thread::startVirtualThread);
     Node lonely = cluster.node(leader);
-    while (lonely.shard().status().leader()) {
+    do {
       String order = "lonely-" + asked.size();
       asked.put(order, lonely.shard().submit(Cluster.book(order)));
       Thread.sleep(1);
-    }
+    } while (lonely.shard().status().leader());
     losing.join();
     RaftLog log = lonely.member("main").division().getRaftLog();
-    return log.getFlushIndex() > log.getLastCommittedIndex();
+    long index = log.getFlushIndex();
+    while (!log.get(index).hasStateMachineLogEntry()) {
+      index--;
+    }
+    return log.getTermIndex(index);
   }
 
   @Test
