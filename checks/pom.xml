@@ -64,6 +64,7 @@
               <includePluginDependencies>true</includePluginDependencies>
               <arguments>
                 <argument>-XX:+UseSerialGC</argument>
+                <argument>-Xmn200m</argument>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</argument>
                 <argument>--add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</argument>
@@ -85,4 +86,33 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>beside-node</id>
+      <activation>
+        <activeByDefault>true</activeByDefault>
+      </activation>
+      <dependencies>
+        <!-- Only for the order of a parallel build: the check runs while node is compiled, which leaves a processor free. -->
+        <dependency>
+          <groupId>io.seatkeeper</groupId>
+          <artifactId>seatkeeper-replication</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
+    <!-- Turns the profile above off: ./format builds no other module. -->
+    <profile>
+      <id>format</id>
+    </profile>
+  </profiles>
 </project>

@@ -68,7 +68,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>@{seatkeeper.coverage.agent} ${seatkeeper.jvm.options} -XX:+EnableDynamicAgentLoading -Djava.awt.headless=true</argLine>
+          <argLine>@{seatkeeper.coverage.agent} ${seatkeeper.jvm.options} ${seatkeeper.tests.jvm} -XX:+EnableDynamicAgentLoading -Djava.awt.headless=true</argLine>
         </configuration>
       </plugin>
     </plugins>

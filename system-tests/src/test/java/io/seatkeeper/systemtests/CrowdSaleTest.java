@@ -12,7 +12,6 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,7 +25,8 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Timeout(600)
 class CrowdSaleTest {
   private static final TestHouse HOUSE = new TestHouse(89, 100, 0, 0, 0);
-  private static final List<String> LAUNCHER = List.of("../seatkeeper");
+  private static final List<String> ONSALE =
+      List.of("../seatkeeper onsale --fans 8000 --connections 8000 --seconds 40".split(" "));
   private static final int SALES = 5;
 
   @TempDir private Path folder;
@@ -61,11 +61,10 @@ class CrowdSaleTest {
   /** The fans go home after 40 s, sold out or not. */
   private JsonObject sell(URI front, String key, String events) throws Exception {
     Path json = folder.resolve(events + ".json");
-    String crowd =
-        "onsale --fans 8000 --connections 8000 --seconds 40 --url %s --key %s --event %s --json";
-    List<String> command = new ArrayList<>(LAUNCHER);
-    command.addAll(List.of(crowd.formatted(front, key, events).split(" ")));
-    try (Program fans = Program.run(command, folder.resolve(events), json.toString())) {
+    String[] arguments = {
+      "--url", front.toString(), "--key", key, "--event", events, "--json", json.toString()
+    };
+    try (Program fans = Program.run(ONSALE, folder.resolve(events), arguments)) {
       fans.awaitEnd(0, Duration.ofMinutes(3));
       System.out.println(fans.output());
     }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** People join the line of a real node and look at it, beside the bare handler. */
-@Tag("slow")
+@Tag("long")
 @Timeout(180)
 class LineBenchTest {
   @TempDir private Path folder;

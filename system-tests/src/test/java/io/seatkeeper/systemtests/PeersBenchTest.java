@@ -18,7 +18,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** What people would build instead, beside real nodes: every system does every kind of work. */
 @Isolated
-@Tag("slow")
+@Tag("long")
 @Timeout(300)
 class PeersBenchTest {
   private static final Duration PATIENCE = Duration.ofMinutes(4);

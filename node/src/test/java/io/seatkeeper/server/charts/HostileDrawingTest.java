@@ -15,10 +15,12 @@ import java.io.InputStream;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("integration")
 class HostileDrawingTest {
   private static Fault only(byte[] drawing) {
     List<Fault> faults = faults(drawing);

@@ -17,9 +17,11 @@ import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What is kept of a drawing is bounded, however many bytes it has. */
+@Tag("integration")
 class LargeDrawingTest {
   private static final String OWN =
       "{'seatkeeperDrawing':1,'name':'H','categories':[],'floors':[{'things':[%s]}]}";

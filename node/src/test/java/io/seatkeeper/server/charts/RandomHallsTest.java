@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** However a hall is written down, it comes back: every seat, row and neighbour. */
+@Tag("integration")
 class RandomHallsTest {
   private static final int HALLS = 100;
 

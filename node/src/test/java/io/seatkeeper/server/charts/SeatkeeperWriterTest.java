@@ -10,11 +10,13 @@ import io.seatkeeper.server.charts.ImportResult.Imported;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is read of a written venue is the same venue. */
+@Tag("integration")
 class SeatkeeperWriterTest {
   private static final int SEEDS = 2_000;
 

@@ -35,7 +35,7 @@ class UpstreamQueueTest {
     int places = admission.places();
 
     for (int buyer = 0; buyer < 1000; buyer++) {
-      long nanos = buyer * 10 * MILLI;
+      long nanos = buyer * 10L * MILLI;
       assertThat(admission.secondsToPrepare(nanos, 0)).isZero();
       hold(admission, nanos, buyer % 5 == 0 ? 100 : 500_000);
     }
@@ -49,7 +49,7 @@ class UpstreamQueueTest {
     int places = admission.places();
 
     for (int buyer = 0; buyer < 1000; buyer++) {
-      hold(admission, buyer * 10 * MILLI, 500_000);
+      hold(admission, buyer * 10L * MILLI, 500_000);
     }
 
     assertThat(admission.places()).isEqualTo(places);

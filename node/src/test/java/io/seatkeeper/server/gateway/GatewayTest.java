@@ -9,11 +9,13 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a gateway does with requests when data nodes are lost. */
+@Tag("integration")
 class GatewayTest extends GatewayCase {
   private static final String UNAVAILABLE =
       "{\"status\":503,\"code\":\"UNAVAILABLE\",\"detail\":\"it stops\"}";

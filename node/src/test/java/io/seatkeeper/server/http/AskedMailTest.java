@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.payment.TestProvider.TestCard;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whether an event's page sells to somebody who says no mail address. */
+@Tag("integration")
 class AskedMailTest {
   @TempDir private Path directory;
 

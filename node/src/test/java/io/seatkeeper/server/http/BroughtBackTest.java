@@ -15,10 +15,12 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nobody deletes an event in mid-sale, and what was deleted by mistake comes back. */
+@Tag("integration")
 class BroughtBackTest {
   @TempDir static Path directory;
 

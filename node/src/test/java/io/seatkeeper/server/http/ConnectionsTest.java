@@ -16,10 +16,12 @@ import java.util.stream.IntStream;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A mail server, card keys and a logo that the owner sets while the node runs. */
+@Tag("integration")
 class ConnectionsTest {
   private static final String MAIL = "/v1/connections/mail";
   private static final String ACCOUNT =

@@ -12,10 +12,12 @@ import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the box office shows of an event: figures, and what is set aside. */
+@Tag("integration")
 class FiguresTest {
   @TempDir Path directory;
 

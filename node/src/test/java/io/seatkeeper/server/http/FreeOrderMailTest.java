@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Mails about orders that cost nothing: anybody can name any address there. */
+@Tag("integration")
 class FreeOrderMailTest {
   private static final String PAGES = "https://tickets.example";
   private static final String FREE =

@@ -15,10 +15,12 @@ import java.util.Map;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What comes of people's drawings when they are sold from. */
+@Tag("integration")
 class ImportedDrawingsTest {
   private static final String CATEGORY =
       "Category 1 - stalls left, rows 1 to 12, with a restricted view of the stage";

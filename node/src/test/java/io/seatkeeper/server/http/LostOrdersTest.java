@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Buyers who have lost the links to their orders ask for them by mail. */
+@Tag("integration")
 class LostOrdersTest {
   private static final String PAGES = "https://tickets.example";
 

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A cluster that goes back to a moment at which an event was between two shards. */
 @Timeout(180)
 @Order(2)
+@Tag("integration")
 class MovedMomentTest {
   private static final long APART_MILLIS = 2_500;
 

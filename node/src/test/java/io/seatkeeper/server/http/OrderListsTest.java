@@ -40,10 +40,12 @@ import org.dhatim.fastexcel.reader.Row;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Many orders, over HTTP. */
+@Tag("integration")
 class OrderListsTest {
   /** Orders of which the table is larger than what connections keep on the way. */
   private static final int MANY = 40_000;

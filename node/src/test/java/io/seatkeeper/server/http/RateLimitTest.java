@@ -23,11 +23,13 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How often one may ask, and what is done in test workspaces only. */
 @Order(2)
+@Tag("integration")
 class RateLimitTest {
   private static final Rate FEW = new Rate(1, 5);
   private static final int BURST = 5;

@@ -11,10 +11,12 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each show can have its own time for the reminder. */
+@Tag("integration")
 class ReminderTest {
   @TempDir Path directory;
 

@@ -15,12 +15,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Mails that a server does not take, or of which nobody knows whether it has. */
+@Tag("integration")
 class UnsentMailTest {
   private static final String MAIL = "ada@example.org";
   private static final String WAITS = "seatkeeper_mail_waiting 1";

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Test;
  *
  * <p>{@code -Dseatkeeper.seed} chooses other walks.
  */
+@Tag("integration")
 class HouseMoneyWalkTest {
   private static final long SEED = Long.getLong("seatkeeper.seed", 1);
   private static final int WALKS = 2_000;

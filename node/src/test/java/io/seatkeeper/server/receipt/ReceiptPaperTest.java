@@ -12,9 +12,11 @@ import io.seatkeeper.server.ticket.ReadPaper;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Prints receipts and reads the paper. */
+@Tag("integration")
 class ReceiptPaperTest {
   private static ReceiptLine line(String place) {
     return new ReceiptLine(

@@ -15,11 +15,13 @@ import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Prints tickets and reads the paper. */
+@Tag("integration")
 class TicketPaperTest {
   private static final SigningKey KEY =
       SigningKey.ofTickets(new HoldTokens("main", "a secret".getBytes(UTF_8)));

@@ -16,10 +16,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who may do what: as a running node answers, so say the API's description and the manual. */
+@Tag("integration")
 class AccessTest {
   private static final Path DOCUMENT = Path.of("..", "docs", "ACCESS.md");
   private static final String HEAD =

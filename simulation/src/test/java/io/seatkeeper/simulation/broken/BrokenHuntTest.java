@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The checks can fail: every broken engine is caught within the seeds that it is given. */
-@Tag("slow")
+@Tag("long")
 class BrokenHuntTest {
   @Test
   void shouldCatchEveryBrokenEngine() throws InterruptedException, ExecutionException {

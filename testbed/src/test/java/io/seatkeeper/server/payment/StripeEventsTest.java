@@ -26,9 +26,11 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What Stripe says later: by its webhook, or when a node reads what it missed. */
+@Tag("integration")
 class StripeEventsTest {
   private static final String SECRET = "whsec_standin";
   private static final StripeKeys KEYS =

@@ -27,6 +27,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.Test;
  *
  * <p>{@code -Dseatkeeper.seed} chooses other purchases, {@code -Dseatkeeper.walks} how many.
  */
+@Tag("integration")
 class StripeWalkTest {
   private static final long SEED = Long.getLong("seatkeeper.seed", 1);
   private static final int WALKS = Integer.getInteger("seatkeeper.walks", 150);

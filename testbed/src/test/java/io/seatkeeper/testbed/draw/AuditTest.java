@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * A real draw with a beacon and a witness is altered in many ways. Each is put before our command,
  * and before a script whose writer knew nothing but the manual.
  */
-@Tag("slow")
+@Tag("long")
 class AuditTest {
 
   private static final String OTHER = ByteText.of(new byte[DrawHashes.BYTES]);

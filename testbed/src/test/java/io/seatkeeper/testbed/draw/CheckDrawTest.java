@@ -22,11 +22,13 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** The draw of a real node is right, and whoever changes what it shows is found out. */
+@Tag("integration")
 class CheckDrawTest {
   private static final Base64.Encoder TEXT = Base64.getUrlEncoder().withoutPadding();
   private static final byte[] ANOTHER = new byte[DrawHashes.BYTES];

@@ -9,6 +9,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>{@code -Dseatkeeper.histories=N} tries more of them, {@code -Dseatkeeper.seed=S} begins
  * elsewhere.
  */
+@Tag("integration")
 class SearchAgainstNaiveTest {
   private static final int HISTORIES = Integer.getInteger("seatkeeper.histories", 3_000);
   private static final long SEED = Long.getLong("seatkeeper.seed", 1);

@@ -13,41 +13,46 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The one cluster of {@code mvn test}: a whole sale over HTTP on three nodes. */
+/** The one cluster of {@code mvn test}: a sale over HTTP on three nodes. */
 @Order(1)
 class LeaderChangeSaleTest {
   private static final String EVENT = "night";
   private static final String SHARD = "main";
-  private static final TestHouse HOUSE = new TestHouse(10, 30, 4, 2, 20);
-  private static final int PACE_SECONDS = 4;
+  private static final TestHouse HOUSE = new TestHouse(60, 50, 4, 2, 20);
+  private static final int FANS = 8;
+  private static final int BOOKINGS_PER_LEADER = 30;
 
   @TempDir private Path directory;
 
   @Test
-  void shouldSellEverySeatOnceWhileTheLeaderChanges() throws Exception {
+  void shouldSellOnAndLoseNoBookingWhenTheLeaderChanges() throws Exception {
     try (ThreeNodes nodes = ThreeNodes.start(directory, 1);
         ClusterSetup operator = nodes.operator()) {
       nodes.putOnSale(EVENT, HOUSE.drawing());
       OnSaleOptions options =
-          new OnSaleOptions(
-              nodes.urls(), EVENT, nodes.secretKey(), 20, 120, PACE_SECONDS, 16, 1, null);
+          new OnSaleOptions(nodes.urls(), EVENT, nodes.secretKey(), FANS, 240, 0, FANS, 1, null);
 
       try (OnSale sale = OnSale.open(options)) {
         CompletableFuture<LoadReport> selling = sale.start();
-        Until.holds("the first seat is sold", () -> sale.progress().booked() > 0);
+        awaitBookings(sale);
         String successor = leads(operator, "n2") ? "n3" : "n2";
         operator.transfer(SHARD, successor);
         Until.holds(successor + " leads", () -> leads(operator, successor));
-        long soldAtTheChange = sale.progress().booked();
+        awaitBookings(sale);
+        sale.stop();
         LoadReport report = selling.get();
 
-        assertThat(soldAtTheChange).isLessThan(HOUSE.places());
         assertThat(report.faults()).isEmpty();
-        assertThat(report.sold()).isEqualTo(HOUSE.places());
+        assertThat(report.sold()).isGreaterThanOrEqualTo(2 * BOOKINGS_PER_LEADER);
         assertThat(report.doubleSold()).isZero();
         assertThat(report.lostAcks()).isZero();
       }
     }
+  }
+
+  private static void awaitBookings(OnSale sale) {
+    long enough = sale.progress().bookings() + BOOKINGS_PER_LEADER;
+    Until.holds(enough + " bookings", () -> sale.progress().bookings() >= enough);
   }
 
   private static boolean leads(ClusterSetup operator, String node) {

@@ -22,9 +22,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** More buyers pay at once than the account may make calls, on two nodes that share it. */
+@Tag("integration")
 class StripeRushTest {
   private static final int BUYERS = 1_000;
   private static final int EARLY_BUYERS = 20;
