@@ -11,17 +11,25 @@ import java.io.UncheckedIOException;
 /** Looks at a page with axe-core. */
 public final class Accessibility {
   private static final String AXE = read();
+
+  /** Without {@code resultTypes}, axe also describes every element that passes. */
   private static final String FOUND =
-      "async () => (await axe.run(document)).violations.filter(({ impact }) => impact === 'serious'"
-          + " || impact === 'critical').map(({ id, help, nodes }) => `${id}: ${help}\\n"
-          + "  ` + nodes.map(({ html, failureSummary }) => `${html}: ${failureSummary}`).join('\\n"
-          + "  '))";
+      """
+      async () => (await axe.run(document, { resultTypes: ['violations'] })).violations
+        .filter(({ impact }) => impact === 'serious' || impact === 'critical')
+        .map(({ id, help, nodes }) => [
+          `${id}: ${help}`,
+          ...nodes.map(({ html, failureSummary }) => `${html}: ${failureSummary}`),
+        ].join('\\n  '))
+      """;
 
   private Accessibility() {}
 
   /** Holds a page to having no serious and no critical violation in the state that it is in. */
   public static void assertWell(Page page, String state) {
-    page.evaluate(AXE);
+    if (!Boolean.TRUE.equals(page.evaluate("() => 'axe' in window"))) {
+      page.evaluate(AXE);
+    }
     assertThat((Iterable<?>) page.evaluate(FOUND))
         .as("serious and critical violations while the page shows: " + state)
         .isEmpty();
