@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.WaitForSelectorState;
-import io.seatkeeper.server.cli.NodeProcess.Surroundings;
 import io.seatkeeper.server.http.TestHouse;
 import io.seatkeeper.systemtests.PageVisitor.Look;
-import io.seatkeeper.systemtests.RunningCluster.Place;
 import io.seatkeeper.systemtests.lab.Alertmanager;
 import io.seatkeeper.systemtests.lab.Haproxy;
 import io.seatkeeper.testsupport.Chromium;
@@ -22,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -56,12 +53,8 @@ class ClusterPageTest {
   static void start() throws Exception {
     RequiredProgram.haproxy().path();
     alertmanager = Alertmanager.start(folder);
-    List<Place> places =
-        Stream.of("n1", "n2", "n3")
-            .map(name -> new Place(name, "127.0.0.1", Surroundings.NONE))
-            .toList();
     String settings = "monitoring:\n  alertmanager: " + alertmanager.address() + "\n";
-    cluster = RunningCluster.start(folder, settings, places);
+    cluster = RunningCluster.start(folder, settings, RunningCluster.threePlaces());
     haproxy = Haproxy.start(folder.resolve("haproxy.log"), cluster.urls(), Map.of());
     chromium = new Chromium();
     browser = chromium.launch();

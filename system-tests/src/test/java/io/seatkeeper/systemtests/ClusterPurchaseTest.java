@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
-import io.seatkeeper.server.cli.NodeProcess.Surroundings;
 import io.seatkeeper.systemtests.Buyers.Heard;
 import io.seatkeeper.systemtests.PageVisitor.Look;
-import io.seatkeeper.systemtests.RunningCluster.Place;
 import io.seatkeeper.systemtests.lab.Haproxy;
 import io.seatkeeper.testbed.load.EventSetup;
 import io.seatkeeper.testsupport.Chromium;
@@ -25,7 +23,6 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -52,11 +49,7 @@ class ClusterPurchaseTest {
   @BeforeAll
   static void start() throws Exception {
     RequiredProgram.haproxy().path();
-    List<Place> places =
-        Stream.of("n1", "n2", "n3")
-            .map(name -> new Place(name, "127.0.0.1", Surroundings.NONE))
-            .toList();
-    cluster = RunningCluster.start(folder, "", places);
+    cluster = RunningCluster.start(folder, "", RunningCluster.threePlaces());
     haproxy = Haproxy.start(folder.resolve("haproxy.log"), cluster.urls(), Map.of());
     front = URI.create("http://127.0.0.1:" + haproxy.port());
     haproxy.awaitNodes();

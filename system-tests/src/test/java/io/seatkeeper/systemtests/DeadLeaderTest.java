@@ -2,13 +2,10 @@ package io.seatkeeper.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.server.cli.NodeProcess.Surroundings;
-import io.seatkeeper.systemtests.RunningCluster.Place;
 import io.seatkeeper.testbed.lab.PausedProcess;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -58,11 +55,7 @@ class DeadLeaderTest {
   }
 
   private RunningCluster start(String clusterSettings) throws Exception {
-    List<Place> places =
-        Stream.of("n1", "n2", "n3")
-            .map(name -> new Place(name, "127.0.0.1", Surroundings.NONE))
-            .toList();
-    return RunningCluster.start(folder, clusterSettings, places);
+    return RunningCluster.start(folder, clusterSettings, RunningCluster.threePlaces());
   }
 
   private record Replacement(long millis, double timeouts) {}

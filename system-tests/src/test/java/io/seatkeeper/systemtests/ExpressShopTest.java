@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
 import io.seatkeeper.server.cli.FreePort;
-import io.seatkeeper.server.cli.NodeProcess.Surroundings;
 import io.seatkeeper.systemtests.PageVisitor.Look;
-import io.seatkeeper.systemtests.RunningCluster.Place;
 import io.seatkeeper.testbed.load.EventSetup;
 import io.seatkeeper.testsupport.Chromium;
 import io.seatkeeper.testsupport.Until;
@@ -21,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,11 +50,7 @@ class ExpressShopTest {
     NpmProject.install(folder, "clients/typescript").run("npm pack");
     project = NpmProject.install(folder, "examples/express-shop");
     project.run("npm run check");
-    List<Place> places =
-        Stream.of("n1", "n2", "n3")
-            .map(name -> new Place(name, "127.0.0.1", Surroundings.NONE))
-            .toList();
-    cluster = RunningCluster.start(folder, "webhooks:\n  own-network: [127.0.0.1]\n", places);
+    cluster = RunningCluster.stable(folder, "webhooks:\n  own-network: [127.0.0.1]\n");
   }
 
   @Test

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.cli.NodeProcess.Surroundings;
 import io.seatkeeper.server.http.TestHouse;
-import io.seatkeeper.systemtests.RunningCluster.Place;
 import io.seatkeeper.systemtests.lab.Haproxy;
 import io.seatkeeper.testsupport.RequiredProgram;
 import io.seatkeeper.testsupport.Until;
@@ -17,14 +16,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** A sale on three data nodes through HAProxy and two gateways, of each of which one is killed. */
-@Isolated
 @Timeout(240)
 class GatewaySaleTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -37,11 +33,7 @@ class GatewaySaleTest {
   @Test
   void shouldLoseNothingWhenAGatewayAndALeaderAreKilled() throws Exception {
     RequiredProgram.haproxy().path();
-    List<Place> places =
-        Stream.of("n1", "n2", "n3")
-            .map(name -> new Place(name, "127.0.0.1", Surroundings.NONE))
-            .toList();
-    try (RunningCluster cluster = RunningCluster.start(folder, "", places);
+    try (RunningCluster cluster = RunningCluster.stable(folder, "");
         RunningNode first = gateway(cluster, "g1");
         RunningNode second = gateway(cluster, "g2");
         Haproxy haproxy =

@@ -27,18 +27,18 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Nodes get a certificate from a real authority for tests, renew it, and say what is in the way.
  */
-@Isolated
 @Timeout(300)
 @Tag("slow")
+@Order(2)
 class OwnCertificateTest {
   private static final String NAME = "tickets.example";
   private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -53,7 +53,10 @@ class OwnCertificateTest {
             .toList();
     try (Pebble authority = new Pebble(folder.resolve("pebble"), Duration.ofSeconds(24));
         RunningCluster cluster =
-            RunningCluster.start(folder, authority.settings(RunningCluster.OWN_ADDRESS), places)) {
+            RunningCluster.start(
+                folder,
+                RunningCluster.STABLE + authority.settings(RunningCluster.OWN_ADDRESS),
+                places)) {
       // A node that does not ask for the certificate has to show the proof.
       authority.name(NAME, "127.0.0.2");
       if (!cluster.leader().equals("n1")) {

@@ -1,24 +1,19 @@
 package io.seatkeeper.systemtests;
 
 import io.seatkeeper.replication.storage.DurableFiles;
-import io.seatkeeper.server.cli.NodeProcess.Surroundings;
 import io.seatkeeper.server.http.TestHouse;
-import io.seatkeeper.systemtests.RunningCluster.Place;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Machines are replaced in mid-sale by whoever knows of the cluster only that all its nodes are
  * ready: a platform, or an operator by the manual.
  */
-@Isolated
 @Timeout(300)
 class ReplacedMachinesTest {
   private static final TestHouse HOUSE = new TestHouse(60, 100, 0, 0, 0);
@@ -30,11 +25,7 @@ class ReplacedMachinesTest {
 
   @Test
   void shouldSellOnWhenTwoMachinesAreReplacedOneAfterTheOther() throws Exception {
-    List<Place> places =
-        Stream.of("n1", "n2", "n3")
-            .map(name -> new Place(name, "127.0.0.1", Surroundings.NONE))
-            .toList();
-    try (RunningCluster cluster = RunningCluster.start(folder, "", places)) {
+    try (RunningCluster cluster = RunningCluster.stable(folder, "")) {
       cluster.putOnSale("night", HOUSE);
       try (ClusterClient shop = new ClusterClient(cluster.urls(), cluster.secretKey(), ANSWER);
           SteadyBuyers buyers = SteadyBuyers.start(shop, "night", HOUSE.seatLabels())) {

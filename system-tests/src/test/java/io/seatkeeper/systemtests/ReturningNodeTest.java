@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.storage.DurableFiles;
 import io.seatkeeper.server.cli.FreePort;
-import io.seatkeeper.server.cli.NodeProcess.Surroundings;
 import io.seatkeeper.server.http.TestHouse;
 import io.seatkeeper.systemtests.ClusterClient.Answer;
-import io.seatkeeper.systemtests.RunningCluster.Place;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,10 +22,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** Nodes that come back with an older disk, or at another address. */
-@Isolated
 @Timeout(300)
 class ReturningNodeTest {
   private static final Duration ANSWER = Duration.ofSeconds(2);
@@ -39,11 +35,7 @@ class ReturningNodeTest {
   @TempDir private Path folder;
 
   private RunningCluster start() throws Exception {
-    List<Place> places =
-        Stream.of("n1", "n2", "n3")
-            .map(name -> new Place(name, "127.0.0.1", Surroundings.NONE))
-            .toList();
-    RunningCluster cluster = RunningCluster.start(folder, "", places);
+    RunningCluster cluster = RunningCluster.stable(folder, "");
     cluster.putOnSale("night", HOUSE);
     return cluster;
   }

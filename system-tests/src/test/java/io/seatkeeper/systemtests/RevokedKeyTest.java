@@ -2,23 +2,17 @@ package io.seatkeeper.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.server.cli.NodeProcess.Surroundings;
 import io.seatkeeper.server.http.TestHouse;
-import io.seatkeeper.systemtests.RunningCluster.Place;
 import io.seatkeeper.testsupport.Until;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** A leaked key is replaced on three nodes while buyers are at it. */
-@Isolated
 @Timeout(240)
 @Tag("slow")
 class RevokedKeyTest {
@@ -32,11 +26,7 @@ class RevokedKeyTest {
 
   @Test
   void shouldRefuseARevokedKeyOnEveryNodeAndNothingElse() throws Exception {
-    List<Place> places =
-        Stream.of("n1", "n2", "n3")
-            .map(name -> new Place(name, "127.0.0.1", Surroundings.NONE))
-            .toList();
-    try (RunningCluster cluster = RunningCluster.start(folder, "", places)) {
+    try (RunningCluster cluster = RunningCluster.stable(folder, "")) {
       cluster.putOnSale("night", HOUSE);
       String leaked = key(cluster.admin("keys", "n2", "--add", "leaked"));
       try (ClusterClient shop = new ClusterClient(cluster.urls(), cluster.secretKey(), ANSWER);

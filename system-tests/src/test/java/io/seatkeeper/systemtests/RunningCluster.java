@@ -24,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * A cluster with one shard, each node a process in surroundings of its own, and what an operator
@@ -32,6 +33,9 @@ import java.util.Objects;
 final class RunningCluster implements AutoCloseable {
   /** Stands for each node's own address in the settings. */
   static final String OWN_ADDRESS = "OWN_ADDRESS";
+
+  /** A long election timeout. It continues the section {@code cluster}, so it must come first. */
+  static final String STABLE = "  election-timeout-millis: 3000\n";
 
   private static final String SHARD = "main";
   private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -98,6 +102,22 @@ final class RunningCluster implements AutoCloseable {
       cluster.close();
       throw e;
     }
+  }
+
+  /**
+   * Three nodes on one address for tests that are not about failure detection: a leader on a busy
+   * machine is not taken for a dead one.
+   */
+  static RunningCluster stable(Path folder, String settings)
+      throws IOException, InterruptedException {
+    return start(folder, STABLE + settings, threePlaces());
+  }
+
+  /** Three nodes on the loopback address. */
+  static List<Place> threePlaces() {
+    return Stream.of("n1", "n2", "n3")
+        .map(name -> new Place(name, "127.0.0.1", Surroundings.NONE))
+        .toList();
   }
 
   private static ClusterSetup setup(Path folder, String name, String address, List<String> seeds) {
