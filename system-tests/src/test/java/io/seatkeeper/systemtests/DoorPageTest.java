@@ -18,12 +18,14 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tickets are scanned at an entrance, with and without a network. */
 @Tag("slow")
+@Order(2)
 class DoorPageTest {
   /** The keys of the upper row as a French keyboard writes them, from 0 to 9. */
   private static final String FRENCH = "à&é\"'(-è_ç";

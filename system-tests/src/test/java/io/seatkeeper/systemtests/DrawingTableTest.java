@@ -23,12 +23,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Somebody draws a house in the box office, in a real browser. */
 @Tag("slow")
+@Order(1)
 class DrawingTableTest {
   private static final int NOT_FOUND = 404;
   private static final int OVERTAKEN = 412;

@@ -18,12 +18,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The backup of a node that is alone, as the manual sets one up. */
 @Timeout(300)
+@Order(2)
 class LoneBackupTest {
   private static final TestHouse HOUSE = new TestHouse(30, 40, 0, 0, 0);
 

@@ -14,6 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The way through the box office: what is missing, what is not saved, and where old links lead. */
 @Tag("slow")
+@Order(1)
 class OfficePathTest {
   @AutoClose private static Chromium chromium;
   private static Browser browser;

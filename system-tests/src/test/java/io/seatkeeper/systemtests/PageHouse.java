@@ -1,6 +1,7 @@
 package io.seatkeeper.systemtests;
 
 import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Clock;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.server.auth.BuyerSignatures;
 import io.seatkeeper.server.auth.WorkspaceKeys;
@@ -9,6 +10,7 @@ import io.seatkeeper.testsupport.Chromium;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 
 /** A node with small shows, and browsers to visit their pages with. */
 final class PageHouse implements AutoCloseable {
@@ -51,6 +53,12 @@ final class PageHouse implements AutoCloseable {
   /** What the shop signs a buyer's pseudonym with. */
   String signatureOf(String buyer) {
     return new BuyerSignatures(WorkspaceKeys.hash(house.secretKey())).sign(buyer);
+  }
+
+  /** Advances the node's time, and that of a visitor from {@link Show#withAdjustableClock}. */
+  void advance(Duration duration, PageVisitor visitor) {
+    house.time().advance(duration);
+    visitor.page().clock().fastForward(duration.toMillis());
   }
 
   /** Ends the node; its pages stay open. */
@@ -128,11 +136,21 @@ final class PageHouse implements AutoCloseable {
       return new PageVisitor(browser, look);
     }
 
-    /** Has its buyers come in through a waiting room whose places are drawn within seconds. */
+    /** The same with a clock that starts at the node's time, for {@link PageHouse#advance}. */
+    PageVisitor withAdjustableClock(Look look) {
+      PageVisitor visitor = newcomer(look);
+      visitor
+          .page()
+          .clock()
+          .install(new Clock.InstallOptions().setTime(house.time().instant().toEpochMilli()));
+      return visitor;
+    }
+
+    /** Has its buyers come in through a waiting room whose places are drawn at once. */
     Show withRoom(String more) {
       put(
           "/waiting-room",
-          "{'on':true,'opensBeforeMillis':60000,'drawBeforeMillis':2000" + more + "}");
+          "{'on':true,'opensBeforeMillis':60000,'drawBeforeMillis':400" + more + "}");
       return this;
     }
 
@@ -144,6 +162,12 @@ final class PageHouse implements AutoCloseable {
     /** Where its page is. */
     String url() {
       return house.url("/e/" + event);
+    }
+
+    /** A new guest's link, which skips the waiting room. */
+    String guestUrl() {
+      JsonObject guest = new JsonObject(post("/waiting-room/guests", "{}"));
+      return url() + "#guest=" + guest.getString("holdToken");
     }
 
     /** The address of the page of a new order for some objects. */

@@ -131,6 +131,15 @@ final class PageVisitor implements AutoCloseable {
     page.mouse().click(coordinate(seat, "x"), coordinate(seat, "y"));
   }
 
+  /** Holds a seat, once the visitor is past any line and the map shows the seat as available. */
+  void hold(String label) {
+    find("seat-page").waitFor();
+    awaitMap("map?.ready && map.isFree(map.chart.indexOf('" + label + "'))");
+    askMap("map.select('" + label + "')");
+    click("#hold");
+    awaitHeard("Held for you");
+  }
+
   private Map<?, ?> seat(String label) {
     if (page.evaluate(SEAT, label) instanceof Map<?, ?> seat) {
       return seat;

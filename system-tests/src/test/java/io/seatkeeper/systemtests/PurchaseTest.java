@@ -14,12 +14,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A purchase on an event's page, from the choice to the order's link. */
 @Tag("slow")
+@Order(2)
 class PurchaseTest {
   private static final double PATIENCE = 15_000;
   private static final String DECLINED = "4000 0000 0000 0002";

@@ -1,6 +1,8 @@
 package io.seatkeeper.systemtests;
 
 import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.replication.time.AdjustableTime;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.setup.OutsideSettings;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.exchange.AllowedOrigins;
@@ -13,6 +15,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Function;
 
 /** A real node on a free port, with one workspace, for tests that talk HTTP to it. */
 final class RunningHouse implements AutoCloseable {
@@ -27,6 +30,7 @@ final class RunningHouse implements AutoCloseable {
   private final ApiClient client;
   private final AllowedOrigins origins;
   private final PaymentSettings payments;
+  private final AdjustableTime time = new AdjustableTime();
   private final String publicKey;
   private final String secretKey;
   private volatile String broken = "";
@@ -39,21 +43,24 @@ final class RunningHouse implements AutoCloseable {
 
   /** A house whose money somebody else takes. */
   RunningHouse(Path dataDirectory, Mode mode, PaymentSettings payments) throws IOException {
-    this(dataDirectory, mode, AllowedOrigins.ALL, payments);
+    this(dataDirectory, mode, AllowedOrigins.ALL, _ -> payments);
   }
 
   /** A house that only some origins' pages may ask. */
   RunningHouse(Path dataDirectory, Mode mode, AllowedOrigins origins) throws IOException {
-    this(dataDirectory, mode, origins, PaymentSettings.builtIn());
+    this(dataDirectory, mode, origins, PaymentSettings::builtIn);
   }
 
   private RunningHouse(
-      Path dataDirectory, Mode mode, AllowedOrigins origins, PaymentSettings payments)
+      Path dataDirectory,
+      Mode mode,
+      AllowedOrigins origins,
+      Function<TimeSource, PaymentSettings> payments)
       throws IOException {
     this.dataDirectory = dataDirectory;
     this.mode = mode;
     this.origins = origins;
-    this.payments = payments;
+    this.payments = payments.apply(time);
     this.server = start(0);
     this.port = server.port();
     WorkspaceKeys fresh = server.freshKeys();
@@ -66,13 +73,20 @@ final class RunningHouse implements AutoCloseable {
   }
 
   private SeatkeeperServer start(int onPort) throws IOException {
+    ServerConfig config = ServerConfig.in(dataDirectory, (stop, _) -> broken = stop.line());
     return SeatkeeperServer.start(
-        ServerConfig.in(dataDirectory, (stop, _) -> broken = stop.line())
+        config
+            .withNode(config.node().withTime(time))
             .onPort(onPort)
             .withOrigins(origins)
             .withWorkspace("house", mode),
         payments,
         OUTSIDE);
+  }
+
+  /** The node's time, which tests may advance. */
+  AdjustableTime time() {
+    return time;
   }
 
   /** The key for everything. */

@@ -24,12 +24,14 @@ import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Buyers of a live event, who wait at the node and choose seats on their shop's own site. */
 @Tag("slow")
+@Order(2)
 class ShopLineTest {
   private static final Look PHONE =
       new Look(360, 740, 2, ColorScheme.LIGHT, ReducedMotion.NO_PREFERENCE);

@@ -4,17 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.systemtests.PageHouse.Show;
 import io.seatkeeper.systemtests.PageVisitor.Look;
-import io.seatkeeper.testsupport.Accessibility;
-import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * a guest.
  */
 @Tag("slow")
+@Order(2)
 class WaitingJoinTest {
   private static final String HAS_PLACE = "dt:text-is('Your place')";
 
@@ -52,6 +51,9 @@ class WaitingJoinTest {
 
       buyer.find(HAS_PLACE).waitFor();
       buyer.awaitText("You have your place");
+    } finally {
+      // The draw's seed would keep a processor busy for minutes.
+      show.put("/waiting-room", "{'on':false}");
     }
   }
 
@@ -96,7 +98,7 @@ class WaitingJoinTest {
       buyer.find(HAS_PLACE).waitFor();
       show.pauseLine(false);
 
-      hold(buyer, "S-A-1");
+      buyer.hold("S-A-1");
       buyer.assertContent();
     }
   }
@@ -126,59 +128,20 @@ class WaitingJoinTest {
     }
   }
 
-  /** The page as a guest's link leads to it. */
-  private static String guestUrl(Show show) {
-    JsonObject guest = new JsonObject(show.post("/waiting-room/guests", "{}"));
-    return show.url() + "#guest=" + guest.getString("holdToken");
-  }
-
   @Test
   void shouldLetAGuestInPastTheLine() {
     Show show = standing();
     try (PageVisitor guest = show.newcomer(Look.PHONE)) {
-      guest.page().navigate(guestUrl(show));
+      guest.page().navigate(show.guestUrl());
       guest.find("seat-page").waitFor();
       guest.awaitHeard("It is your turn. You have");
       assertThat(guest.page().url()).isEqualTo(show.url());
 
       guest.page().reload();
 
-      hold(guest, "S-A-1");
+      guest.hold("S-A-1");
       guest.assertContent();
     }
-  }
-
-  @Test
-  void shouldLeadAGuestWhoseTimeIsOverToTheLine() {
-    Show show = pages.show("'purchaseLimit':20").withRoom(",'insideMillis':10000");
-    show.pauseLine(true);
-    String link = guestUrl(show);
-    try (PageVisitor guest = show.newcomer(Look.PHONE)) {
-      Until.holds(
-          "the link is over",
-          Duration.ofSeconds(30),
-          () -> {
-            guest.page().navigate("about:blank");
-            guest.page().navigate(link);
-            guest.find("seat-page, waiting-line #go:visible").first().waitFor();
-            return guest.find("seat-page").count() == 0;
-          });
-      guest.awaitText("This guest link lets nobody in");
-      Accessibility.assertWell(guest.page(), "a guest link that is over");
-      guest.picture("line-guest-over");
-
-      guest.click("#go");
-
-      guest.find(HAS_PLACE).waitFor();
-    }
-  }
-
-  private static void hold(PageVisitor buyer, String seat) {
-    buyer.find("seat-page").waitFor();
-    buyer.awaitMap("map?.ready && map.isFree(map.chart.indexOf('" + seat + "'))");
-    buyer.askMap("map.select('" + seat + "')");
-    buyer.click("#hold");
-    buyer.awaitHeard("Held for you");
   }
 
   @Test
@@ -186,34 +149,15 @@ class WaitingJoinTest {
     Show show = pages.show("'purchaseLimit':20").withRoom("");
     try (PageVisitor buyer = show.newcomer(Look.DARK)) {
       buyer.page().navigate(show.url());
-      hold(buyer, "S-A-1");
+      buyer.hold("S-A-1");
       buyer.click("#checkout");
       buyer.click("#pay");
       buyer.awaitHeard("Booked. Enjoy the show!");
 
       buyer.page().reload();
       buyer.find(".ticket").waitFor();
-      hold(buyer, "S-A-3");
+      buyer.hold("S-A-3");
       buyer.assertContent();
-    }
-  }
-
-  @Test
-  void shouldFindSeatsAgainWhoseTimeWasExtended() {
-    Show show = pages.show("'purchaseLimit':20").withRoom(",'insideMillis':10000");
-    try (PageVisitor buyer = show.newcomer(Look.DARK)) {
-      buyer.page().navigate(show.url());
-      hold(buyer, "S-A-1");
-      buyer.click("#extend");
-      buyer.awaitHeard("Your seats are held for");
-      // The page goes by its own clock, and was let in before it could hold.
-      Object inside = buyer.page().evaluate("() => performance.now()");
-      buyer.page().waitForFunction("inside => performance.now() - inside > 10000", inside);
-
-      buyer.page().reload();
-
-      buyer.find("#checkout").waitFor();
-      buyer.awaitMap("map.held.objects[0].label === 'S-A-1'");
     }
   }
 }

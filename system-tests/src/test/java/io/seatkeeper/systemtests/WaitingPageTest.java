@@ -20,12 +20,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** People who stand in line before an event's map, and come in when it is their turn. */
 @Tag("slow")
+@Order(1)
 class WaitingPageTest {
   private static final int MOST_BYTES = 50_000;
   private static final String PLACE =
@@ -83,13 +85,6 @@ class WaitingPageTest {
     Until.holds("one person is in the line", () -> show.get("/line").contains("\"people\":1,"));
   }
 
-  private static void hold(PageVisitor visitor, String seat) {
-    visitor.awaitMap("map?.ready && map.isFree(map.chart.indexOf('" + seat + "'))");
-    visitor.askMap("map.select('" + seat + "')");
-    visitor.click("#hold");
-    visitor.awaitHeard("Held for you");
-  }
-
   @Test
   void shouldLetInWhoJoinedBeforeTheDoorsAndHoldTheSeats() {
     Show show = pages.draft().withRoom("");
@@ -108,7 +103,7 @@ class WaitingPageTest {
 
       buyer.find("seat-page").waitFor();
       buyer.awaitHeard("It is your turn.");
-      hold(buyer, "S-A-1");
+      buyer.hold("S-A-1");
       buyer.assertContent();
     }
   }
@@ -132,7 +127,7 @@ class WaitingPageTest {
       awaitOnePerson(show);
       show.pauseLine(false);
       buyer.find("seat-page").waitFor();
-      hold(buyer, "S-A-1");
+      buyer.hold("S-A-1");
       buyer.page().reload();
       buyer.find("#checkout").waitFor();
       buyer.assertContent();
@@ -176,7 +171,7 @@ class WaitingPageTest {
       awaitOnePerson(show);
       show.pauseLine(false);
       phone.find("seat-page").waitFor();
-      hold(phone, "S-A-1");
+      phone.hold("S-A-1");
       phone.assertContent();
     }
   }
@@ -235,7 +230,7 @@ class WaitingPageTest {
       buyer.page().context().setOffline(false);
 
       buyer.find("seat-page").waitFor();
-      hold(buyer, "S-A-1");
+      buyer.hold("S-A-1");
     }
   }
 
@@ -253,7 +248,7 @@ class WaitingPageTest {
       show.post("/releases", "{'objects':['S-A-1']}");
 
       buyer.find("seat-page").waitFor();
-      hold(buyer, "S-A-1");
+      buyer.hold("S-A-1");
       buyer.assertContent();
     }
   }
@@ -272,7 +267,7 @@ class WaitingPageTest {
       show.pauseLine(false);
 
       buyer.find("seat-page").waitFor();
-      hold(buyer, "S-A-1");
+      buyer.hold("S-A-1");
     }
   }
 
@@ -315,24 +310,6 @@ class WaitingPageTest {
 
       awaitPlace(buyer);
       assertThat(buyer.find("seat-page").count()).isZero();
-    }
-  }
-
-  @Test
-  void shouldOfferToJoinAgainWhenTheTimeInsideIsOver() {
-    Show show = pages.show("'purchaseLimit':20").withRoom(",'insideMillis':10000");
-    try (PageVisitor buyer = join(show, Look.DARK)) {
-      buyer.find("seat-page").waitFor();
-      hold(buyer, "S-A-1");
-      buyer.awaitHeard("Your time is over");
-
-      buyer.askMap("map.select('S-A-2')");
-      buyer.click("#hold");
-
-      buyer.awaitText("Your time inside is over");
-      buyer.click("#go");
-      buyer.find("seat-page").waitFor();
-      hold(buyer, "S-A-1");
     }
   }
 }

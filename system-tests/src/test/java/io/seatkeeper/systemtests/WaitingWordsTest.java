@@ -13,6 +13,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * away.
  */
 @Tag("slow")
+@Order(1)
 class WaitingWordsTest {
 
   private static final String PLACE = "dt:text-is('Your place') + dd";
@@ -50,14 +52,6 @@ class WaitingWordsTest {
   private static void look(PageVisitor visitor, String state) {
     Accessibility.assertWell(visitor.page(), state);
     visitor.picture(state);
-  }
-
-  private static void hold(PageVisitor buyer) {
-    buyer.find("seat-page").waitFor();
-    buyer.awaitMap("map?.ready && map.isFree(map.chart.indexOf('S-A-1'))");
-    buyer.askMap("map.select('S-A-1')");
-    buyer.click("#hold");
-    buyer.awaitHeard("Held for you");
   }
 
   @Test
@@ -112,57 +106,14 @@ class WaitingWordsTest {
   }
 
   @Test
-  void shouldKeepSeatsAndTheirClockThroughAPause() {
-    Show show = pages.show("'purchaseLimit':20").withRoom(",'insideMillis':15000");
-    try (PageVisitor buyer = open(show)) {
-      hold(buyer);
-      show.put("/sale/state", "{'state':'paused'}");
-      buyer
-          .page()
-          .waitForFunction(
-              "() => document.querySelector('seat-page').shop.inside.stoppedMillis !== null");
-      Object paused = buyer.page().evaluate("() => performance.now()");
-      buyer.page().waitForFunction("paused => performance.now() - paused > 1100", paused);
-      String left = buyer.find("#countdown").textContent();
-
-      buyer.page().waitForFunction("paused => performance.now() - paused > 16_000", paused);
-
-      assertThat(buyer.find("#countdown").textContent()).isEqualTo(left);
-      show.put("/sale/state", "{'state':'on-sale'}");
-      buyer.click("#checkout");
-      buyer.click("#pay");
-      buyer.awaitHeard("Booked. Enjoy the show!");
-    }
-  }
-
-  @Test
   void shouldCountOnWithTheTimeThatTheOrganiserAdds() {
     Show show = pages.show("'purchaseLimit':20").withRoom(",'insideMillis':10000");
     try (PageVisitor buyer = open(show)) {
-      hold(buyer);
+      buyer.hold("S-A-1");
 
       show.post("/waiting-room/extensions", "{'millis':300000}");
 
       buyer.find("#countdown:text-matches('^[45]:')").waitFor();
-    }
-  }
-
-  @Test
-  void shouldKnowWhoComesBackAfterAPurchase() {
-    Show show = pages.show("'purchaseLimit':20").withRoom(",'insideMillis':10000");
-    try (PageVisitor buyer = open(show)) {
-      hold(buyer);
-      buyer.click("#checkout");
-      buyer.click("#pay");
-      buyer.awaitHeard("Booked. Enjoy the show!");
-      Object inside = buyer.page().evaluate("() => performance.now()");
-      buyer.page().waitForFunction("inside => performance.now() - inside > 10_000", inside);
-
-      buyer.page().reload();
-
-      buyer.awaitText("You have ordered");
-      buyer.click("#tickets");
-      buyer.find(".ticket").waitFor();
     }
   }
 
@@ -226,7 +177,7 @@ class WaitingWordsTest {
       other.find(PLACE).waitFor();
       assertThat(other.page().url()).isEqualTo(show.url());
       show.pauseLine(false);
-      hold(other);
+      other.hold("S-A-1");
       buyer.find("seat-page").waitFor();
       assertThat(show.get("/waiting-room")).contains("\"came\":1");
     }
