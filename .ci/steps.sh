@@ -17,7 +17,7 @@ install_programs() {
     as_root=()
     ((EUID == 0)) || as_root=(sudo -n)
     "${as_root[@]}" apt-get update -qq
-    "${as_root[@]}" env DEBIAN_FRONTEND=noninteractive apt-get install -qq -y --no-install-recommends "${missing[@]}"
+    "${as_root[@]}" env DEBIAN_FRONTEND=noninteractive apt-get install -qq -y --no-install-recommends "${missing[@]}" >/dev/null
   fi
 
   # Helm is in no Debian package; conda-forge builds it. It is kept between runs.
@@ -41,9 +41,21 @@ forget_reports() {
   mkdir -p target
 }
 
+maven_options=(-B --no-transfer-progress -Dmaven.test.failure.ignore)
+
+# Spares integration tests the wait for fsync, if /dev/shm has 4 GiB free and may hold programs.
+use_memory_for_test_data() {
+  if [[ -w /dev/shm && $(findmnt -no OPTIONS -T /dev/shm) != *noexec* ]] &&
+    (($(df --output=avail -B1G /dev/shm | tail -n 1) >= 4)); then
+    maven_options+=(-Dseatkeeper.tests.temp=/dev/shm)
+  fi
+}
+
 # Maven goes on after a failed test, so that one run shows the failures of all modules. report_tests decides at the end.
+# Prints modules, totals, warnings and errors; the whole output is in $maven_log.
 maven() {
-  mvn -B --no-transfer-progress -Dmaven.test.failure.ignore "$@" 2>&1 | tee -a "$maven_log"
+  mvn "${maven_options[@]}" "$@" 2>&1 | tee -a "$maven_log" |
+    awk '!/^\[INFO\]/ || /Building Seatkeeper|Tests run:|SUCCESS|FAILURE|SKIPPED|Total time/ { print; fflush() }'
 }
 
 # Prints the slowest test classes and the totals. Fails if a test failed, its JVM crashed or timed out, or no test ran.

@@ -12,6 +12,11 @@
   <name>Seatkeeper deployment-tests</name>
   <description>Tests of what is under deploy/. Apart from system-tests: the libraries that know manifests must not come into a node's class path.</description>
 
+  <properties>
+    <!-- Containers and sandboxes need their temporary directories on a disk, outside /dev. -->
+    <seatkeeper.tests.integration-jvm />
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.seatkeeper</groupId>

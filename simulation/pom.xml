@@ -15,6 +15,10 @@
   <properties>
     <!-- Its tests reckon all the time. -->
     <seatkeeper.tests.jvm>-XX:+UseParallelGC</seatkeeper.tests.jvm>
+    <!-- These tests run beside the clusters of replication, and leave them a processor. -->
+    <seatkeeper.tests.at-once>1</seatkeeper.tests.at-once>
+    <seatkeeper.tests.integration-jvm>-XX:ActiveProcessorCount=1</seatkeeper.tests.integration-jvm>
+    <seatkeeper.tests.timeout>15 m</seatkeeper.tests.timeout>
   </properties>
 
   <dependencies>

@@ -14,7 +14,7 @@
 
   <properties>
     <!-- A browser's test waits for half of its time. -->
-    <seatkeeper.tests.at-once>3</seatkeeper.tests.at-once>
+    <seatkeeper.tests.at-once>4</seatkeeper.tests.at-once>
   </properties>
 
   <dependencies>
