@@ -10,6 +10,13 @@ public final class EveryReaderFuzz {
 
   private EveryReaderFuzz() {}
 
+  /** Loads and instruments the readers before Jazzer starts the timeout of the first input. */
+  public static void fuzzerInitialize() throws Exception {
+    for (byte[] seed : seeds()) {
+      fuzzerTestOneInput(seed);
+    }
+  }
+
   public static void fuzzerTestOneInput(byte[] bytes) throws Exception {
     if (bytes.length > 0) {
       FuzzTarget reader = READERS.get(Byte.toUnsignedInt(bytes[0]) % READERS.size());
