@@ -6,6 +6,7 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.FrameLocator;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
@@ -45,6 +46,10 @@ class LateMoneyTest {
 
   /** So long an order of a brief event can be paid. */
   private static final Duration BRIEF = Duration.ofSeconds(28);
+
+  /** When the open order expires, by the page's clock. */
+  private static final String DEADLINE =
+      "Date.now() + document.querySelector('seat-page').shop.till.clock.remainingMillis";
 
   @TempDir private static Path folder;
   @AutoClose private static Chromium chromium;
@@ -123,19 +128,21 @@ class LateMoneyTest {
     try (PageVisitor buyer = new PageVisitor(browser, Look.PHONE)) {
       Page page = buyer.page();
       page.clock().install();
+      // Only the page's clock is advanced: a poll of the order would set the countdown back.
+      page.route("**/orders/*", Route::abort);
       page.navigate(house.url("/e/gala"));
       buyer.click("#best");
       buyer.click("#checkout");
       page.frameLocator("iframe[title=Card]").locator("#number").waitFor();
       int tokens = stripe.calls().size();
 
-      page.clock().fastForward(591_000);
+      page.clock().pauseAt(((Number) page.evaluate(DEADLINE)).longValue() - 9_000);
       buyer.find("#ends-soon").waitFor();
       picture(page, "ends-soon");
       page.frameLocator("iframe[title=Card]").locator("#number").fill(StandInCard.GOOD.number());
       buyer.click("#pay");
 
-      buyer.awaitText("too few for a payment");
+      buyer.awaitHeard("too few for a payment");
       assertThat(stripe.calls().subList(tokens, stripe.calls().size()))
           .noneMatch(call -> call.startsWith("POST"));
     }
