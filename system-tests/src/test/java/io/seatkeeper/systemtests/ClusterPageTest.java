@@ -25,11 +25,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * The operator's page on a cluster of three behind HAProxy, with a real Alertmanager. With {@code
  * -Dseatkeeper.pictures=../docs} its states are written there as pictures.
  */
+@Isolated
 @Timeout(240)
 class ClusterPageTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);

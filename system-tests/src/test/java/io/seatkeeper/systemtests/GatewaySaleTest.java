@@ -19,8 +19,10 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** A sale on three data nodes through HAProxy and two gateways, of each of which one is killed. */
+@Isolated
 @Timeout(240)
 class GatewaySaleTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);

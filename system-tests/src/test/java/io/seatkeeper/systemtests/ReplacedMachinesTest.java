@@ -9,11 +9,13 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Machines are replaced in mid-sale by whoever knows of the cluster only that all its nodes are
  * ready: a platform, or an operator by the manual.
  */
+@Isolated
 @Timeout(300)
 class ReplacedMachinesTest {
   private static final TestHouse HOUSE = new TestHouse(60, 100, 0, 0, 0);

@@ -22,8 +22,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Nodes that come back with an older disk, or at another address. */
+@Isolated
 @Timeout(300)
 class ReturningNodeTest {
   private static final Duration ANSWER = Duration.ofSeconds(2);

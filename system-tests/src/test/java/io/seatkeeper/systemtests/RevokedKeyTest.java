@@ -11,8 +11,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** A leaked key is replaced on three nodes while buyers are at it. */
+@Isolated
 @Timeout(240)
 @Tag("slow")
 class RevokedKeyTest {
