@@ -66,9 +66,13 @@ class CheckDrawTest {
   }
 
   static int run(StringWriter said, String... arguments) {
-    PrintWriter writer = new PrintWriter(said, true);
+    return run(said, said, arguments);
+  }
+
+  private static int run(StringWriter output, StringWriter errors, String... arguments) {
+    PrintWriter writer = new PrintWriter(errors, true);
     return new CommandLine(new CheckDrawCommand())
-        .setOut(writer)
+        .setOut(new PrintWriter(output, true))
         .setErr(writer)
         .setExecutionExceptionHandler(
             (failure, _, _) -> {
@@ -223,10 +227,13 @@ class CheckDrawTest {
   }
 
   @Test
-  void shouldPrintFindingsAsJson() throws IOException {
-    assertThat(check("--json")).isEqualTo(ExitCode.WELL);
+  void shouldPrintFindingsAsJson() {
+    StringWriter output = new StringWriter();
+    String file = folder.resolve("saved.json").toString();
 
-    assertThat(new JsonObject(said.toString()).getBoolean("ok")).isTrue();
+    assertThat(run(output, said, LITTLE_WORK, "--from", file, "--json")).isEqualTo(ExitCode.WELL);
+
+    assertThat(new JsonObject(output.toString()).getBoolean("ok")).isTrue();
   }
 
   @Test
