@@ -10,11 +10,13 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -67,7 +69,9 @@ class FuzzTest {
             input -> assertThatCode(() -> target.input().take(input)).doesNotThrowAnyException());
   }
 
+  /** {@link JazzerRun} limits each run, by the seconds that were asked for. */
   @Test
+  @Timeout(value = 1, unit = TimeUnit.DAYS)
   void shouldWithstandWhatJazzerThinksOf() throws Exception {
     if (INPUT != null) {
       return;

@@ -18,7 +18,6 @@ final class JazzerRun {
   private static final int MOST_BYTES = 8192;
   private static final int SECONDS_AN_INPUT = 120;
   private static final int MEMORY_MEGABYTES = 512;
-  private static final long WORTH_OPTIMIZING_INPUTS = 100_000;
   private static final Pattern SOUND = Pattern.compile("(?m)^#(\\d+)\\s+INITED");
   private static final Pattern ALL = Pattern.compile("stat::number_of_executed_units: (\\d+)");
 
@@ -71,18 +70,12 @@ final class JazzerRun {
     }
   }
 
-  /** A short run is over before the optimizing compiler has paid for itself. */
-  private static String compiler(long inputs) {
-    return inputs < WORTH_OPTIMIZING_INPUTS ? "-XX:TieredStopAtLevel=1" : "-XX:+TieredCompilation";
-  }
-
   private List<String> command(
       long inputs, long seconds, long seed, Path corpus, Path seeds, Path found) {
     return List.of(
         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
         "-Xmx" + MEMORY_MEGABYTES + "m",
         "-XX:+UseSerialGC",
-        compiler(inputs),
         "-XX:+EnableDynamicAgentLoading",
         "--enable-native-access=ALL-UNNAMED",
         "--sun-misc-unsafe-memory-access=allow",
@@ -120,7 +113,7 @@ final class JazzerRun {
         String input = Base64.getEncoder().encodeToString(Files.readAllBytes(file));
         text.append("The input is ").append(file).append(", in base64 ").append(input);
         text.append(
-            "\nReplay it: mvn -pl server -am verify -Dtest=FuzzTest -Dseatkeeper.fuzz.target=");
+            "\nReplay it: mvn -pl node -am verify -Dtest=FuzzTest -Dseatkeeper.fuzz.target=");
         text.append(target.name()).append(" -Dseatkeeper.fuzz.input=").append(input);
       }
     }
