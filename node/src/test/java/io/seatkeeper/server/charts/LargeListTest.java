@@ -12,8 +12,8 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
+import org.assertj.core.api.ThrowingConsumer;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 import org.junit.jupiter.api.Order;
@@ -48,6 +48,7 @@ class LargeListTest {
             sheet -> {
               for (int line = 0; line < 13_000; line++) {
                 sheet.style(line, LAST_COLUMN_OF_EXCEL).bold().set();
+                sheet.flush();
               }
             });
 
@@ -193,11 +194,13 @@ class LargeListTest {
             sheet.value(line, 0, "A");
             sheet.value(line, 1, line);
             more.accept(sheet, line);
+            sheet.flush();
           }
         });
   }
 
-  private static byte[] book(Consumer<Worksheet> content) throws IOException {
+  /** Wide sheets flush each line: the writer would keep and measure all 16,384 cells of each. */
+  private static byte[] book(ThrowingConsumer<Worksheet> content) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (Workbook book = new Workbook(bytes, "test", "1.0")) {
       content.accept(book.newWorksheet("Saal"));
