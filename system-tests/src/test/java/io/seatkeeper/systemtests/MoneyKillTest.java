@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Money taken by Stripe's stand-in for a cluster whose leaders are killed: it ends in seats, or is
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("slow")
 @Timeout(900)
+@Isolated
 class MoneyKillTest {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final String SECRET = "sk_test_standin";

@@ -10,25 +10,24 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Everything that reads bytes from outside, fuzzed by Jazzer: all readers together for some
- * thousand inputs, since its start takes longer than that.
+ * thousand inputs, since its start takes longer than that. It runs alone, because instrumenting the
+ * readers needs a core for a minute or more.
  *
  * <p>{@code -Dseatkeeper.fuzz.seconds} has each reader fuzzed by itself for so long, two at a time,
  * {@code -Dseatkeeper.fuzz.target} chooses one, {@code -Dseatkeeper.fuzz.seed} another beginning,
  * and {@code -Dseatkeeper.fuzz.input} gives one input, in base64, instead of all that.
  */
-@Order(1)
+@Isolated
 @Tag("integration")
 class FuzzTest {
   private static final Path FOLDER = Path.of("target", "fuzz").toAbsolutePath();
@@ -69,9 +68,7 @@ class FuzzTest {
             input -> assertThatCode(() -> target.input().take(input)).doesNotThrowAnyException());
   }
 
-  /** {@link JazzerRun} limits each run, by the seconds that were asked for. */
   @Test
-  @Timeout(value = 1, unit = TimeUnit.DAYS)
   void shouldWithstandWhatJazzerThinksOf() throws Exception {
     if (INPUT != null) {
       return;
