@@ -9,20 +9,26 @@ import java.util.List;
 import java.util.PriorityQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Readers that wait until a log index has been applied. */
 final class IndexWaiters {
   private final int mostWaiters;
+  private final Executor readers;
   private final PriorityQueue<Waiter> waiters =
       new PriorityQueue<>(Comparator.comparingLong(Waiter::index));
   private volatile long lowestIndex = Long.MAX_VALUE;
 
   private record Waiter(long index, CompletableFuture<Void> reached) {}
 
-  IndexWaiters(int mostWaiters) {
+  /**
+   * @param readers runs what waited, so that the thread that applies entries does not
+   */
+  IndexWaiters(int mostWaiters, Executor readers) {
     this.mostWaiters = mostWaiters;
+    this.readers = readers;
   }
 
   /** Completes once {@link #reached} is called with the index or a later one. */
@@ -38,8 +44,10 @@ final class IndexWaiters {
       waiters.add(waiter);
       noteLowest();
     }
+    // The timeout ends when the index is reached, however long the reader then waits for a thread.
     return reached
         .orTimeout(bound.toNanos(), TimeUnit.NANOSECONDS)
+        .thenRunAsync(() -> {}, readers)
         .exceptionallyCompose(
             failure -> {
               remove(waiter);
@@ -61,7 +69,7 @@ final class IndexWaiters {
       noteLowest();
     }
     for (Waiter waiter : released) {
-      waiter.reached().completeAsync(() -> null, Thread::startVirtualThread);
+      waiter.reached().complete(null);
     }
   }
 

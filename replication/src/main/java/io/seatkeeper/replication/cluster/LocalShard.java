@@ -100,7 +100,7 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
     this.snapshots = snapshots;
     this.audit = audit;
     this.health = health;
-    this.waiters = new IndexWaiters(mostWaiters);
+    this.waiters = new IndexWaiters(mostWaiters, Thread::startVirtualThread);
   }
 
   @Override
