@@ -106,8 +106,9 @@
     <seatkeeper.jvm.options>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-exports=java.base/jdk.internal.misc=ALL-UNNAMED -XX:+UseCompactObjectHeaders</seatkeeper.jvm.options>
 
     <!-- What tests run on, in modules whose tests wait more than they reckon: the second compiler would cost more than it saves.
-         The serial collector, with the small room for code that one compiler gets, stopped all tests for up to 1.7 s at a time. -->
-    <seatkeeper.tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseG1GC -XX:ReservedCodeCacheSize=256m</seatkeeper.tests.jvm>
+         The serial collector, with the small room for code that one compiler gets, stopped all tests for up to 1.7 s at a time.
+         Virtual threads are not preempted: with one carrier thread per core, two busy ones would stop the nodes of all other tests. -->
+    <seatkeeper.tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseG1GC -XX:ReservedCodeCacheSize=256m -Djdk.virtualThreadScheduler.parallelism=12</seatkeeper.tests.jvm>
 
     <!-- More options for integration tests. .ci/run moves their temporary directory to a file system in memory. -->
     <seatkeeper.tests.temp>${java.io.tmpdir}</seatkeeper.tests.temp>
