@@ -24,12 +24,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * A shortened hour before a sale, behind nginx as a cache: first with few people, then with many.
  * Only their joins may reach the node. {@code -Dseatkeeper.people} and {@code -Dseatkeeper.seconds}
  * make it larger.
  */
+@Isolated
 @Tag("long")
 @Timeout(1800)
 class CachedLineTest {

@@ -12,8 +12,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Two events on three machines' worth of processes, of which one is killed again and again. */
+@Isolated
 @Timeout(240)
 @Tag("long")
 class ClusterSaleTest {

@@ -9,8 +9,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** People join the line of a real node and look at it, beside the bare handler. */
+@Isolated
 @Tag("long")
 @Timeout(180)
 class LineBenchTest {

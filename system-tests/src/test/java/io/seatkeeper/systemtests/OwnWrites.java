@@ -11,6 +11,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * People who hold and release a seat of their own, now through this node and now through that one,
@@ -54,7 +55,8 @@ final class OwnWrites {
   }
 
   /**
-   * Lets people in, who go on where they stopped the last time.
+   * Lets people in, who go on where they stopped the last time. All have a hold token before the
+   * first one writes: under overload a node serves those who have one first.
    *
    * @param more whether there is to be another try
    * @return what ends with the last of them
@@ -63,11 +65,20 @@ final class OwnWrites {
     while (people.size() < count) {
       people.add(new Person(people.size()));
     }
-    List<Thread> threads = new ArrayList<>();
-    for (Person person : people.subList(0, count)) {
-      threads.add(Thread.ofVirtual().name("person " + person.number).start(() -> person.go(more)));
-    }
+    everyone(count, Person::getHoldToken).forEach(OwnWrites::join);
+    List<Thread> threads = everyone(count, person -> person.go(more));
     return Thread.ofVirtual().start(() -> threads.forEach(OwnWrites::join));
+  }
+
+  private List<Thread> everyone(int count, Consumer<Person> action) {
+    return people.subList(0, count).stream()
+        .map(
+            person ->
+                Thread.ofVirtual()
+                    .name("person " + person.number)
+                    .uncaughtExceptionHandler((who, e) -> faults.add(who.getName() + ": " + e))
+                    .start(() -> action.accept(person)))
+        .toList();
   }
 
   private static void join(Thread thread) {
@@ -105,30 +116,26 @@ final class OwnWrites {
     }
 
     void go(BooleanSupplier more) {
-      try {
-        if (token.isEmpty()) {
-          token = holdToken();
-        }
-        while (faults.isEmpty() && more.getAsBoolean()) {
-          boolean hold = round % 2 == 0;
-          look(write(hold), hold);
-          round++;
-          done.incrementAndGet();
-        }
-      } catch (RuntimeException | AssertionError e) {
-        faults.add("person " + number + ": " + e);
+      while (faults.isEmpty() && more.getAsBoolean()) {
+        boolean hold = round % 2 == 0;
+        look(write(hold), hold);
+        round++;
+        done.incrementAndGet();
       }
     }
 
     /** Of a crowd that comes at once, some are told to come back. */
-    private String holdToken() {
+    void getHoldToken() {
+      if (!token.isEmpty()) {
+        return;
+      }
       String path = "/v1/hold-tokens";
       long deadlineNanos = System.nanoTime() + PATIENCE.toNanos();
       Buyers.Heard heard;
       do {
         heard = buyers.post(reader, path, "token-" + number, "{'holdMillis':600000}");
       } while (heard.temporary() && System.nanoTime() - deadlineNanos < 0);
-      return answered(path, heard).json().getString("holdToken");
+      token = answered(path, heard).json().getString("holdToken");
     }
 
     private String write(boolean hold) {

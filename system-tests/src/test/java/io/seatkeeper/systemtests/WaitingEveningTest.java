@@ -23,11 +23,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Twenty fans with a browser each, before three nodes behind HAProxy: the sale is postponed after
  * the draw, its leader is killed, and it is paused for longer than people may choose seats.
  */
+@Isolated
 @Tag("long")
 @Timeout(900)
 class WaitingEveningTest {
