@@ -220,7 +220,8 @@ class MapFramesTest {
                 + " frames in time");
       }
       // Others may use the processor now and then: the best third of the time counts.
-      assertThat(shares).anyMatch(share -> share >= LEAST_SHARE);
+      SpeedTarget.check(
+          "frames in time", () -> assertThat(shares).anyMatch(share -> share >= LEAST_SHARE));
       assertThat(heapAtEnd - heapAtStart).isLessThan(MOST_GROWTH_MEGABYTES);
       assertThat(changes[0] / seconds).isGreaterThan(CHANGES_A_SECOND * 0.5);
     }

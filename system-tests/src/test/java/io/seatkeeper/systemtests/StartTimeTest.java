@@ -124,7 +124,8 @@ class StartTimeTest {
     }
 
     System.out.println("From the start on nothing to the first answered hold, ms: " + millis);
-    assertThat(median(millis)).as("of %s", millis).isLessThan(2_500);
+    SpeedTarget.check(
+        "an empty start", () -> assertThat(median(millis)).as("of %s", millis).isLessThan(2_500));
   }
 
   @Test
@@ -140,7 +141,8 @@ class StartTimeTest {
     System.out.println(
         "From the start with a snapshot of 1,000,000 objects to the first answered hold, ms: "
             + millis);
-    assertThat(median(millis)).as("of %s", millis).isLessThan(5_000);
+    SpeedTarget.check(
+        "a large start", () -> assertThat(median(millis)).as("of %s", millis).isLessThan(5_000));
   }
 
   private long firstHoldOnNothing(String name) throws Exception {
