@@ -45,7 +45,7 @@ final class KeptEvents implements DeletedEvents {
   /** Writes an event's files. */
   void keep(DeletedEvent event) throws IOException {
     Name name = new Name(event.workspace(), event.key(), event.number());
-    DurableFiles.createDirectories(root);
+    DurableFiles.createDirectory(root);
     for (int part = 0; part < event.parts(); part++) {
       try {
         var snapshot = SnapshotCodec.of(event, part);

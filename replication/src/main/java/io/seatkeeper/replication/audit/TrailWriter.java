@@ -90,7 +90,8 @@ final class TrailWriter {
     close(event);
     Path directory = AuditSegment.directory(root, event);
     if (!Files.isDirectory(directory)) {
-      Files.createDirectories(directory);
+      // Without its parents: a missing root means that the other trails are lost.
+      Files.createDirectory(directory);
       unsyncedDirectories.add(root);
     }
     unsyncedDirectories.add(directory);

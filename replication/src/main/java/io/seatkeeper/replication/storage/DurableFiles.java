@@ -94,6 +94,14 @@ public final class DurableFiles {
     syncDirectory(parent);
   }
 
+  /** Creates a directory durably, unless it exists. Fails if its parent is missing. */
+  public static void createDirectory(Path directory) throws IOException {
+    if (!Files.isDirectory(directory)) {
+      Files.createDirectory(directory);
+      syncDirectory(parentOf(directory.toAbsolutePath()));
+    }
+  }
+
   /** Writes everything a buffer has left. */
   public static void writeFully(FileChannel channel, ByteBuffer buffer) throws IOException {
     while (buffer.hasRemaining()) {

@@ -119,6 +119,20 @@ class AuditTrailsTest {
   }
 
   @Test
+  void shouldReportAMissingRootInsteadOfCreatingIt(@TempDir Path parent) throws IOException {
+    Path missing = parent.resolve("audit");
+    List<IOException> failures = new CopyOnWriteArrayList<>();
+    try (AuditTrails trails = AuditTrails.open(missing, List.of(), 0, failures::add)) {
+      Files.delete(missing);
+
+      trails.append(1, 10, 100, changes(1, EVENT));
+    }
+
+    assertThat(failures).singleElement().asString().contains(missing.toString());
+    assertThat(missing).doesNotExist();
+  }
+
+  @Test
   void shouldNotWaitInALogThatHasNoEntryYet(@TempDir Path empty) throws IOException {
     SnapshotContents.Restored nothing = new SnapshotContents(1, SeatState.FACTORY).nothing();
     AppliedShard applied = new AppliedShard(nothing);
