@@ -176,7 +176,10 @@ class DataDirectoryTest {
       Nodes.bookAll(node, "later-", 5);
     }
     DurableFiles.deleteTree(directory.resolve("snapshots"));
-    Files.delete(Nodes.files(directory, "log_0-.*").getFirst());
+    // With its second snapshot the node may have purged that segment itself while it closed.
+    for (Path first : Nodes.files(directory, "log_0-.*")) {
+      Files.delete(first);
+    }
 
     refused().withMessageContaining("begins at index 2, but there is no snapshot");
   }
