@@ -1,5 +1,7 @@
 package io.seatkeeper.server.api;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.core.command.Bytes;
@@ -60,7 +62,8 @@ final class KeyEndpoints {
 
   List<Route> routes() {
     return List.of(
-        Route.read("/v1/keys", Access.SECRET, Endpoint.blocking(this::list)),
+        Route.read("/v1/keys", Access.SECRET, Endpoint.blocking(this::list))
+            .allowing(READER, BOX_OFFICE),
         Route.change(HttpMethod.POST, "/v1/keys", Access.SECRET, Endpoint.blocking(this::add)),
         Route.delete("/v1/keys/{name}", Access.SECRET, Endpoint.blocking(this::revoke)));
   }

@@ -1,5 +1,7 @@
 package io.seatkeeper.server.api;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.avaje.json.JsonWriter;
@@ -46,7 +48,8 @@ final class NodeEndpoints {
         Route.get("/health/live", Access.OPEN, exchange -> exchange.answer(live())),
         Route.get("/health/ready", Access.OPEN, exchange -> exchange.answer(ready())),
         Route.get("/health/serving", Access.OPEN, exchange -> exchange.answer(serving())),
-        Route.get("/metrics", Access.INSIDE, Endpoint.blocking(this::scrape)),
+        Route.get("/metrics", Access.INSIDE, Endpoint.blocking(this::scrape))
+            .allowing(READER, BOX_OFFICE),
         Route.get("/openapi.json", Access.OPEN, Endpoint.blocking(_ -> Description.ANSWER)),
         Route.get("/docs", Access.OPEN, exchange -> exchange.answer(docs)),
         Route.get("/docs.js", Access.OPEN, exchange -> exchange.answer(script)));

@@ -1,5 +1,9 @@
 package io.seatkeeper.server.api;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.DOOR;
+import static io.seatkeeper.core.command.KeyRole.READER;
+
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.StorePaper;
 import io.seatkeeper.core.command.Request;
@@ -72,8 +76,9 @@ public final class SessionEndpoints {
   List<Route> routes() {
     return List.of(
         Route.ask(PATH, Access.OPEN, Endpoint.blocking(this::begin)),
-        Route.get(PATH, Access.SECRET, this::read),
-        Route.delete(PATH, Access.SECRET, Endpoint.blocking(this::end)));
+        Route.get(PATH, Access.SECRET, this::read).allowing(READER, DOOR, BOX_OFFICE),
+        Route.delete(PATH, Access.SECRET, Endpoint.blocking(this::end))
+            .allowing(READER, DOOR, BOX_OFFICE));
   }
 
   /** What tells of the sessions that were ended, in all workspaces. */

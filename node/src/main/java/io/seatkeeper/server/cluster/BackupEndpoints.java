@@ -1,5 +1,8 @@
 package io.seatkeeper.server.cluster;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+
 import io.seatkeeper.replication.backup.FollowingBackup;
 import io.seatkeeper.replication.cluster.ClusterBackup;
 import io.seatkeeper.replication.cluster.Replica;
@@ -48,7 +51,8 @@ public final class BackupEndpoints {
 
   public List<Route> routes() {
     return List.of(
-        Route.get("/v1/cluster/backup", Access.SECRET, Endpoint.blocking(this::read)),
+        Route.get("/v1/cluster/backup", Access.SECRET, Endpoint.blocking(this::read))
+            .allowing(READER, BOX_OFFICE),
         Route.put("/v1/cluster/backup", Access.SECRET, Endpoint.blocking(this::takeStep)));
   }
 

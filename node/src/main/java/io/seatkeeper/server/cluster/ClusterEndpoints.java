@@ -1,5 +1,8 @@
 package io.seatkeeper.server.cluster;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+
 import io.seatkeeper.replication.cluster.ClusterLink;
 import io.seatkeeper.replication.cluster.Hello;
 import io.seatkeeper.replication.cluster.Operator;
@@ -99,10 +102,13 @@ public final class ClusterEndpoints implements AutoCloseable {
   /** The routes; all ask for the secret key. */
   public List<Route> routes() {
     return List.of(
-        Route.get("/v1/cluster", Access.SECRET, Endpoint.blocking(this::read)),
+        Route.get("/v1/cluster", Access.SECRET, Endpoint.blocking(this::read))
+            .allowing(READER, BOX_OFFICE),
         Route.get("/v1/cluster/series", Access.SECRET, Endpoint.blocking(this::readSeries))
+            .allowing(READER, BOX_OFFICE)
             .taking("seconds"),
-        Route.get("/v1/cluster/alerts", Access.SECRET, Endpoint.blocking(this::readAlerts)),
+        Route.get("/v1/cluster/alerts", Access.SECRET, Endpoint.blocking(this::readAlerts))
+            .allowing(READER, BOX_OFFICE),
         Route.ask(
             "/v1/cluster/shards/{shard}/transfer",
             Access.SECRET,

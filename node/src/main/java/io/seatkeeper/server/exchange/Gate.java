@@ -160,7 +160,7 @@ final class Gate {
 
   /** Whether a secret key may ask, where everybody may. */
   static boolean permits(Route route, HttpServerRequest request, Credential credential) {
-    return Duties.isFor(credential.role(), route) && !isSimulatedInLive(request, credential);
+    return route.allows(credential.role()) && !isSimulatedInLive(request, credential);
   }
 
   private static boolean isSimulatedInLive(HttpServerRequest request, Credential credential) {
@@ -184,7 +184,7 @@ final class Gate {
     return credential.secret()
         && !route.access().needsKey()
         && !route.template().contains("{order}")
-        && !Duties.isFor(credential.role(), route);
+        && !route.allows(credential.role());
   }
 
   /** Refuses a key that the route does not take. */
@@ -197,7 +197,7 @@ final class Gate {
           .about("Authorization")
           .thrown();
     }
-    if (credential.secret() && !Duties.isFor(credential.role(), route)) {
+    if (credential.secret() && !route.allows(credential.role())) {
       throw Problem.of(
               ProblemCode.ROLE_TOO_SMALL,
               switch (credential.role()) {

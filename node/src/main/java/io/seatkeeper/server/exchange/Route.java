@@ -1,8 +1,10 @@
 package io.seatkeeper.server.exchange;
 
+import io.seatkeeper.core.command.KeyRole;
 import io.seatkeeper.server.auth.KeyRing;
 import io.vertx.core.http.HttpMethod;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param template the path, with parameters in braces: {@code /v1/events/{event}}
  * @param access the key it asks for
+ * @param roles the roles of secret keys that may call it besides the owner; none by default
  * @param bodyBytes the largest body it takes; 0 for none
  * @param packed whether its bodies may be long: they may come compressed, and are kept so
  * @param picture whether its body is a picture, and no JSON
@@ -24,6 +27,7 @@ public record Route(
     HttpMethod method,
     String template,
     Access access,
+    Set<KeyRole> roles,
     int bodyBytes,
     boolean packed,
     boolean picture,
@@ -54,6 +58,7 @@ public record Route(
   public static final String AFTER = "after";
 
   public Route {
+    roles = Set.copyOf(roles);
     query = List.copyOf(query);
   }
 
@@ -68,6 +73,7 @@ public record Route(
         HttpMethod.GET,
         template,
         access,
+        Set.of(),
         0,
         false,
         false,
@@ -84,6 +90,7 @@ public record Route(
         method,
         template,
         access,
+        Set.of(),
         BODY_BYTES,
         false,
         false,
@@ -112,8 +119,8 @@ public record Route(
   private static Route plain(
       HttpMethod method, String template, Access access, int bodyBytes, Endpoint endpoint) {
     return new Route(
-        method, template, access, bodyBytes, false, false, false, Step.NONE, List.of(), false,
-        endpoint);
+        method, template, access, Set.of(), bodyBytes, false, false, false, Step.NONE, List.of(),
+        false, endpoint);
   }
 
   /** The same as the HTTPS port has it. */
@@ -123,6 +130,7 @@ public record Route(
             method,
             template,
             Access.SECRET,
+            roles,
             bodyBytes,
             packed,
             picture,
@@ -139,12 +147,35 @@ public record Route(
     return access == Access.OPEN || access == Access.INSIDE;
   }
 
+  /** The same route, open to secret keys with these roles as well as to the owner. */
+  public Route allowing(KeyRole... allowed) {
+    return new Route(
+        method,
+        template,
+        access,
+        Set.of(allowed),
+        bodyBytes,
+        packed,
+        picture,
+        keyed,
+        step,
+        query,
+        causal,
+        endpoint);
+  }
+
+  /** Whether a secret key with this role may call the route. */
+  boolean allows(KeyRole role) {
+    return role == KeyRole.OWNER || roles.contains(role);
+  }
+
   /** The same with query parameters. */
   public Route taking(String... names) {
     return new Route(
         method,
         template,
         access,
+        roles,
         bodyBytes,
         packed,
         picture,
@@ -165,27 +196,28 @@ public record Route(
     return method.equals(HttpMethod.GET)
         ? this
         : new Route(
-            method, template, access, bodyBytes, packed, picture, keyed, step, query, causal,
+            method, template, access, roles, bodyBytes, packed, picture, keyed, step, query, causal,
             guarded);
   }
 
   /** The same as a step of a purchase. */
   public Route as(Step other) {
     return new Route(
-        method, template, access, bodyBytes, packed, picture, keyed, other, query, causal,
+        method, template, access, roles, bodyBytes, packed, picture, keyed, other, query, causal,
         endpoint);
   }
 
   /** The same for bodies that may be long; its endpoint reads them as a stream. */
   public Route withLongBody(int bytes) {
     return new Route(
-        method, template, access, bytes, true, picture, keyed, step, query, causal, endpoint);
+        method, template, access, roles, bytes, true, picture, keyed, step, query, causal,
+        endpoint);
   }
 
   /** The same for a picture; its endpoint reads it as a stream. */
   public Route withPicture(int bytes) {
     return new Route(
-        method, template, access, bytes, packed, true, keyed, step, query, causal, endpoint);
+        method, template, access, roles, bytes, packed, true, keyed, step, query, causal, endpoint);
   }
 
   /**

@@ -1,5 +1,8 @@
 package io.seatkeeper.server.api.ask;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+
 import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.time.TimeSource;
@@ -64,7 +67,7 @@ public final class PaperEndpoint<T extends Record> {
    */
   public List<Route> routes(String path, Access readers) {
     return List.of(
-        Route.read(path, readers, Endpoint.blocking(this::read)),
+        Route.read(path, readers, Endpoint.blocking(this::read)).allowing(READER, BOX_OFFICE),
         Route.put(path, Access.SECRET, Endpoint.blocking(this::set)));
   }
 

@@ -1,5 +1,8 @@
 package io.seatkeeper.server.api.books;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+
 import io.seatkeeper.server.api.books.SettlementDocuments.Books;
 import io.seatkeeper.server.api.books.SettlementDocuments.BooksSheet;
 import io.seatkeeper.server.api.money.TillBook;
@@ -58,15 +61,19 @@ final class SettlementEndpoints {
 
   List<Route> routes() {
     return List.of(
-        Route.read(OF_EVENT, Access.SECRET, Endpoint.blocking(each -> figures(ofEvent(each)))),
+        Route.read(OF_EVENT, Access.SECRET, Endpoint.blocking(each -> figures(ofEvent(each))))
+            .allowing(READER, BOX_OFFICE),
         Route.read(
                 OF_EVENT + ".xlsx",
                 Access.SECRET,
                 Endpoint.blocking(each -> workbook(each, ofEvent(each), "", each.param("event"))))
+            .allowing(READER, BOX_OFFICE)
             .taking(LANGUAGE),
         Route.read(OF_DAYS, Access.SECRET, Endpoint.blocking(each -> figures(ofDays(each))))
+            .allowing(READER, BOX_OFFICE)
             .taking(FROM, UNTIL, ZONE),
         Route.read(OF_DAYS + ".xlsx", Access.SECRET, Endpoint.blocking(this::workbookOfDays))
+            .allowing(READER, BOX_OFFICE)
             .taking(FROM, UNTIL, ZONE, LANGUAGE));
   }
 

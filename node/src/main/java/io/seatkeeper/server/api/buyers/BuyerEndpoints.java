@@ -1,5 +1,7 @@
 package io.seatkeeper.server.api.buyers;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+
 import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.mails.MailDesk;
@@ -64,16 +66,19 @@ public final class BuyerEndpoints {
 
   public List<Route> routes() {
     return List.of(
-        Route.get(BUYER, Access.OPTIONAL, Endpoint.blocking(this::read)).taking("key"),
-        Route.put(BUYER, Access.PUBLIC, Endpoint.blocking(this::set)),
-        Route.delete(BUYER, Access.SECRET, Endpoint.blocking(this::forget)),
-        Route.ask("/v1/people/search", Access.SECRET, Endpoint.blocking(this::search)),
+        Route.get(BUYER, Access.OPTIONAL, Endpoint.blocking(this::read))
+            .allowing(BOX_OFFICE)
+            .taking("key"),
+        Route.put(BUYER, Access.PUBLIC, Endpoint.blocking(this::set)).allowing(BOX_OFFICE),
+        Route.delete(BUYER, Access.SECRET, Endpoint.blocking(this::forget)).allowing(BOX_OFFICE),
+        Route.ask("/v1/people/search", Access.SECRET, Endpoint.blocking(this::search))
+            .allowing(BOX_OFFICE),
         Route.change(
             HttpMethod.POST,
             "/v1/people/removal",
             Access.SECRET,
             Endpoint.blocking(this::forgetPerson)),
-        Route.get(RULE, Access.SECRET, Endpoint.blocking(this::rule)),
+        Route.get(RULE, Access.SECRET, Endpoint.blocking(this::rule)).allowing(BOX_OFFICE),
         Route.put(RULE, Access.SECRET, Endpoint.blocking(this::setRule)));
   }
 

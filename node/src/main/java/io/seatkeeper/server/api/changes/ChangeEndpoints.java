@@ -1,5 +1,8 @@
 package io.seatkeeper.server.api.changes;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardException;
@@ -77,8 +80,10 @@ final class ChangeEndpoints implements AutoCloseable {
   List<Route> routes() {
     return List.of(
         Route.read("/v1/changes", Access.SECRET, this::list)
+            .allowing(READER, BOX_OFFICE)
             .taking("after", "event", "types", "limit", "wait"),
         Route.read("/v1/changes/stream", Access.SECRET, this::stream)
+            .allowing(READER, BOX_OFFICE)
             .taking("after", "event", "types"));
   }
 

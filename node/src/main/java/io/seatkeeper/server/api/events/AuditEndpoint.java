@@ -1,5 +1,8 @@
 package io.seatkeeper.server.api.events;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+
 import io.seatkeeper.core.chart.ObjectKind;
 import io.seatkeeper.core.chart.VenueObject;
 import io.seatkeeper.core.outcome.Change.EventChanged;
@@ -60,16 +63,19 @@ public final class AuditEndpoint {
   public List<Route> routes() {
     return List.of(
         Route.read("/v1/events/{event}/audit", Access.SECRET, Endpoint.blocking(this::audit))
+            .allowing(READER, BOX_OFFICE)
             .taking("after", "limit", "object", "order", "direction"),
         Route.read(
                 "/v1/events/{event}/audit.csv",
                 Access.SECRET,
                 exchange -> table(exchange, _ -> new Csv()))
+            .allowing(READER, BOX_OFFICE)
             .taking("object", "order", "direction"),
         Route.read(
                 "/v1/events/{event}/audit.xlsx",
                 Access.SECRET,
                 exchange -> table(exchange, zone -> new Spreadsheet("History", zone)))
+            .allowing(READER, BOX_OFFICE)
             .taking("object", "order", "direction"));
   }
 

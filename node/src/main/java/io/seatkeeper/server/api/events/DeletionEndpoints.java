@@ -1,5 +1,8 @@
 package io.seatkeeper.server.api.events;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+
 import io.seatkeeper.core.command.Command.BringEventBack;
 import io.seatkeeper.core.command.Command.DeleteEvent;
 import io.seatkeeper.core.command.Command.EventCommand;
@@ -73,7 +76,8 @@ public final class DeletionEndpoints {
     return List.of(
         Route.delete("/v1/events/{event}", Access.SECRET, Endpoint.blocking(this::delete))
             .taking("over"),
-        Route.read(DELETED, Access.SECRET, Endpoint.blocking(this::list)),
+        Route.read(DELETED, Access.SECRET, Endpoint.blocking(this::list))
+            .allowing(READER, BOX_OFFICE),
         Route.put(DELETED + "/{event}", Access.SECRET, Endpoint.blocking(this::bringBack)),
         Route.delete(DELETED + "/{event}", Access.SECRET, Endpoint.blocking(this::forget)));
   }

@@ -1,5 +1,9 @@
 package io.seatkeeper.server.api.events;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.DOOR;
+import static io.seatkeeper.core.command.KeyRole.READER;
+
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.command.Command.CreateEvent;
 import io.seatkeeper.core.command.Command.Mode;
@@ -97,6 +101,7 @@ public final class EventEndpoints {
     return List.of(
         Route.change(HttpMethod.POST, "/v1/events", Access.SECRET, Endpoint.blocking(this::create)),
         Route.read("/v1/events", Access.SECRET, Endpoint.blocking(this::list))
+            .allowing(READER, DOOR, BOX_OFFICE)
             .taking("limit", "after"),
         Route.read("/v1/events/{event}", Access.OPEN, Endpoint.blocking(this::read)),
         Route.change(

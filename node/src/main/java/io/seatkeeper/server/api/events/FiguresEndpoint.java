@@ -1,5 +1,8 @@
 package io.seatkeeper.server.api.events;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.VenueObject;
 import io.seatkeeper.core.state.EventView;
@@ -55,7 +58,8 @@ public final class FiguresEndpoint {
   /** The one route. */
   public List<Route> routes() {
     return List.of(
-        Route.read("/v1/events/{event}/figures", Access.SECRET, Endpoint.blocking(this::figures)));
+        Route.read("/v1/events/{event}/figures", Access.SECRET, Endpoint.blocking(this::figures))
+            .allowing(READER, BOX_OFFICE));
   }
 
   private Answer figures(Exchange exchange) {

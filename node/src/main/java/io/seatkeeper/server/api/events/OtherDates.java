@@ -1,5 +1,8 @@
 package io.seatkeeper.server.api.events;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+
 import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
@@ -69,9 +72,10 @@ public final class OtherDates {
 
   public Route route() {
     return Route.read(
-        "/v1/events/{event}/orders/{order}/other-dates",
-        Access.SECRET,
-        Endpoint.blocking(this::list));
+            "/v1/events/{event}/orders/{order}/other-dates",
+            Access.SECRET,
+            Endpoint.blocking(this::list))
+        .allowing(READER, BOX_OFFICE);
   }
 
   private Answer list(Exchange exchange) {

@@ -1,5 +1,8 @@
 package io.seatkeeper.server.api.events;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+
 import io.avaje.json.JsonWriter;
 import io.seatkeeper.core.chart.ObjectKind;
 import io.seatkeeper.core.chart.Venue;
@@ -32,16 +35,19 @@ public final class ReportEndpoint {
 
   public List<Route> routes() {
     return List.of(
-        Route.read("/v1/events/{event}/report", Access.SECRET, Endpoint.blocking(this::report)),
+        Route.read("/v1/events/{event}/report", Access.SECRET, Endpoint.blocking(this::report))
+            .allowing(READER, BOX_OFFICE),
         Route.read(
-            "/v1/events/{event}/report.csv",
-            Access.SECRET,
-            Endpoint.blocking(exchange -> table(exchange, new Csv()))),
+                "/v1/events/{event}/report.csv",
+                Access.SECRET,
+                Endpoint.blocking(exchange -> table(exchange, new Csv())))
+            .allowing(READER, BOX_OFFICE),
         Route.read(
-            "/v1/events/{event}/report.xlsx",
-            Access.SECRET,
-            Endpoint.blocking(
-                exchange -> table(exchange, new Spreadsheet("Report", ZoneOffset.UTC)))));
+                "/v1/events/{event}/report.xlsx",
+                Access.SECRET,
+                Endpoint.blocking(
+                    exchange -> table(exchange, new Spreadsheet("Report", ZoneOffset.UTC))))
+            .allowing(READER, BOX_OFFICE));
   }
 
   private Answer report(Exchange exchange) {

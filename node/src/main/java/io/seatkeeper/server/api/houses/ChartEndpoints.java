@@ -1,5 +1,8 @@
 package io.seatkeeper.server.api.houses;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+
 import io.seatkeeper.core.codec.VenueCodec;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.StoreChartChunk;
@@ -88,8 +91,10 @@ public final class ChartEndpoints {
         Route.ask("/v1/drawings/preview", Access.SECRET, Endpoint.blocking(this::preview))
             .withLongBody(DrawingImporter.MOST_BYTES)
             .taking(ListQuery.names()),
-        Route.read("/v1/charts", Access.SECRET, Endpoint.blocking(this::list)),
-        Route.read("/v1/charts/{chart}", Access.SECRET, Endpoint.blocking(this::read)),
+        Route.read("/v1/charts", Access.SECRET, Endpoint.blocking(this::list))
+            .allowing(READER, BOX_OFFICE),
+        Route.read("/v1/charts/{chart}", Access.SECRET, Endpoint.blocking(this::read))
+            .allowing(READER, BOX_OFFICE),
         Route.read("/v1/events/{event}/chart", Access.OPEN, Endpoint.blocking(this::drawing))
             .taking("version"));
   }

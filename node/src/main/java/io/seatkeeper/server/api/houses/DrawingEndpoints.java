@@ -1,5 +1,8 @@
 package io.seatkeeper.server.api.houses;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+
 import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ChartView;
@@ -54,8 +57,11 @@ public final class DrawingEndpoints {
   public List<Route> routes() {
     return List.of(
         Route.get("/v1/drawing.schema.json", Access.OPEN, Endpoint.blocking(_ -> Schema.ANSWER)),
-        Route.read("/v1/drawings", Access.SECRET, Endpoint.blocking(this::list)),
-        Route.read(PATH, Access.SECRET, Endpoint.blocking(this::read)).taking(VERSION),
+        Route.read("/v1/drawings", Access.SECRET, Endpoint.blocking(this::list))
+            .allowing(READER, BOX_OFFICE),
+        Route.read(PATH, Access.SECRET, Endpoint.blocking(this::read))
+            .allowing(READER, BOX_OFFICE)
+            .taking(VERSION),
         Route.put(PATH, Access.SECRET, Endpoint.blocking(this::save))
             .withLongBody(DraftReader.MOST_BYTES),
         Route.delete(PATH, Access.SECRET, Endpoint.blocking(this::forget)));

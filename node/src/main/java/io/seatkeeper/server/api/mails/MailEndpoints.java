@@ -1,5 +1,8 @@
 package io.seatkeeper.server.api.mails;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.orders.OrderBook;
 import io.seatkeeper.server.api.orders.OrderBook.Found;
@@ -45,18 +48,21 @@ public final class MailEndpoints {
   public List<Route> routes() {
     return List.of(
         Route.change(
-            HttpMethod.POST,
-            "/v1/events/{event}/orders/{order}/mails",
-            Access.SECRET,
-            Endpoint.blocking(this::write)),
+                HttpMethod.POST,
+                "/v1/events/{event}/orders/{order}/mails",
+                Access.SECRET,
+                Endpoint.blocking(this::write))
+            .allowing(BOX_OFFICE),
         Route.change(
             HttpMethod.POST,
             "/v1/events/{event}/mails",
             Access.SECRET,
             Endpoint.blocking(this::writeToAll)),
-        Route.get(REMINDER, Access.SECRET, Endpoint.blocking(this::reminder)),
+        Route.get(REMINDER, Access.SECRET, Endpoint.blocking(this::reminder))
+            .allowing(READER, BOX_OFFICE),
         Route.put(REMINDER, Access.SECRET, Endpoint.blocking(this::setReminder)),
-        Route.get(SHOW_REMINDER, Access.SECRET, Endpoint.blocking(this::showReminder)),
+        Route.get(SHOW_REMINDER, Access.SECRET, Endpoint.blocking(this::showReminder))
+            .allowing(READER, BOX_OFFICE),
         Route.put(SHOW_REMINDER, Access.SECRET, Endpoint.blocking(this::setShowReminder)),
         Route.delete(SHOW_REMINDER, Access.SECRET, Endpoint.blocking(this::forgetShowReminder)));
   }

@@ -1,5 +1,8 @@
 package io.seatkeeper.server.api.money;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.MoneyView;
 import io.seatkeeper.core.state.OrderLine;
@@ -41,7 +44,7 @@ public final class CallOffEndpoints {
 
   public List<Route> routes() {
     return List.of(
-        Route.read(PATH, Access.SECRET, Endpoint.blocking(this::read)),
+        Route.read(PATH, Access.SECRET, Endpoint.blocking(this::read)).allowing(READER, BOX_OFFICE),
         Route.put(PATH, Access.SECRET, Endpoint.blocking(this::callOff)));
   }
 

@@ -1,5 +1,8 @@
 package io.seatkeeper.server.api.money;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
@@ -66,7 +69,8 @@ public final class DisputeBook implements DisputeDesk {
   }
 
   public Route route() {
-    return Route.read("/v1/disputes", Access.SECRET, Endpoint.blocking(this::list));
+    return Route.read("/v1/disputes", Access.SECRET, Endpoint.blocking(this::list))
+        .allowing(READER, BOX_OFFICE);
   }
 
   private Answer list(Exchange exchange) {

@@ -1,5 +1,7 @@
 package io.seatkeeper.server.api.money;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.api.ask.KnownEvent;
@@ -80,11 +82,13 @@ public final class PaymentEndpoints {
 
   public List<Route> routes() {
     return List.of(
-        Sale.route("/v1/events/{event}/orders/{order}/payment", Access.PUBLIC, this::pay),
+        Sale.route("/v1/events/{event}/orders/{order}/payment", Access.PUBLIC, this::pay)
+            .allowing(BOX_OFFICE),
         Sale.route(
-            "/v1/events/{event}/orders/{order}/refund",
-            Access.SECRET,
-            Endpoint.blocking(this::refund)));
+                "/v1/events/{event}/orders/{order}/refund",
+                Access.SECRET,
+                Endpoint.blocking(this::refund))
+            .allowing(BOX_OFFICE));
   }
 
   private void pay(Exchange exchange) {

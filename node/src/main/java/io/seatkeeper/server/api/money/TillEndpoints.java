@@ -1,5 +1,8 @@
 package io.seatkeeper.server.api.money;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+
 import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
 import io.seatkeeper.core.command.OrderCommand.RecordRefund;
@@ -53,11 +56,14 @@ public final class TillEndpoints {
 
   public List<Route> routes() {
     return List.of(
-        Route.read(PATH, Access.SECRET, Endpoint.blocking(this::list)),
-        Sale.route(PATH, Access.SECRET, Endpoint.blocking(this::open)),
-        Sale.route(PATH + "/{till}/payments", Access.SECRET, Endpoint.blocking(this::pay)),
-        Sale.route(PATH + "/{till}/refunds", Access.SECRET, Endpoint.blocking(this::refund)),
-        Sale.route(PATH + "/{till}/closing", Access.SECRET, Endpoint.blocking(this::close)));
+        Route.read(PATH, Access.SECRET, Endpoint.blocking(this::list)).allowing(READER, BOX_OFFICE),
+        Sale.route(PATH, Access.SECRET, Endpoint.blocking(this::open)).allowing(BOX_OFFICE),
+        Sale.route(PATH + "/{till}/payments", Access.SECRET, Endpoint.blocking(this::pay))
+            .allowing(BOX_OFFICE),
+        Sale.route(PATH + "/{till}/refunds", Access.SECRET, Endpoint.blocking(this::refund))
+            .allowing(BOX_OFFICE),
+        Sale.route(PATH + "/{till}/closing", Access.SECRET, Endpoint.blocking(this::close))
+            .allowing(BOX_OFFICE));
   }
 
   private Answer list(Exchange exchange) {

@@ -1,5 +1,8 @@
 package io.seatkeeper.server.api.money;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
@@ -72,6 +75,7 @@ public final class WayEndpoints {
                 "/v1/events/{event}/orders/{order}/payment",
                 Access.OPTIONAL,
                 Endpoint.blocking(this::instructions))
+            .allowing(READER, BOX_OFFICE)
             .taking("key"));
     return routes;
   }

@@ -1,5 +1,8 @@
 package io.seatkeeper.server.api.orders;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+
 import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.EventView;
@@ -48,6 +51,7 @@ public final class AwaitedOrders {
 
   public Route route() {
     return Route.read("/v1/payments-due", Access.SECRET, Endpoint.blocking(this::list))
+        .allowing(READER, BOX_OFFICE)
         .taking("search", "after", "limit");
   }
 

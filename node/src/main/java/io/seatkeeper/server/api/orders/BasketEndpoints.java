@@ -1,5 +1,8 @@
 package io.seatkeeper.server.api.orders;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+
 import io.seatkeeper.core.command.OrderCommand.CancelOrder;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
 import io.seatkeeper.core.command.OrderCommand.RecordRefund;
@@ -68,12 +71,14 @@ final class BasketEndpoints {
 
   List<Route> routes() {
     return List.of(
-        Sale.route("/v1/baskets", Access.SECRET, Endpoint.blocking(this::open)),
+        Sale.route("/v1/baskets", Access.SECRET, Endpoint.blocking(this::open))
+            .allowing(BOX_OFFICE),
         Route.get(
-            ONE,
-            Access.SECRET,
-            Endpoint.blocking(
-                exchange -> shown(exchange, 200, exchange.param("basket"), find(exchange)))),
+                ONE,
+                Access.SECRET,
+                Endpoint.blocking(
+                    exchange -> shown(exchange, 200, exchange.param("basket"), find(exchange))))
+            .allowing(READER, BOX_OFFICE),
         step("confirmation", BasketPayment.class, this::confirm),
         step("payments", BasketPayment.class, this::pay),
         step("failure", BasketStep.class, (orders, _) -> baskets.undo(orders)),
@@ -84,16 +89,20 @@ final class BasketEndpoints {
   private <T extends Record> Route step(String name, Class<T> type, Step<T> step) {
     JsonBody<T> body = JsonBody.of(type);
     return Sale.route(
-        ONE + "/" + name,
-        Access.SECRET,
-        Endpoint.blocking(
-            exchange -> {
-              T asked = exchange.body(body);
-              step.take(find(exchange), asked);
-              String basket = exchange.param("basket");
-              return shown(
-                  exchange, 200, basket, baskets.orders(exchange.credential().workspace(), basket));
-            }));
+            ONE + "/" + name,
+            Access.SECRET,
+            Endpoint.blocking(
+                exchange -> {
+                  T asked = exchange.body(body);
+                  step.take(find(exchange), asked);
+                  String basket = exchange.param("basket");
+                  return shown(
+                      exchange,
+                      200,
+                      basket,
+                      baskets.orders(exchange.credential().workspace(), basket));
+                }))
+        .allowing(BOX_OFFICE);
   }
 
   private List<Found> find(Exchange exchange) {

@@ -1,5 +1,7 @@
 package io.seatkeeper.server.api.orders;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+
 import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
 import io.seatkeeper.core.command.OrderCommand.NewPlace;
 import io.seatkeeper.core.command.OrderItem;
@@ -47,9 +49,10 @@ public final class CorrectionEndpoints {
 
   public Route route() {
     return Sale.route(
-        "/v1/events/{event}/orders/{order}/corrections",
-        Access.SECRET,
-        Endpoint.blocking(this::correct));
+            "/v1/events/{event}/orders/{order}/corrections",
+            Access.SECRET,
+            Endpoint.blocking(this::correct))
+        .allowing(BOX_OFFICE);
   }
 
   private Answer correct(Exchange exchange) throws InterruptedException {

@@ -1,5 +1,8 @@
 package io.seatkeeper.server.api.orders;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+
 import io.seatkeeper.core.command.OrderCommand.CancelOrder;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.OrderState;
@@ -42,14 +45,17 @@ public final class OrderEndpoints {
 
   public List<Route> routes() {
     return List.of(
-        Sale.route("/v1/events/{event}/orders", Access.PUBLIC, Endpoint.blocking(this::open)),
+        Sale.route("/v1/events/{event}/orders", Access.PUBLIC, Endpoint.blocking(this::open))
+            .allowing(BOX_OFFICE),
         Route.read(
                 "/v1/events/{event}/orders/{order}", Access.OPTIONAL, Endpoint.blocking(this::read))
+            .allowing(READER, BOX_OFFICE)
             .taking("key"),
         Sale.route(
-            "/v1/events/{event}/orders/{order}/cancellation",
-            Access.PUBLIC,
-            Endpoint.blocking(this::cancel)));
+                "/v1/events/{event}/orders/{order}/cancellation",
+                Access.PUBLIC,
+                Endpoint.blocking(this::cancel))
+            .allowing(BOX_OFFICE));
   }
 
   private Answer open(Exchange exchange) throws InterruptedException {

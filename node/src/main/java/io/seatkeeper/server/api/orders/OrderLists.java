@@ -1,5 +1,8 @@
 package io.seatkeeper.server.api.orders;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+
 import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
@@ -71,17 +74,21 @@ public final class OrderLists {
   public List<Route> routes() {
     return List.of(
         Route.read("/v1/events/{event}/orders", Access.SECRET, Endpoint.blocking(this::list))
+            .allowing(READER, BOX_OFFICE)
             .taking("state", "direction", "after", "limit"),
         Route.read("/v1/refunds-due", Access.SECRET, Endpoint.blocking(this::refundsDue))
+            .allowing(READER, BOX_OFFICE)
             .taking("after", "limit"),
         Route.read(
-            "/v1/events/{event}/orders.csv",
-            Access.SECRET,
-            exchange -> table(exchange, _ -> new Csv())),
+                "/v1/events/{event}/orders.csv",
+                Access.SECRET,
+                exchange -> table(exchange, _ -> new Csv()))
+            .allowing(READER, BOX_OFFICE),
         Route.read(
-            "/v1/events/{event}/orders.xlsx",
-            Access.SECRET,
-            exchange -> table(exchange, zone -> new Spreadsheet("Orders", zone))));
+                "/v1/events/{event}/orders.xlsx",
+                Access.SECRET,
+                exchange -> table(exchange, zone -> new Spreadsheet("Orders", zone)))
+            .allowing(READER, BOX_OFFICE));
   }
 
   private Answer list(Exchange exchange) {

@@ -1,5 +1,8 @@
 package io.seatkeeper.server.api.orders;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+
 import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.command.OrderCommand.ShopNote;
 import io.seatkeeper.core.outcome.OrderState;
@@ -49,6 +52,7 @@ final class OrderSearch {
 
   Route route() {
     return Route.read("/v1/orders", Access.SECRET, Endpoint.blocking(this::list))
+        .allowing(READER, BOX_OFFICE)
         .taking("event", "state", "reference", "metadata", "changedSince", "after", "limit");
   }
 

@@ -1,5 +1,7 @@
 package io.seatkeeper.server.api.orders;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+
 import io.seatkeeper.core.command.OrderCommand;
 import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
 import io.seatkeeper.core.command.OrderCommand.FailOrder;
@@ -90,18 +92,20 @@ public final class OrderStepEndpoints {
 
   private <T extends Record> Route step(String name, JsonBody<T> type, Step<T> step) {
     return Sale.route(
-        "/v1/events/{event}/orders/{order}/" + name,
-        Access.SECRET,
-        Endpoint.blocking(
-            exchange -> {
-              T body = exchange.body(type);
-              String reference = OrderEndpoints.reference(exchange);
-              String shown = body instanceof Shown asking ? asking.key() : null;
-              if (body instanceof TakenPayment taken) {
-                bookPaid(exchange, reference, taken);
-              }
-              return take(exchange, reference, shown, at -> step.of(at.number(), reference, body));
-            }));
+            "/v1/events/{event}/orders/{order}/" + name,
+            Access.SECRET,
+            Endpoint.blocking(
+                exchange -> {
+                  T body = exchange.body(type);
+                  String reference = OrderEndpoints.reference(exchange);
+                  String shown = body instanceof Shown asking ? asking.key() : null;
+                  if (body instanceof TakenPayment taken) {
+                    bookPaid(exchange, reference, taken);
+                  }
+                  return take(
+                      exchange, reference, shown, at -> step.of(at.number(), reference, body));
+                }))
+        .allowing(BOX_OFFICE);
   }
 
   /**

@@ -1,5 +1,7 @@
 package io.seatkeeper.server.api.prices;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+
 import io.seatkeeper.core.state.CodeUse;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.server.api.ask.EventDirectory;
@@ -70,22 +72,24 @@ public final class CodeEndpoints {
 
   public List<Route> routes() {
     return List.of(
-        Route.read(CODES, Access.SECRET, Endpoint.blocking(this::read)),
+        Route.read(CODES, Access.SECRET, Endpoint.blocking(this::read)).allowing(BOX_OFFICE),
         Route.put(CODE, Access.SECRET, Endpoint.blocking(this::set)),
         Route.delete(CODE, Access.SECRET, Endpoint.blocking(this::end)),
         Route.put(LIST, Access.SECRET, Endpoint.blocking(this::setList)),
         Route.delete(LIST, Access.SECRET, Endpoint.blocking(this::endList)),
         Route.read(
-            LIST + "/codes.csv",
-            Access.SECRET,
-            Endpoint.blocking(exchange -> table.answer(exchange, event(exchange), new Csv()))),
+                LIST + "/codes.csv",
+                Access.SECRET,
+                Endpoint.blocking(exchange -> table.answer(exchange, event(exchange), new Csv())))
+            .allowing(BOX_OFFICE),
         Route.read(
-            LIST + "/codes.xlsx",
-            Access.SECRET,
-            Endpoint.blocking(
-                exchange ->
-                    table.answer(
-                        exchange, event(exchange), new Spreadsheet("Codes", ZoneOffset.UTC)))));
+                LIST + "/codes.xlsx",
+                Access.SECRET,
+                Endpoint.blocking(
+                    exchange ->
+                        table.answer(
+                            exchange, event(exchange), new Spreadsheet("Codes", ZoneOffset.UTC))))
+            .allowing(BOX_OFFICE));
   }
 
   private KnownEvent event(Exchange exchange) {

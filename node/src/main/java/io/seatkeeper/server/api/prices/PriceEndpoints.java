@@ -1,5 +1,8 @@
 package io.seatkeeper.server.api.prices;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+
 import io.seatkeeper.core.command.Command.SetPrices;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.Request;
@@ -73,8 +76,10 @@ public final class PriceEndpoints {
     Answer currencies = Answer.json(200, Json.type(CurrencyList.class), CurrencyList.all());
     return List.of(
         Route.get("/v1/currencies", Access.OPEN, exchange -> exchange.answer(currencies)),
-        Route.read(PATH, Access.TOLERANT, Endpoint.blocking(this::read)),
-        Route.ask(PATH, Access.OPTIONAL, Endpoint.blocking(this::readWithCode)),
+        Route.read(PATH, Access.TOLERANT, Endpoint.blocking(this::read))
+            .allowing(READER, BOX_OFFICE),
+        Route.ask(PATH, Access.OPTIONAL, Endpoint.blocking(this::readWithCode))
+            .allowing(BOX_OFFICE),
         Route.put(PATH, Access.SECRET, Endpoint.blocking(this::set)));
   }
 

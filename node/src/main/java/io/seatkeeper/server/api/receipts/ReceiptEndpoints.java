@@ -1,5 +1,7 @@
 package io.seatkeeper.server.api.receipts;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.orders.BuyerTimes;
 import io.seatkeeper.server.api.orders.OrderBook;
@@ -62,10 +64,14 @@ public final class ReceiptEndpoints {
 
   public List<Route> routes() {
     return List.of(
-        Route.read(PATH, Access.OPTIONAL, Endpoint.blocking(this::read)).taking("key"),
+        Route.read(PATH, Access.OPTIONAL, Endpoint.blocking(this::read))
+            .allowing(BOX_OFFICE)
+            .taking("key"),
         Route.read(PATH + ".pdf", Access.OPTIONAL, Endpoint.blocking(this::print))
+            .allowing(BOX_OFFICE)
             .taking("key", CORRECTION, "lang"),
-        Route.put(PATH + "/recipient", Access.OPTIONAL, Endpoint.blocking(this::makeOutTo)));
+        Route.put(PATH + "/recipient", Access.OPTIONAL, Endpoint.blocking(this::makeOutTo))
+            .allowing(BOX_OFFICE));
   }
 
   private Answer read(Exchange exchange) {

@@ -1,5 +1,8 @@
 package io.seatkeeper.server.api.receipts;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+
 import io.seatkeeper.server.api.receipts.ReceiptRows.Source;
 import io.seatkeeper.server.api.table.Csv;
 import io.seatkeeper.server.api.table.Spreadsheet;
@@ -42,10 +45,17 @@ public final class ReceiptLists {
     Function<Exchange, List<Source>> all = each -> paid.ofAll(each.credential().workspace());
     String ofEvent = "/v1/events/{event}/receipts";
     return List.of(
-        Route.read(ofEvent + ".csv", Access.SECRET, each -> send(each, csv, one)).taking(MONTH),
-        Route.read(ofEvent + ".xlsx", Access.SECRET, each -> send(each, sheet, one)).taking(MONTH),
-        Route.read("/v1/receipts.csv", Access.SECRET, each -> send(each, csv, all)).taking(MONTH),
+        Route.read(ofEvent + ".csv", Access.SECRET, each -> send(each, csv, one))
+            .allowing(READER, BOX_OFFICE)
+            .taking(MONTH),
+        Route.read(ofEvent + ".xlsx", Access.SECRET, each -> send(each, sheet, one))
+            .allowing(READER, BOX_OFFICE)
+            .taking(MONTH),
+        Route.read("/v1/receipts.csv", Access.SECRET, each -> send(each, csv, all))
+            .allowing(READER, BOX_OFFICE)
+            .taking(MONTH),
         Route.read("/v1/receipts.xlsx", Access.SECRET, each -> send(each, sheet, all))
+            .allowing(READER, BOX_OFFICE)
             .taking(MONTH));
   }
 

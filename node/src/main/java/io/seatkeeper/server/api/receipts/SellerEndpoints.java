@@ -1,5 +1,8 @@
 package io.seatkeeper.server.api.receipts;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+
 import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.server.api.ask.PaperFolder;
 import io.seatkeeper.server.api.ask.Sender;
@@ -31,7 +34,7 @@ public final class SellerEndpoints {
 
   public List<Route> routes() {
     return List.of(
-        Route.read(PATH, Access.SECRET, Endpoint.blocking(this::read)),
+        Route.read(PATH, Access.SECRET, Endpoint.blocking(this::read)).allowing(READER, BOX_OFFICE),
         Route.put(PATH, Access.SECRET, Endpoint.blocking(this::set)));
   }
 

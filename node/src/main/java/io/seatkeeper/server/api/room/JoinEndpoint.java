@@ -1,5 +1,7 @@
 package io.seatkeeper.server.api.room;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+
 import io.seatkeeper.core.command.RoomPlan;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.room.DrawHashes;
@@ -58,7 +60,7 @@ public final class JoinEndpoint {
   }
 
   Route route() {
-    return Route.ask("/v1/events/{event}/line", Access.OPTIONAL, this::join);
+    return Route.ask("/v1/events/{event}/line", Access.OPTIONAL, this::join).allowing(BOX_OFFICE);
   }
 
   /** A place in line. */

@@ -1,5 +1,7 @@
 package io.seatkeeper.server.api.room;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RoomCommand.Enter;
@@ -54,7 +56,7 @@ public final class LineEndpoints {
             exchange ->
                 board.with(
                     exchange, exchange.param("event"), notice -> exchange.answer(notice.answer()))),
-        Route.ask(PATH + "/entries", Access.PUBLIC, this::enter));
+        Route.ask(PATH + "/entries", Access.PUBLIC, this::enter).allowing(BOX_OFFICE));
   }
 
   /** Somebody who was let in. */

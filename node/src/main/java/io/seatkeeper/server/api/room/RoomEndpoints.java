@@ -1,5 +1,8 @@
 package io.seatkeeper.server.api.room;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.DoorRule;
 import io.seatkeeper.core.command.Request;
@@ -90,7 +93,7 @@ public final class RoomEndpoints {
 
   public List<Route> routes() {
     return List.of(
-        Route.read(PATH, Access.SECRET, Endpoint.blocking(this::read)),
+        Route.read(PATH, Access.SECRET, Endpoint.blocking(this::read)).allowing(READER, BOX_OFFICE),
         Route.put(PATH, Access.SECRET, Endpoint.blocking(this::set)),
         Route.put(PATH + "/door", Access.SECRET, Endpoint.blocking(this::setDoor)),
         Route.put(PATH + "/message", Access.SECRET, Endpoint.blocking(this::say)),
@@ -98,7 +101,8 @@ public final class RoomEndpoints {
             HttpMethod.POST, PATH + "/extensions", Access.SECRET, Endpoint.blocking(this::addTime)),
         Route.change(
             HttpMethod.POST, PATH + "/calls", Access.SECRET, Endpoint.blocking(this::callMore)),
-        Route.ask(PATH + "/guests", Access.SECRET, Endpoint.blocking(this::letIn)));
+        Route.ask(PATH + "/guests", Access.SECRET, Endpoint.blocking(this::letIn))
+            .allowing(BOX_OFFICE));
   }
 
   /**

@@ -1,5 +1,7 @@
 package io.seatkeeper.server.api.seats;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+
 import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.Command.BookObjects;
 import io.seatkeeper.core.command.Request;
@@ -36,8 +38,8 @@ public final class BookingEndpoints {
 
   public List<Route> routes() {
     return List.of(
-        Sale.route("/v1/events/{event}/bookings", Access.PUBLIC, this::book),
-        Sale.route("/v1/bookings", Access.PUBLIC, this::bookAcross));
+        Sale.route("/v1/events/{event}/bookings", Access.PUBLIC, this::book).allowing(BOX_OFFICE),
+        Sale.route("/v1/bookings", Access.PUBLIC, this::bookAcross).allowing(BOX_OFFICE));
   }
 
   private void book(Exchange exchange) {

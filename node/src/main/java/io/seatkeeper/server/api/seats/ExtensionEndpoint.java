@@ -1,5 +1,7 @@
 package io.seatkeeper.server.api.seats;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+
 import io.seatkeeper.core.command.Command.ExtendToken;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
@@ -46,9 +48,10 @@ public final class ExtensionEndpoint {
   public List<Route> routes() {
     return List.of(
         Sale.route(
-            "/v1/hold-tokens/{holdToken}/extensions",
-            Access.PUBLIC,
-            Endpoint.blocking(this::extend)));
+                "/v1/hold-tokens/{holdToken}/extensions",
+                Access.PUBLIC,
+                Endpoint.blocking(this::extend))
+            .allowing(BOX_OFFICE));
   }
 
   private Answer extend(Exchange exchange) throws InterruptedException {

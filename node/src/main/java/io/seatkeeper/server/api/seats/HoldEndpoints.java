@@ -1,5 +1,7 @@
 package io.seatkeeper.server.api.seats;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+
 import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.HoldBestAvailable;
@@ -43,8 +45,12 @@ public final class HoldEndpoints {
 
   public List<Route> routes() {
     return List.of(
-        Sale.route("/v1/events/{event}/holds", Access.PUBLIC, this::hold).as(Step.BEGINS),
-        Sale.route("/v1/holds", Access.PUBLIC, this::holdAcross).as(Step.BEGINS));
+        Sale.route("/v1/events/{event}/holds", Access.PUBLIC, this::hold)
+            .allowing(BOX_OFFICE)
+            .as(Step.BEGINS),
+        Sale.route("/v1/holds", Access.PUBLIC, this::holdAcross)
+            .allowing(BOX_OFFICE)
+            .as(Step.BEGINS));
   }
 
   private void hold(Exchange exchange) {

@@ -1,5 +1,8 @@
 package io.seatkeeper.server.api.seats;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+
 import io.seatkeeper.core.command.Command.EndToken;
 import io.seatkeeper.core.command.EventSettings;
 import io.seatkeeper.core.command.Request;
@@ -50,9 +53,13 @@ public final class HoldTokenEndpoints {
 
   public List<Route> routes() {
     return List.of(
-        Route.ask("/v1/hold-tokens", Access.PUBLIC, this::make).as(Step.PREPARES),
-        Route.read("/v1/hold-tokens/{holdToken}", Access.PUBLIC, Endpoint.blocking(this::look)),
-        Route.delete("/v1/hold-tokens/{holdToken}", Access.PUBLIC, Endpoint.blocking(this::end)));
+        Route.ask("/v1/hold-tokens", Access.PUBLIC, this::make)
+            .allowing(BOX_OFFICE)
+            .as(Step.PREPARES),
+        Route.read("/v1/hold-tokens/{holdToken}", Access.PUBLIC, Endpoint.blocking(this::look))
+            .allowing(READER, BOX_OFFICE),
+        Route.delete("/v1/hold-tokens/{holdToken}", Access.PUBLIC, Endpoint.blocking(this::end))
+            .allowing(BOX_OFFICE));
   }
 
   private void make(Exchange exchange) {

@@ -1,5 +1,7 @@
 package io.seatkeeper.server.api.seats;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.command.SaleSchedule.PresaleWindow;
 import io.seatkeeper.core.command.SaleState;
@@ -67,7 +69,8 @@ public final class KeptEndpoints {
   public List<Route> routes() {
     return List.of(
         Route.get(PATH, Access.OPEN, Endpoint.blocking(this::read)),
-        Route.ask(PATH, Access.TOLERANT, Endpoint.blocking(this::readWithMeans)));
+        Route.ask(PATH, Access.TOLERANT, Endpoint.blocking(this::readWithMeans))
+            .allowing(BOX_OFFICE));
   }
 
   private Answer read(Exchange exchange) {

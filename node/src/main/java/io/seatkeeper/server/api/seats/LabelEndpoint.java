@@ -1,5 +1,7 @@
 package io.seatkeeper.server.api.seats;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+
 import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.seats.SeatAnswers.Found;
@@ -30,7 +32,8 @@ public final class LabelEndpoint {
   }
 
   public Route route() {
-    return Route.ask("/v1/events/{event}/labels", Access.SECRET, Endpoint.blocking(this::find));
+    return Route.ask("/v1/events/{event}/labels", Access.SECRET, Endpoint.blocking(this::find))
+        .allowing(BOX_OFFICE);
   }
 
   private Answer find(Exchange exchange) {

@@ -1,5 +1,8 @@
 package io.seatkeeper.server.api.seats;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+
 import io.seatkeeper.core.chart.ObjectKind;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.VenueObject;
@@ -44,10 +47,12 @@ public final class ObjectEndpoints {
   public List<Route> routes() {
     return List.of(
         Route.read(
-            "/v1/events/{event}/objects/{label}",
-            Access.OPTIONAL,
-            Endpoint.blocking(this::details)),
+                "/v1/events/{event}/objects/{label}",
+                Access.OPTIONAL,
+                Endpoint.blocking(this::details))
+            .allowing(READER, BOX_OFFICE),
         Route.read("/v1/events/{event}/owners", Access.SECRET, Endpoint.blocking(this::owners))
+            .allowing(READER, BOX_OFFICE)
             .taking("after", "limit"));
   }
 

@@ -1,5 +1,8 @@
 package io.seatkeeper.server.api.seats;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.server.api.ask.EventDirectory;
@@ -31,7 +34,8 @@ public final class PlanEndpoint {
 
   public List<Route> routes() {
     return List.of(
-        Route.read("/v1/events/{event}/plan", Access.SECRET, Endpoint.blocking(this::plan)));
+        Route.read("/v1/events/{event}/plan", Access.SECRET, Endpoint.blocking(this::plan))
+            .allowing(READER, BOX_OFFICE));
   }
 
   private Answer plan(Exchange exchange) {

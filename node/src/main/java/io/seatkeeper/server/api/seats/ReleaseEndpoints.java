@@ -1,5 +1,7 @@
 package io.seatkeeper.server.api.seats;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+
 import io.seatkeeper.core.command.Command.ReleaseObjects;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
@@ -33,8 +35,9 @@ public final class ReleaseEndpoints {
 
   public List<Route> routes() {
     return List.of(
-        Sale.route("/v1/events/{event}/releases", Access.PUBLIC, this::release),
-        Sale.route("/v1/releases", Access.PUBLIC, this::releaseAcross));
+        Sale.route("/v1/events/{event}/releases", Access.PUBLIC, this::release)
+            .allowing(BOX_OFFICE),
+        Sale.route("/v1/releases", Access.PUBLIC, this::releaseAcross).allowing(BOX_OFFICE));
   }
 
   private void release(Exchange exchange) {

@@ -1,5 +1,7 @@
 package io.seatkeeper.server.api.seats;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+
 import io.seatkeeper.core.command.Command.ChangeObjectStatus;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
@@ -30,8 +32,10 @@ public final class StatusEndpoints {
 
   public List<Route> routes() {
     return List.of(
-        Sale.route("/v1/events/{event}/status-changes", Access.SECRET, this::changeStatus),
-        Sale.route("/v1/status-changes", Access.SECRET, this::changeStatusAcross));
+        Sale.route("/v1/events/{event}/status-changes", Access.SECRET, this::changeStatus)
+            .allowing(BOX_OFFICE),
+        Sale.route("/v1/status-changes", Access.SECRET, this::changeStatusAcross)
+            .allowing(BOX_OFFICE));
   }
 
   private void changeStatus(Exchange exchange) {

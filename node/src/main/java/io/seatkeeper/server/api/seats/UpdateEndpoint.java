@@ -1,5 +1,7 @@
 package io.seatkeeper.server.api.seats;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+
 import io.seatkeeper.core.command.Command.UpdateObjects;
 import io.seatkeeper.core.command.ObjectUpdate;
 import io.seatkeeper.core.command.ObjectUpdate.ChannelCapacity;
@@ -44,10 +46,11 @@ public final class UpdateEndpoint {
 
   public Route route() {
     return Route.change(
-        HttpMethod.PATCH,
-        "/v1/events/{event}/objects",
-        Access.SECRET,
-        Endpoint.blocking(this::update));
+            HttpMethod.PATCH,
+            "/v1/events/{event}/objects",
+            Access.SECRET,
+            Endpoint.blocking(this::update))
+        .allowing(BOX_OFFICE);
   }
 
   private Answer update(Exchange exchange) throws InterruptedException {

@@ -1,5 +1,8 @@
 package io.seatkeeper.server.api.setup;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.replication.Reply;
@@ -62,7 +65,8 @@ final class ConnectionEndpoints {
 
   List<Route> routes(KeyRing keys) {
     return List.of(
-        Route.read(PATH, Access.SECRET, Endpoint.blocking(this::shown)),
+        Route.read(PATH, Access.SECRET, Endpoint.blocking(this::shown))
+            .allowing(READER, BOX_OFFICE),
         Route.put(PATH + "/mail", Access.SECRET, Endpoint.blocking(this::setMail))
             .forAllNodes(keys),
         Route.delete(

@@ -1,5 +1,8 @@
 package io.seatkeeper.server.api.shows;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.server.api.ask.PaperFolder;
@@ -41,7 +44,7 @@ public final class ProfileBook {
 
   List<Route> routes() {
     return List.of(
-        Route.read(PATH, Access.SECRET, Endpoint.blocking(this::read)),
+        Route.read(PATH, Access.SECRET, Endpoint.blocking(this::read)).allowing(READER, BOX_OFFICE),
         Route.put(PATH, Access.SECRET, Endpoint.blocking(this::set)));
   }
 

@@ -1,5 +1,8 @@
 package io.seatkeeper.server.api.texts;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+
 import io.seatkeeper.server.api.texts.TextRequests.PageText;
 import io.seatkeeper.server.api.texts.TextRequests.PageTextItems;
 import io.seatkeeper.server.api.texts.TextRequests.Wording;
@@ -31,7 +34,8 @@ public final class TextEndpoints {
 
   public List<Route> routes() {
     return List.of(
-        Route.read("/v1/texts/{language}", Access.SECRET, Endpoint.blocking(this::list)),
+        Route.read("/v1/texts/{language}", Access.SECRET, Endpoint.blocking(this::list))
+            .allowing(READER, BOX_OFFICE),
         Route.put(PATH, Access.SECRET, Endpoint.blocking(this::word)),
         Route.delete(PATH, Access.SECRET, Endpoint.blocking(this::forget)));
   }

@@ -1,5 +1,9 @@
 package io.seatkeeper.server.api.tickets;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.DOOR;
+import static io.seatkeeper.core.command.KeyRole.READER;
+
 import io.avaje.jsonb.JsonType;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.state.EventView;
@@ -88,13 +92,16 @@ public final class DoorEndpoints {
 
   public List<Route> routes() {
     return List.of(
-        Route.ask("/v1/door-passes", Access.SECRET, Endpoint.blocking(this::make)),
+        Route.ask("/v1/door-passes", Access.SECRET, Endpoint.blocking(this::make))
+            .allowing(DOOR, BOX_OFFICE),
         Route.delete(
-            "/v1/events/{event}/door-passes", Access.SECRET, Endpoint.blocking(this::endAll)),
+                "/v1/events/{event}/door-passes", Access.SECRET, Endpoint.blocking(this::endAll))
+            .allowing(DOOR, BOX_OFFICE),
         Route.ask("/v1/door", Access.OPEN, Endpoint.blocking(this::open)),
         Route.ask("/v1/door/places", Access.OPEN, Endpoint.blocking(this::places)),
         Route.ask("/v1/door/scans", Access.OPEN, Endpoint.blocking(this::scans)),
-        Route.read("/v1/events/{event}/door", Access.SECRET, Endpoint.blocking(this::figures)));
+        Route.read("/v1/events/{event}/door", Access.SECRET, Endpoint.blocking(this::figures))
+            .allowing(READER, DOOR, BOX_OFFICE));
   }
 
   private Answer make(Exchange exchange) {

@@ -1,5 +1,8 @@
 package io.seatkeeper.server.api.tickets;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.exchange.Access;
 import io.seatkeeper.server.exchange.Answer;
@@ -42,13 +45,16 @@ public final class TicketEndpoints {
                 Access.OPTIONAL,
                 Endpoint.blocking(
                     exchange -> Answer.json(200, Json.type(Tickets.class), book.read(exchange))))
+            .allowing(READER, BOX_OFFICE)
             .taking("key", "ticket", Route.AFTER),
         Route.read(
                 "/v1/events/{event}/orders/{order}/tickets.pdf",
                 Access.OPTIONAL,
                 Endpoint.blocking(this::print))
+            .allowing(BOX_OFFICE)
             .taking("key", "ticket", Route.AFTER, "lang", "paper"),
-        Route.get("/v1/ticket-key", Access.PUBLIC, Endpoint.blocking(this::publicKey)));
+        Route.get("/v1/ticket-key", Access.PUBLIC, Endpoint.blocking(this::publicKey))
+            .allowing(READER, BOX_OFFICE));
   }
 
   private Answer print(Exchange exchange) {
