@@ -4,6 +4,7 @@ import io.seatkeeper.server.api.ask.ApiPart;
 import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.Ground;
 import io.seatkeeper.server.api.ask.KnownEvent;
+import io.seatkeeper.server.api.ask.Scope;
 import io.seatkeeper.server.api.books.BooksPart;
 import io.seatkeeper.server.api.buyers.BuyersPart;
 import io.seatkeeper.server.api.changes.ChangesPart;
@@ -114,7 +115,7 @@ public final class Api implements AutoCloseable {
   }
 
   private String laterKey(String event) {
-    KnownEvent known = events().known(event);
+    KnownEvent known = events().known(Scope.ANY, event);
     return known == null ? "" : money.ways.pageKey(known);
   }
 

@@ -145,6 +145,11 @@ public final class Exchange {
     return value;
   }
 
+  /** Whether the route admits nobody without a key. */
+  public boolean needsKey() {
+    return route().access().needsKey();
+  }
+
   /** The key that was shown, or null where none is needed. */
   public @Nullable Credential credentialOrNull() {
     return credential;

@@ -82,7 +82,7 @@ public final class DeletedPapers {
   /** A new event is to have none of the papers that one of its key had. */
   public void makeWay(KnownEvent created) throws InterruptedException {
     // A node that died while it deleted that one has left them.
-    List<KnownEvent> deleted = events.deleted(created.key());
+    List<KnownEvent> deleted = events.deleted(Scope.of(created), created.key());
     leave(deleted.isEmpty() ? created : deleted.getFirst());
   }
 
@@ -149,7 +149,7 @@ public final class DeletedPapers {
       if (key == null) {
         forget(paper);
       } else if (events.numberOf(key) == number) {
-        bringBack(events.find(key));
+        bringBack(events.find(Scope.of(paper.workspace()), key));
       }
     }
   }

@@ -34,8 +34,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds events by their keys: all of them, read at the start, followed from then on. What the
- * directory has not got yet is read when it is asked for.
+ * Finds events by their keys, within a {@link Scope}. All events are read at the start and followed
+ * from then on; one that is not cached yet is read on demand.
  */
 public final class EventDirectory implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(EventDirectory.class);
@@ -90,16 +90,26 @@ public final class EventDirectory implements AutoCloseable {
   }
 
   /** The event, if it has been read before; does not block. */
-  public @Nullable KnownEvent known(String key) {
-    return known.get(key);
+  public @Nullable KnownEvent known(Scope scope, String key) {
+    KnownEvent found = known.get(key);
+    return found != null && scope.includes(found) ? found : null;
+  }
+
+  /** The event that a request's path names, in the request's scope; may block. */
+  public KnownEvent find(Exchange exchange) {
+    return find(Scope.of(exchange), exchange.param("event"));
   }
 
   /**
    * The event, read when it has not been yet; may block.
    *
-   * @throws io.seatkeeper.server.problem.ProblemException when there is none
+   * @throws io.seatkeeper.server.problem.ProblemException when the scope has none
    */
-  public KnownEvent find(String key) {
+  public KnownEvent find(Scope scope, String key) {
+    return scope.require(lookUp(key));
+  }
+
+  private KnownEvent lookUp(String key) {
     KnownEvent found = known.get(key);
     if (found != null) {
       return found;
@@ -121,11 +131,11 @@ public final class EventDirectory implements AutoCloseable {
    * The deleted events that had a key, the last one first; may block. Where several had the same
    * one, each has a name of its own besides, such as {@code gala~17}.
    */
-  public List<KnownEvent> deleted(String name) {
+  public List<KnownEvent> deleted(Scope scope, String name) {
     String key = keyOf(name);
     return shards.ofEvents().stream()
         .flatMap(shard -> shard.read(view -> deleted(shard, view, key)).stream())
-        .filter(event -> isNamed(name, event.key(), event.number()))
+        .filter(event -> scope.includes(event) && isNamed(name, event.key(), event.number()))
         .sorted(Comparator.comparingInt(KnownEvent::number).reversed())
         .toList();
   }
@@ -159,11 +169,11 @@ public final class EventDirectory implements AutoCloseable {
    *
    * @throws io.seatkeeper.server.problem.ProblemException when there is neither
    */
-  public KnownEvent findKept(String name) {
+  public KnownEvent findKept(Scope scope, String name) {
     try {
-      return find(name);
+      return find(scope, name);
     } catch (ProblemException e) {
-      List<KnownEvent> deleted = e.problem().status() == 404 ? deleted(name) : List.of();
+      List<KnownEvent> deleted = e.problem().status() == 404 ? deleted(scope, name) : List.of();
       if (deleted.isEmpty()) {
         throw e;
       }
@@ -178,7 +188,7 @@ public final class EventDirectory implements AutoCloseable {
    */
   public KnownEvent findAgain(KnownEvent event) {
     forget(event);
-    return find(event.key());
+    return find(Scope.of(event), event.key());
   }
 
   /** Whether the event, as far as this node has heard, is stopped by a move. */
@@ -229,22 +239,24 @@ public final class EventDirectory implements AutoCloseable {
   public void with(Exchange exchange, String key, Consumer<KnownEvent> then) {
     KnownEvent found = known.get(key);
     if (found != null) {
-      then.accept(found);
+      then.accept(Scope.of(exchange).require(found));
     } else {
-      exchange.offload(() -> find(key), then);
+      exchange.offload(() -> find(Scope.of(exchange), key), then);
     }
   }
 
   /** Goes on with all the events, in the order of their keys. Call on the loop. */
   public void withAll(Exchange exchange, List<String> keys, Consumer<List<KnownEvent>> then) {
+    Scope scope = Scope.of(exchange);
     if (keys.stream().allMatch(known::containsKey)) {
       List<KnownEvent> found = keys.stream().map(known::get).toList();
       if (!found.contains(null)) {
+        found.forEach(scope::require);
         then.accept(found);
         return;
       }
     }
-    exchange.offload(() -> keys.stream().map(this::find).toList(), then);
+    exchange.offload(() -> keys.stream().map(key -> find(scope, key)).toList(), then);
   }
 
   /** Reads all events again: the page may sell others by now, as somebody else takes cards. */
@@ -355,7 +367,7 @@ public final class EventDirectory implements AutoCloseable {
 
   private @Nullable KnownEvent readAhead(String key) {
     try {
-      return find(key);
+      return lookUp(key);
     } catch (ProblemException | ShardException e) {
       LOG.debug("Event {} is not read ahead: {}", key, e.getMessage());
       return null;

@@ -72,14 +72,13 @@ public final class PaperEndpoint<T extends Record> {
   }
 
   private Answer read(Exchange exchange) {
-    KnownEvent event = events.find(exchange.param("event"));
+    KnownEvent event = events.find(exchange);
     return view.shown(exchange, event, folder.of(event.workspace(), event.key()));
   }
 
   private Answer set(Exchange exchange) throws InterruptedException {
     T typed = exchange.body(body);
-    KnownEvent event = events.find(exchange.param("event"));
-    event.permit(exchange.credential());
+    KnownEvent event = events.find(exchange);
     T record = check.checked(event, typed);
     Reply reply = folder.store(event.workspace(), event.key(), PaperCommand.ANY_REVISION, record);
     Kept<T> kept = Kept.of(event, PaperFolder.revisionOf(reply), time.millis(), record);

@@ -164,8 +164,7 @@ public final class PastEvents {
    */
   public <T> T read(String key, Credential asking, Reader<T> reader) {
     try {
-      KnownEvent event = events.find(key);
-      event.permit(asking);
+      KnownEvent event = events.find(Scope.of(asking), key);
       T read = living(event.shard(), event.number(), reader);
       if (read == null) {
         throw Problems.eventUnknown(key).thrown();

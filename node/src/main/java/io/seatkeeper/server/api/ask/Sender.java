@@ -213,8 +213,9 @@ public final class Sender {
    *
    * @throws io.seatkeeper.server.problem.ProblemException when there is no reply
    */
-  public Reply ask(String event, Function<KnownEvent, Request> asking) throws InterruptedException {
-    return ask(() -> events.find(event), asking);
+  public Reply ask(Scope scope, String event, Function<KnownEvent, Request> asking)
+      throws InterruptedException {
+    return ask(() -> events.find(scope, event), asking);
   }
 
   /** The same about an event that is looked up each time. */

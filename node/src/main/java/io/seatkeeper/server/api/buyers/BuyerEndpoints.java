@@ -4,6 +4,7 @@ import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 
 import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.KnownEvent;
+import io.seatkeeper.server.api.ask.Scope;
 import io.seatkeeper.server.api.mails.MailDesk;
 import io.seatkeeper.server.api.orders.BuyerTimes;
 import io.seatkeeper.server.api.orders.OrderBook;
@@ -102,7 +103,7 @@ public final class BuyerEndpoints {
     String name = exchange.param("event");
     Credential credential = exchange.credentialOrNull();
     try {
-      KnownEvent event = orders.event(name, order);
+      KnownEvent event = orders.event(exchange, order);
       orders.permit(event, order, exchange, key);
       return Place.of(event);
     } catch (ProblemException e) {
@@ -126,9 +127,9 @@ public final class BuyerEndpoints {
   private Answer set(Exchange exchange) throws InterruptedException {
     NewBuyer body = exchange.body(NEW);
     String order = OrderEndpoints.reference(exchange);
-    KnownEvent event = orders.event(exchange.param("event"), order);
+    KnownEvent event = orders.event(exchange, order);
     orders.permit(event, order, exchange.credential(), body.key());
-    Found found = orders.find(event.key(), order);
+    Found found = orders.find(event, order);
     String name = TypedText.clean(text(body.name()));
     String mail = MailAddress.typed(text(body.mail()));
     if (!mail.isEmpty() && !MailAddress.isOne(mail)) {
@@ -165,7 +166,7 @@ public final class BuyerEndpoints {
             before == null ? null : before.buyer().told()));
     recipients.follow(event.workspace(), event.group(), order, mail);
     // The order may have been paid since it was read.
-    desk.look(orders.find(event.key(), order));
+    desk.look(orders.find(event, order));
     return shown(exchange, Place.of(event), order);
   }
 
@@ -189,7 +190,7 @@ public final class BuyerEndpoints {
     String order = OrderEndpoints.reference(exchange);
     Place place = place(exchange, order, null);
     if (!isKept(place, order)) {
-      orders.find(place.event, order);
+      orders.find(Scope.of(place.workspace), place.event, order);
     }
     forget(place, order);
     return Answer.empty(204);

@@ -6,6 +6,7 @@ import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.ask.Scope;
 import io.seatkeeper.server.api.orders.BuyerTimes;
 import io.seatkeeper.server.api.orders.OrderBook;
 import io.seatkeeper.server.people.Buyer;
@@ -67,7 +68,7 @@ public final class BuyerUpkeep {
     for (Kept kept : people.buyers(workspace)) {
       Buyer buyer = kept.buyer();
       if (!buyer.bought()) {
-        if (isBought(buyer)) {
+        if (isBought(workspace, buyer)) {
           keep(workspace, kept, times.endWallMillis(workspace, buyer.event(), true));
         }
         continue;
@@ -98,9 +99,9 @@ public final class BuyerUpkeep {
         && Math.abs(end.toEpochMilli() - endsWallMillis) > SAME_MILLIS;
   }
 
-  private boolean isBought(Buyer buyer) {
+  private boolean isBought(String workspace, Buyer buyer) {
     try {
-      return orders.find(buyer.event(), buyer.order()).isBought();
+      return orders.find(Scope.of(workspace), buyer.event(), buyer.order()).isBought();
     } catch (ProblemException e) {
       // Its event is gone: what is kept goes soon.
       return false;

@@ -45,12 +45,12 @@ public final class ConfirmationEndpoint {
   private Answer confirm(Exchange exchange) throws InterruptedException {
     String code = exchange.body(CONFIRMATION).code();
     String order = OrderEndpoints.reference(exchange);
-    KnownEvent event = orders.event(exchange.param("event"), order);
+    KnownEvent event = orders.event(exchange, order);
     boolean done = false;
     while (!done) {
       done = isConfirmed(event, order, code);
     }
-    desk.look(orders.find(event.key(), order));
+    desk.look(orders.find(event, order));
     return Answer.empty(204);
   }
 

@@ -8,6 +8,7 @@ import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.EventDirectory;
+import io.seatkeeper.server.api.ask.Scope;
 import io.seatkeeper.server.api.changes.ChangeDocuments.ChangePage;
 import io.seatkeeper.server.api.changes.ChangeDocuments.WorkspaceChange;
 import io.seatkeeper.server.auth.Credential;
@@ -95,7 +96,7 @@ final class ChangeEndpoints implements AutoCloseable {
             sentence -> Problem.of(ProblemCode.QUERY_INVALID, sentence).about("types"));
     String event = exchange.query("event");
     if (event != null) {
-      events.findKept(event).permit(exchange.credential());
+      var _ = events.findKept(Scope.of(exchange), event);
     }
     Cursor cursor =
         after == null ? feed.start() : after.equals("now") ? feed.now() : Cursor.of(after);

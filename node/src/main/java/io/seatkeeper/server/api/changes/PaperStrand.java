@@ -10,6 +10,7 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.KnownEvent;
+import io.seatkeeper.server.api.ask.Scope;
 import io.seatkeeper.server.api.changes.ChangeDocuments.ChangeData;
 import io.seatkeeper.server.api.changes.ChangeDocuments.ChangedPlace;
 import io.seatkeeper.server.api.changes.ChangeDocuments.WorkspaceChange;
@@ -132,7 +133,7 @@ final class PaperStrand implements Strand {
         new ChangeData(stored.event(), null, null, null, null, null, null, null, stored.entrance());
     KnownEvent event;
     try {
-      event = events.findKept(stored.event());
+      event = events.findKept(Scope.of(interest.workspace()), stored.event());
     } catch (ProblemException e) {
       if (e.problem().status() != 404) {
         throw e;

@@ -19,6 +19,7 @@ import io.seatkeeper.replication.AuditReader.Direction;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.KnownEvent;
+import io.seatkeeper.server.api.ask.Scope;
 import io.seatkeeper.server.api.ask.Trail;
 import io.seatkeeper.server.api.events.EventAnswers.Audit;
 import io.seatkeeper.server.api.events.EventAnswers.AuditItem;
@@ -87,8 +88,7 @@ public final class AuditEndpoint {
   private void table(Exchange exchange, Function<ZoneId, Table> format) {
     exchange.offload(
         () -> {
-          KnownEvent event = events.findKept(exchange.param("event"));
-          event.permit(exchange.credential());
+          KnownEvent event = events.findKept(Scope.of(exchange), exchange.param("event"));
           AuditQuery query =
               new AuditQuery(
                   event.number(), direction(exchange), 0, 0, about(event, exchange), LARGEST_PAGE);
@@ -117,8 +117,7 @@ public final class AuditEndpoint {
   }
 
   private Answer audit(Exchange exchange) {
-    KnownEvent event = events.findKept(exchange.param("event"));
-    event.permit(exchange.credential());
+    KnownEvent event = events.findKept(Scope.of(exchange), exchange.param("event"));
     int limit = (int) exchange.query("limit", 1, LARGEST_PAGE, PAGE);
     long after = exchange.query(Route.AFTER, 0, Long.MAX_VALUE, 0);
     AuditQuery query =

@@ -21,6 +21,7 @@ import io.seatkeeper.server.api.ask.Behaviours;
 import io.seatkeeper.server.api.ask.DeletedPapers;
 import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.KnownEvent;
+import io.seatkeeper.server.api.ask.Scope;
 import io.seatkeeper.server.api.ask.Sender;
 import io.seatkeeper.server.api.events.DeletionDocuments.DeletedEvent;
 import io.seatkeeper.server.api.events.DeletionDocuments.DeletedEvents;
@@ -101,8 +102,7 @@ public final class DeletionEndpoints {
   }
 
   private Answer deleteOnce(Exchange exchange, boolean over) throws InterruptedException {
-    KnownEvent event = events.find(exchange.param("event"));
-    event.permit(exchange.credential());
+    KnownEvent event = events.find(exchange);
     papers.requireDone(event);
     if (over && event.shard().read(view -> Behaviours.hasPaidOrders(view, event.number()))) {
       requireOver(event);
@@ -191,8 +191,8 @@ public final class DeletionEndpoints {
           }
           if (event == null) {
             // Whoever asks again finds it where it was.
-            KnownEvent back = events.find(EventDirectory.keyOf(exchange.param("event")));
-            back.permit(exchange.credential());
+            KnownEvent back =
+                events.find(Scope.of(exchange), EventDirectory.keyOf(exchange.param("event")));
             if (!EventDirectory.isNamed(exchange.param("event"), back.key(), back.number())) {
               throw Problems.eventUnknown(exchange.param("event")).thrown();
             }
@@ -217,11 +217,7 @@ public final class DeletionEndpoints {
 
   /** The deleted event that a path names; null when there is none. */
   private @Nullable KnownEvent find(Exchange exchange) {
-    for (KnownEvent event : events.deleted(exchange.param("event"))) {
-      if (event.workspace().equals(exchange.credential().workspace())) {
-        return event;
-      }
-    }
-    return null;
+    List<KnownEvent> deleted = events.deleted(Scope.of(exchange), exchange.param("event"));
+    return deleted.isEmpty() ? null : deleted.getFirst();
   }
 }

@@ -22,6 +22,7 @@ import io.seatkeeper.server.api.ask.DeletedPapers;
 import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.ask.PaperFolder;
+import io.seatkeeper.server.api.ask.Scope;
 import io.seatkeeper.server.api.ask.Sender;
 import io.seatkeeper.server.api.ask.SetupListener;
 import io.seatkeeper.server.api.events.EventAnswers.Event;
@@ -150,7 +151,7 @@ public final class EventEndpoints {
         sender.sendAndWait(shard, null, new Request(command, exchange.requestKey(group, null)));
     setups.carriedOut(command);
     if (!reply.repeated()) {
-      papers.makeWay(events.find(body.key()));
+      papers.makeWay(events.find(Scope.of(exchange), body.key()));
     }
     String workspace = exchange.credential().workspace();
     if (!reply.repeated() || asked.of(workspace, body.key()).revision() == 0) {
@@ -195,7 +196,7 @@ public final class EventEndpoints {
   }
 
   private Answer read(Exchange exchange) {
-    KnownEvent event = events.find(exchange.param("event"));
+    KnownEvent event = events.find(exchange);
     Seen seen = seen(event.shard(), event.number(), event.key());
     return Answer.json(
         200, Json.type(Event.class), described(seen, event.workspace(), event.mode()));
@@ -223,8 +224,7 @@ public final class EventEndpoints {
 
   private Answer update(Exchange exchange, EventRequests.EventPatch body)
       throws InterruptedException {
-    KnownEvent event = events.find(exchange.param("event"));
-    event.permit(exchange.credential());
+    KnownEvent event = events.find(exchange);
     Shard shard = event.shard();
     UpdateEvent command =
         new UpdateEvent(

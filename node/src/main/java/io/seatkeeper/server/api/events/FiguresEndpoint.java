@@ -11,6 +11,7 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.KnownEvent;
+import io.seatkeeper.server.api.ask.Scope;
 import io.seatkeeper.server.api.events.EventAnswers.Figures;
 import io.seatkeeper.server.api.events.EventAnswers.Money;
 import io.seatkeeper.server.api.events.EventAnswers.Series;
@@ -63,8 +64,7 @@ public final class FiguresEndpoint {
   }
 
   private Answer figures(Exchange exchange) {
-    KnownEvent event = events.findKept(exchange.param("event"));
-    event.permit(exchange.credential());
+    KnownEvent event = events.findKept(Scope.of(exchange), exchange.param("event"));
     Count count = event.shard().read(view -> Count.of(view, event.number()));
     if (count == null) {
       throw Problems.eventUnknown(event.key()).thrown();

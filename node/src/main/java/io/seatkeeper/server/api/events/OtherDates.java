@@ -79,9 +79,8 @@ public final class OtherDates {
   }
 
   private Answer list(Exchange exchange) {
-    KnownEvent event = orders.events().find(exchange.param("event"));
-    event.permit(exchange.credential());
-    Found found = orders.find(event.key(), OrderEndpoints.reference(exchange));
+    KnownEvent event = orders.events().find(exchange);
+    Found found = orders.find(event, OrderEndpoints.reference(exchange));
     SortedMap<String, Seen> near = new TreeMap<>();
     for (Shard shard : shards.ofEvents()) {
       for (Seen seen : shard.read(view -> near(view, event))) {

@@ -54,7 +54,7 @@ public final class SaleEndpoints {
   }
 
   private Answer read(Exchange exchange) {
-    return describe(look(events.find(exchange.param("event")), _ -> List.of()));
+    return describe(look(events.find(exchange), _ -> List.of()));
   }
 
   private Answer schedule(Exchange exchange) throws InterruptedException {
@@ -80,8 +80,7 @@ public final class SaleEndpoints {
       throws InterruptedException {
     return sender.whileMoving(
         () -> {
-          KnownEvent event = events.find(exchange.param("event"));
-          event.permit(exchange.credential());
+          KnownEvent event = events.find(exchange);
           EventSale before = look(event, _ -> List.of()).sale;
           Command asked = command.apply(event, before);
           Reply reply = sender.sendAndWait(event.shard(), event, Request.unkeyed(asked));

@@ -151,8 +151,7 @@ public final class ShowEndpoints {
 
   private Answer copy(Exchange exchange) throws InterruptedException {
     Copies body = exchange.body(COPIES);
-    KnownEvent event = events.find(exchange.param("event"));
-    event.permit(exchange.credential());
+    KnownEvent event = events.find(exchange);
     return Answer.json(201, Json.type(Copied.class), copier.copy(exchange, event, body));
   }
 }

@@ -339,7 +339,7 @@ public final class ChartEndpoints {
   }
 
   private Answer drawing(Exchange exchange) {
-    KnownEvent event = events.find(exchange.param("event"));
+    KnownEvent event = events.find(exchange);
     long wanted = exchange.query("version", 1, Integer.MAX_VALUE, event.chartVersion());
     VenueDocuments.Document document = documents.of(event);
     String known = exchange.header(HttpHeaders.IF_NONE_MATCH);

@@ -22,6 +22,7 @@ import io.seatkeeper.replication.people.PeopleChange;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.Ground;
 import io.seatkeeper.server.api.ask.KnownEvent;
+import io.seatkeeper.server.api.ask.Scope;
 import io.seatkeeper.server.api.ask.Sender;
 import io.seatkeeper.server.api.mails.MailDesk;
 import io.seatkeeper.server.api.orders.BuyerTimes;
@@ -168,7 +169,8 @@ final class GuestBooker {
 
   private @Nullable Refused refusal(KnownEvent event, Function<KnownEvent, Command> command)
       throws InterruptedException {
-    Reply reply = sender.ask(event.key(), at -> Request.unkeyed(command.apply(at)));
+    Reply reply =
+        sender.ask(Scope.of(event), event.key(), at -> Request.unkeyed(command.apply(at)));
     return reply.outcome() instanceof Refused refused ? refused : null;
   }
 
@@ -209,6 +211,6 @@ final class GuestBooker {
   }
 
   void sendTickets(KnownEvent event, Listed listed) throws InterruptedException {
-    desk.sendTickets(orders.find(event.key(), listed.naming().reference()));
+    desk.sendTickets(orders.find(event, listed.naming().reference()));
   }
 }

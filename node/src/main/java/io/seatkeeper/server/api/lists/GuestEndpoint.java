@@ -77,8 +77,7 @@ final class GuestEndpoint {
   }
 
   private Answer take(Exchange exchange) throws InterruptedException, ExecutionException {
-    KnownEvent event = events.find(exchange.param("event"));
-    event.permit(exchange.credential());
+    KnownEvent event = events.find(exchange);
     boolean checks = ListQuery.flag(exchange, BroughtList.CHECK, false);
     boolean mails = ListQuery.flag(exchange, MAILS, false);
     if (mails) {

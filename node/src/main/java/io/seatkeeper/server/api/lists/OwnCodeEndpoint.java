@@ -65,8 +65,7 @@ final class OwnCodeEndpoint {
   }
 
   private Answer set(Exchange exchange) throws InterruptedException, ExecutionException {
-    KnownEvent event = events.find(exchange.param("event"));
-    event.permit(exchange.credential());
+    KnownEvent event = events.find(exchange);
     // A list can be checked before it is made.
     KeptList list =
         ListQuery.flag(exchange, BroughtList.CHECK, false) ? null : ownList(event, exchange);

@@ -4,6 +4,7 @@ import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.state.OrderLine;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.api.ask.EventDirectory;
+import io.seatkeeper.server.api.ask.Scope;
 import io.seatkeeper.server.api.orders.OrderBook;
 import io.seatkeeper.server.api.orders.OrderDocuments.Order;
 import io.seatkeeper.server.api.shows.CallOffDocuments.CalledOff;
@@ -79,7 +80,7 @@ public final class LetterWriter {
     if (mail.kind().equals(MailDesk.ORDERS)) {
       return ofLostOrders.write(waiting, buyer);
     }
-    OrderBook.Found found = find(mail);
+    OrderBook.Found found = find(waiting.workspace(), mail);
     boolean cancelled = mail.kind().equals(MailDesk.CANCELLED);
     if (found == null || (!cancelled && EventDirectory.isDeleted(found.event()))) {
       return null;
@@ -118,9 +119,9 @@ public final class LetterWriter {
   }
 
   /** The order; null when its event is forgotten. */
-  private OrderBook.@Nullable Found find(UnsentMail mail) {
+  private OrderBook.@Nullable Found find(String workspace, UnsentMail mail) {
     try {
-      return orders.find(mail.event(), mail.order());
+      return orders.find(Scope.of(workspace), mail.event(), mail.order());
     } catch (ProblemException e) {
       if (e.problem().status() == 404) {
         return null;

@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.mails;
 
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.api.ask.KnownEvent;
+import io.seatkeeper.server.api.ask.Scope;
 import io.seatkeeper.server.api.orders.BuyerTimes;
 import io.seatkeeper.server.api.orders.OrderBook;
 import io.seatkeeper.server.api.orders.OrderBook.Found;
@@ -214,7 +215,7 @@ public final class MailDesk {
 
   private @Nullable Found ticketsOf(KnownEvent event, Buyer buyer) {
     try {
-      Found found = orders.find(buyer.event(), buyer.order());
+      Found found = orders.find(Scope.of(event), buyer.event(), buyer.order());
       // Whoever was moved to another date is not to hear of the first one any more.
       boolean its =
           found.event().group().equals(event.group())

@@ -70,9 +70,8 @@ public final class MailEndpoints {
   private Answer write(Exchange exchange) throws InterruptedException {
     String kind = exchange.body(NEW).kind();
     desk.requireServer();
-    KnownEvent event = orders.events().find(exchange.param("event"));
-    event.permit(exchange.credential());
-    Found found = orders.find(event.key(), OrderEndpoints.reference(exchange));
+    KnownEvent event = orders.events().find(exchange);
+    Found found = orders.find(event, OrderEndpoints.reference(exchange));
     if (!TicketRule.hasTickets(found.order())) {
       throw Problem.of(
               ProblemCode.TICKETS_NOT_READY,
@@ -93,8 +92,7 @@ public final class MailEndpoints {
   private Answer writeToAll(Exchange exchange) throws InterruptedException {
     String kind = exchange.body(NEW).kind();
     desk.requireServer();
-    KnownEvent event = orders.events().find(exchange.param("event"));
-    event.permit(exchange.credential());
+    KnownEvent event = orders.events().find(exchange);
     return answer(desk.writeToAll(event, kind, leastNumber(event, kind), _ -> true));
   }
 
@@ -136,8 +134,7 @@ public final class MailEndpoints {
   }
 
   private KnownEvent event(Exchange exchange) {
-    KnownEvent event = orders.events().find(exchange.param("event"));
-    event.permit(exchange.credential());
+    KnownEvent event = orders.events().find(exchange);
     return event;
   }
 

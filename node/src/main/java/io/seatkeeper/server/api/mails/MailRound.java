@@ -10,12 +10,13 @@ import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.ask.Scope;
 import io.seatkeeper.server.api.orders.OrderBook;
 import io.seatkeeper.server.api.orders.OrderBook.Found;
 import io.seatkeeper.server.people.Buyer;
+import io.seatkeeper.server.people.MailBook.Waiting;
 import io.seatkeeper.server.people.PeopleBook;
 import io.seatkeeper.server.people.PeopleBook.Kept;
-import io.seatkeeper.server.people.UnsentMail;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.work.Upkeep;
 import java.time.Duration;
@@ -126,8 +127,8 @@ public final class MailRound implements AutoCloseable {
       heard.remove();
       count.decrementAndGet();
     }
-    for (UnsentMail sent = postman.nextSent(); sent != null; sent = postman.nextSent()) {
-      look(sent.event(), sent.order());
+    for (Waiting sent = postman.nextSent(); sent != null; sent = postman.nextSent()) {
+      look(Scope.of(sent.workspace()), sent.mail().event(), sent.mail().order());
     }
     if (time.nanos() - remindedNanos > REMINDERS_NANOS) {
       reminders.look();
@@ -150,14 +151,14 @@ public final class MailRound implements AutoCloseable {
   private void look(Heard changed) throws InterruptedException {
     EventName event = changed.shard.read(view -> EventName.of(view.event(changed.event)));
     if (event != null && people.buyer(event.workspace, event.group, changed.order) != null) {
-      look(event.key, changed.order);
+      look(Scope.of(event.workspace), event.key, changed.order);
     }
   }
 
-  private void look(String event, String order) throws InterruptedException {
+  private void look(Scope scope, String event, String order) throws InterruptedException {
     Found found;
     try {
-      found = orders.find(event, order);
+      found = orders.find(scope, event, order);
     } catch (ProblemException e) {
       if (e.problem().status() == 404) {
         return;
@@ -177,18 +178,20 @@ public final class MailRound implements AutoCloseable {
   private void lookAtAll() throws InterruptedException {
     long since = time.millis() - LATELY_MILLIS;
     for (String workspace : workspaces()) {
+      Scope scope = Scope.of(workspace);
       for (Kept kept : new ArrayList<>(people.buyers(workspace))) {
         Buyer buyer = kept.buyer();
-        if (!buyer.mail().isEmpty() && changedSince(since, buyer)) {
-          look(buyer.event(), buyer.order());
+        if (!buyer.mail().isEmpty() && changedSince(since, scope, buyer)) {
+          look(scope, buyer.event(), buyer.order());
         }
       }
     }
   }
 
-  private boolean changedSince(long wallMillis, Buyer buyer) {
+  private boolean changedSince(long wallMillis, Scope scope, Buyer buyer) {
     try {
-      return orders.find(buyer.event(), buyer.order()).order().changedWallMillis() > wallMillis;
+      return orders.find(scope, buyer.event(), buyer.order()).order().changedWallMillis()
+          > wallMillis;
     } catch (ProblemException e) {
       return false;
     }

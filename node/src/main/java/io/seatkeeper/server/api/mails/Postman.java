@@ -8,7 +8,6 @@ import io.seatkeeper.server.mail.MailServer.Answer;
 import io.seatkeeper.server.people.BuyerMail;
 import io.seatkeeper.server.people.MailBook;
 import io.seatkeeper.server.people.MailBook.Waiting;
-import io.seatkeeper.server.people.UnsentMail;
 import io.seatkeeper.server.problem.ProblemException;
 import java.time.Duration;
 import java.util.HashSet;
@@ -60,7 +59,7 @@ public final class Postman implements AutoCloseable {
   /** Mails on their way, or that rest, by their names. */
   private final Map<Name, Rest> rests = new ConcurrentHashMap<>();
 
-  private final Queue<UnsentMail> settled = new ConcurrentLinkedQueue<>();
+  private final Queue<Waiting> settled = new ConcurrentLinkedQueue<>();
 
   /** The rest of all mails, while the server takes none. */
   private volatile Rest all = Rest.NONE;
@@ -230,7 +229,7 @@ public final class Postman implements AutoCloseable {
       case SENT -> {
         all = Rest.NONE;
         book.settle(mail, BuyerMail.SENT, "", letter.told());
-        settled.add(mail.mail());
+        settled.add(mail);
         sent.incrementAndGet();
       }
       case REFUSED -> {
@@ -258,7 +257,7 @@ public final class Postman implements AutoCloseable {
   }
 
   /** A mail that was sent since this was asked: its order may have changed meanwhile; or null. */
-  @Nullable UnsentMail nextSent() {
+  @Nullable Waiting nextSent() {
     return settled.poll();
   }
 

@@ -8,6 +8,7 @@ import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.ask.PaperFolder;
+import io.seatkeeper.server.api.ask.Scope;
 import io.seatkeeper.server.api.shows.CallOffBook;
 import io.seatkeeper.server.api.shows.ShowBook;
 import io.seatkeeper.server.api.shows.ShowRequests.Show;
@@ -99,15 +100,20 @@ public final class Reminders {
       String text = show.getValue().record().startsAt();
       Instant starts = text == null ? null : OffsetDateTime.parse(text).toInstant();
       if (starts != null && starts.isAfter(now)) {
-        look(show.getKey(), starts, Duration.between(now, starts));
+        look(
+            Scope.of(show.getValue().workspace()),
+            show.getKey(),
+            starts,
+            Duration.between(now, starts));
       }
     }
   }
 
-  private void look(String key, Instant starts, Duration left) throws InterruptedException {
+  private void look(Scope scope, String key, Instant starts, Duration left)
+      throws InterruptedException {
     KnownEvent event;
     try {
-      event = events.find(key);
+      event = events.find(scope, key);
     } catch (ProblemException e) {
       // The event is gone.
       return;

@@ -49,8 +49,7 @@ public final class CallOffEndpoints {
   }
 
   private Answer read(Exchange exchange) {
-    KnownEvent event = events.find(exchange.param("event"));
-    event.permit(exchange.credential());
+    KnownEvent event = events.find(exchange);
     CalledOff said = book.of(event.workspace(), event.key());
     return said == null
         ? Answer.json(200, Json.type(CallOffProgress.class), NOT_CALLED_OFF)
@@ -59,8 +58,7 @@ public final class CallOffEndpoints {
 
   private Answer callOff(Exchange exchange) throws InterruptedException {
     CallOff body = exchange.body(BODY);
-    KnownEvent event = events.find(exchange.param("event"));
-    event.permit(exchange.credential());
+    KnownEvent event = events.find(exchange);
     CalledOff said =
         new CalledOff(
             time.instant().toString(),

@@ -11,6 +11,7 @@ import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.PaperFolder;
 import io.seatkeeper.server.api.ask.PaperFolder.Kept;
 import io.seatkeeper.server.api.ask.PastEvents;
+import io.seatkeeper.server.api.ask.Scope;
 import io.seatkeeper.server.api.ask.Sender;
 import io.seatkeeper.server.api.money.DisputeDocuments.DisputedPayment;
 import io.seatkeeper.server.api.money.DisputeDocuments.Disputes;
@@ -173,7 +174,7 @@ public final class DisputeBook implements DisputeDesk {
 
   private @Nullable String workspaceOf(OrderName order) {
     try {
-      return events.find(order.event()).workspace();
+      return events.find(Scope.ANY, order.event()).workspace();
     } catch (ProblemException e) {
       if (e.problem().status() != 404) {
         throw e;

@@ -56,7 +56,7 @@ final class LaterPayments {
     String payment = HousePayment.until(way, until.toEpochMilli(), order.reference()).reference();
     Outcome outcome =
         book.ask(
-                event.key(),
+                event,
                 order.reference(),
                 null,
                 where -> new ConfirmOrder(where.number(), order.reference(), payment))

@@ -6,6 +6,7 @@ import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.ask.PublicKeys;
+import io.seatkeeper.server.api.ask.Scope;
 import io.seatkeeper.server.api.ask.Sender;
 import io.seatkeeper.server.api.orders.OrderBook;
 import io.seatkeeper.server.api.orders.OrderDocuments.NewPayment;
@@ -98,9 +99,9 @@ public final class PaymentEndpoints {
   private Begun begin(Exchange exchange) throws InterruptedException {
     NewPayment body = exchange.body(PAY);
     String reference = OrderEndpoints.reference(exchange);
-    KnownEvent event = book.event(exchange.param("event"), reference);
+    KnownEvent event = book.event(exchange, reference);
     book.permit(event, reference, exchange.credential(), body.key());
-    OrderBook.Found found = book.find(event.key(), reference);
+    OrderBook.Found found = book.find(event, reference);
     Card card = body.card() == null ? null : new Card(body.card().number());
     OrderState state = found.order().state();
     boolean settled = state != OrderState.OPEN && state != OrderState.CONFIRMED;
@@ -216,7 +217,7 @@ public final class PaymentEndpoints {
   }
 
   private Answer shown(Exchange exchange, Begun begun, @Nullable String approval) {
-    OrderBook.Found found = book.find(begun.event, begun.reference);
+    OrderBook.Found found = book.find(Scope.of(exchange), begun.event, begun.reference);
     boolean open =
         found.order().state() == OrderState.OPEN
             || (begun.ofDifference && found.order().owed() > 0);
@@ -233,10 +234,10 @@ public final class PaymentEndpoints {
   private Answer refund(Exchange exchange) throws InterruptedException {
     Shown body = exchange.body(SHOWN);
     String reference = OrderEndpoints.reference(exchange);
-    KnownEvent event = book.event(exchange.param("event"), reference);
+    KnownEvent event = book.event(exchange, reference);
     book.permit(event, reference, exchange.credential(), body.key());
     payments.refund(new OrderName(event.key(), reference));
-    OrderBook.Found found = book.find(event.key(), reference);
+    OrderBook.Found found = book.find(event, reference);
     return Sender.stamped(
         Answer.json(200, Json.type(Order.class), found.document(exchange, true)),
         found.event().shard().status().token());

@@ -11,6 +11,7 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderCorrections.FurtherPayment;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.api.ask.KnownEvent;
+import io.seatkeeper.server.api.ask.Scope;
 import io.seatkeeper.server.api.ask.Sender;
 import io.seatkeeper.server.api.money.TillRequests.NewTill;
 import io.seatkeeper.server.api.money.TillRequests.Till;
@@ -104,7 +105,7 @@ public final class TillEndpoints {
     String till = exchange.param("till");
     String reference = OrderKeys.reference(body.order());
     KnownEvent event = event(exchange, body.event(), reference);
-    OrderView order = book.findLatest(event.key(), reference).order();
+    OrderView order = book.findLatest(event, reference).order();
     tills.requireOpen(event.workspace(), till, order.currency());
     Way way = Objects.requireNonNull(Way.named(body.way()));
     HousePayment wanted = new HousePayment(way, till, reference);
@@ -136,7 +137,7 @@ public final class TillEndpoints {
     String payment = wanted.reference() + "/" + (order.corrections().payments().size() + 1);
     if (order.owed() > 0) {
       book.take(
-          event.key(),
+          event,
           order.reference(),
           null,
           where ->
@@ -149,7 +150,7 @@ public final class TillEndpoints {
       throws InterruptedException {
     String name = order.isFree() ? "" : payment.reference();
     book.take(
-        event.key(),
+        event,
         order.reference(),
         null,
         where -> new ConfirmOrder(where.number(), order.reference(), name));
@@ -161,7 +162,7 @@ public final class TillEndpoints {
   private void record(KnownEvent event, OrderView order, String payment)
       throws InterruptedException {
     book.take(
-        event.key(),
+        event,
         order.reference(),
         null,
         where -> new RecordPayment(where.number(), order.reference(), payment));
@@ -172,7 +173,7 @@ public final class TillEndpoints {
     String till = exchange.param("till");
     String reference = OrderKeys.reference(body.order());
     KnownEvent event = event(exchange, body.event(), reference);
-    OrderView order = book.findLatest(event.key(), reference).order();
+    OrderView order = book.findLatest(event, reference).order();
     tills.requireOpen(event.workspace(), till, order.currency());
     String start = body.way() + "/" + till + "/" + reference + "/";
     boolean done =
@@ -185,7 +186,7 @@ public final class TillEndpoints {
       for (String payment : order.paymentsDue()) {
         String refund = start + ++number;
         book.take(
-            event.key(),
+            event,
             reference,
             null,
             where -> new RecordRefund(where.number(), reference, refund, payment, 0));
@@ -195,16 +196,14 @@ public final class TillEndpoints {
   }
 
   private KnownEvent event(Exchange exchange, String key, String reference) {
-    KnownEvent event = book.event(key, reference);
-    event.permit(exchange.credential());
-    return event;
+    return book.event(Scope.of(exchange), key, reference);
   }
 
   /** The till may have been closed meanwhile: it is counted with this money, too. */
   private Answer shown(Exchange exchange, KnownEvent event, String till, String reference)
       throws InterruptedException {
     tills.settle(event.workspace(), till);
-    OrderBook.Found found = book.find(event.key(), reference);
+    OrderBook.Found found = book.find(event, reference);
     return Sender.stamped(
         Answer.json(200, Json.type(Order.class), found.document(exchange, true)),
         found.event().shard().status().token());

@@ -141,9 +141,9 @@ public final class WayEndpoints {
 
   private Answer instructions(Exchange exchange) {
     String reference = OrderEndpoints.reference(exchange);
-    KnownEvent event = book.events().find(exchange.param("event"));
+    KnownEvent event = book.events().find(exchange);
     book.permit(event, reference, exchange, exchange.query("key"));
-    OrderView order = book.find(event.key(), reference).order();
+    OrderView order = book.find(event, reference).order();
     HousePayment payment = order.state() == OrderState.CONFIRMED ? HousePayment.later(order) : null;
     if (payment == null) {
       throw Problem.of(Rejection.ORDER_STEP_NOT_POSSIBLE, order.state().name()).thrown();

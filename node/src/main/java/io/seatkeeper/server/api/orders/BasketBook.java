@@ -12,6 +12,7 @@ import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.api.ask.Scope;
 import io.seatkeeper.server.api.orders.OrderBook.Found;
 import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.payment.OrderName;
@@ -92,7 +93,7 @@ final class BasketBook {
         String reference =
             byGroup.containsKey(event.group) ? null : reference(shard, event, keys, basket);
         if (reference != null) {
-          byGroup.put(event.group, book.find(event.key, reference));
+          byGroup.put(event.group, book.find(Scope.of(workspace), event.key, reference));
         }
       }
     }
@@ -153,8 +154,7 @@ final class BasketBook {
   /** Ends the orders that are open or confirmed. */
   void undo(List<Found> orders) throws InterruptedException {
     for (Found each : orders) {
-      OrderState now =
-          book.findLatest(each.event().key(), each.order().reference()).order().state();
+      OrderState now = book.findLatest(each.event(), each.order().reference()).order().state();
       if (now == OrderState.OPEN || now == OrderState.CONFIRMED) {
         take(each, now == OrderState.OPEN ? FailOrder::new : VoidOrder::new);
       }

@@ -15,6 +15,7 @@ import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.Ground;
 import io.seatkeeper.server.api.ask.KnownEvent;
+import io.seatkeeper.server.api.ask.Scope;
 import io.seatkeeper.server.api.ask.TokenLife;
 import io.seatkeeper.server.api.orders.BasketDocuments.Basket;
 import io.seatkeeper.server.api.orders.BasketDocuments.BasketPayment;
@@ -154,13 +155,12 @@ final class BasketEndpoints {
     if (tickets == null) {
       TokenLife.of(shards, token.lease().token(), null).stream()
           .flatMap(life -> life.held().stream())
-          .map(held -> events.find(held.event()))
+          .map(held -> events.find(Scope.of(exchange), held.event()))
           .forEach(event -> byGroup.putIfAbsent(event.group(), new Part(event, List.of())));
       return byGroup.values();
     }
     for (BasketTicket ticket : tickets) {
-      KnownEvent event = events.find(ticket.event());
-      event.permit(exchange.credential());
+      KnownEvent event = events.find(Scope.of(exchange), ticket.event());
       byGroup
           .computeIfAbsent(event.group(), _ -> new Part(event, new ArrayList<>()))
           .items

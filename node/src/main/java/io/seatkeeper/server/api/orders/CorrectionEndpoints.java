@@ -8,6 +8,7 @@ import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.server.api.ask.KnownEvent;
+import io.seatkeeper.server.api.ask.Scope;
 import io.seatkeeper.server.api.ask.Sender;
 import io.seatkeeper.server.api.orders.CorrectionDocuments.Correction;
 import io.seatkeeper.server.api.orders.CorrectionDocuments.ReturnedPlace;
@@ -58,7 +59,7 @@ public final class CorrectionEndpoints {
   private Answer correct(Exchange exchange) throws InterruptedException {
     Correction body = exchange.body(CORRECTION);
     String reference = OrderEndpoints.reference(exchange);
-    KnownEvent event = book.event(exchange.param("event"), reference);
+    KnownEvent event = book.event(exchange, reference);
     book.permit(event, reference, exchange.credential(), null);
     Labels labels = new Labels(event, exchange.credential());
     List<OrderItem> returned = new ArrayList<>();
@@ -75,12 +76,10 @@ public final class CorrectionEndpoints {
     labels.check();
     Integer known = body.corrections();
     int corrections =
-        known == null
-            ? book.findLatest(event.key(), reference).order().corrections().count()
-            : known;
+        known == null ? book.findLatest(event, reference).order().corrections().count() : known;
     Reply reply =
         book.take(
-            event.key(),
+            event,
             reference,
             exchange.requestKey(event.group(), null),
             where ->
@@ -92,7 +91,7 @@ public final class CorrectionEndpoints {
                     taken,
                     Objects.requireNonNullElse(body.kept(), 0L),
                     Objects.requireNonNullElse(body.allowance(), 0L)));
-    Found found = book.find(event.key(), reference);
+    Found found = book.find(event, reference);
     if (!taken.isEmpty()) {
       follow(found);
     }
@@ -129,8 +128,8 @@ public final class CorrectionEndpoints {
         String label,
         @Nullable Integer quantity,
         @Nullable String ticketType) {
-      KnownEvent event = eventKey == null ? named : book.events().find(eventKey);
-      event.permit(credential);
+      KnownEvent event =
+          eventKey == null ? named : book.events().find(Scope.of(credential), eventKey);
       if (!event.group().equals(named.group())) {
         throw Problem.of(Rejection.EVENTS_IN_DIFFERENT_GROUPS, event.key()).thrown();
       }

@@ -18,6 +18,7 @@ import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.ask.PastEvents;
+import io.seatkeeper.server.api.ask.Scope;
 import io.seatkeeper.server.api.ask.Sender;
 import io.seatkeeper.server.api.orders.OrderDocuments.Order;
 import io.seatkeeper.server.auth.ActingKey;
@@ -99,17 +100,22 @@ public final class OrderBook implements OrderSteps {
    *
    * @throws io.seatkeeper.server.problem.ProblemException when there is no such event
    */
-  public KnownEvent event(String key, String reference) {
-    KnownEvent living = events.known(key);
+  public KnownEvent event(Scope scope, String key, String reference) {
+    KnownEvent living = events.known(scope, key);
     if (living != null && see(living, reference).order != null) {
       return living;
     }
-    for (KnownEvent deleted : events.deleted(key)) {
+    for (KnownEvent deleted : events.deleted(scope, key)) {
       if (see(deleted, reference).order != null) {
         return deleted;
       }
     }
-    return events.find(key);
+    return events.find(scope, key);
+  }
+
+  /** The same for the event that a request's path names. */
+  public KnownEvent event(Exchange exchange, String reference) {
+    return event(Scope.of(exchange), exchange.param("event"), reference);
   }
 
   /** The references and keys of an event's workspace. */
@@ -193,7 +199,7 @@ public final class OrderBook implements OrderSteps {
   /** The same order as it is. */
   public Shown show(Exchange exchange, String reference) {
     String event = exchange.param("event");
-    KnownEvent known = events.known(event);
+    KnownEvent known = events.known(Scope.ANY, event);
     Credential credential =
         known == null ? exchange.credentialOrNull() : exchange.credentialAt(known.workspace());
     return show(event, reference, credential, exchange.query("key"));
@@ -207,13 +213,9 @@ public final class OrderBook implements OrderSteps {
   public Shown show(
       String eventKey, String reference, @Nullable Credential credential, @Nullable String key) {
     try {
-      KnownEvent event = events.find(eventKey);
+      KnownEvent event = events.find(Scope.ANY, eventKey);
       boolean secret = permit(event, reference, credential, key);
-      Found found = find(event.key(), reference);
-      if (!found.event.workspace().equals(event.workspace())) {
-        // The event's key was another workspace's before.
-        throw Problem.of(Rejection.ORDER_UNKNOWN, reference).thrown();
-      }
+      Found found = find(event, reference);
       return new Shown(
           event.workspace(),
           found.event.shard(),
@@ -261,17 +263,17 @@ public final class OrderBook implements OrderSteps {
    *
    * @throws io.seatkeeper.server.problem.ProblemException when there is none
    */
-  public Found find(String eventKey, String reference) {
-    KnownEvent event = event(eventKey, reference);
+  public Found find(Scope scope, String eventKey, String reference) {
+    KnownEvent event = event(scope, eventKey, reference);
     Seen seen = see(event, reference);
     if (seen.order == null && seen.group != GroupState.ACTIVE) {
       events.forget(event);
-      event = event(eventKey, reference);
+      event = event(scope, eventKey, reference);
       seen = see(event, reference);
     }
     if (seen.order == null) {
       catchUp(event);
-      event = event(eventKey, reference);
+      event = event(scope, eventKey, reference);
       seen = see(event, reference);
     }
     if (seen.order == null) {
@@ -285,20 +287,30 @@ public final class OrderBook implements OrderSteps {
         event.shard().logMillis());
   }
 
+  /** The same in the workspace of an event that was found before. */
+  public Found find(KnownEvent event, String reference) {
+    return find(Scope.of(event), event.key(), reference);
+  }
+
   /** The same with everything that anybody was told of it before this call. */
-  public Found findLatest(String eventKey, String reference) {
-    catchUp(event(eventKey, reference));
-    return find(eventKey, reference);
+  public Found findLatest(KnownEvent event, String reference) {
+    catchUp(event(Scope.of(event), event.key(), reference));
+    return find(event, reference);
   }
 
   @Override
   public @Nullable Ordered find(OrderName name) {
-    return ordered(() -> find(name.event(), name.reference()));
+    return ordered(() -> find(Scope.ANY, name.event(), name.reference()));
   }
 
   @Override
   public @Nullable Ordered findLatest(OrderName name) {
-    return ordered(() -> findLatest(name.event(), name.reference()));
+    return ordered(() -> findLatest(event(name), name.reference()));
+  }
+
+  /** Payment providers name an order by event and reference, without its workspace. */
+  private KnownEvent event(OrderName name) {
+    return event(Scope.ANY, name.event(), name.reference());
   }
 
   private static @Nullable Ordered ordered(Supplier<Found> find) {
@@ -325,8 +337,7 @@ public final class OrderBook implements OrderSteps {
   @Override
   public Outcome take(OrderName name, Step step) throws InterruptedException {
     String reference = name.reference();
-    return ask(name.event(), reference, null, where -> step.of(where.number(), reference))
-        .outcome();
+    return ask(event(name), reference, null, where -> step.of(where.number(), reference)).outcome();
   }
 
   private static void catchUp(KnownEvent event) {
@@ -348,7 +359,7 @@ public final class OrderBook implements OrderSteps {
    * @throws io.seatkeeper.server.problem.ProblemException when it is refused
    */
   public Reply take(
-      String event,
+      KnownEvent event,
       String reference,
       @Nullable RequestKey key,
       Function<KnownEvent, OrderCommand> step)
@@ -362,11 +373,13 @@ public final class OrderBook implements OrderSteps {
 
   /** The same, where a refusal is an answer like others. */
   public Reply ask(
-      String event,
+      KnownEvent event,
       String reference,
       @Nullable RequestKey key,
       Function<KnownEvent, OrderCommand> step)
       throws InterruptedException {
-    return sender.ask(() -> event(event, reference), known -> new Request(step.apply(known), key));
+    return sender.ask(
+        () -> event(Scope.of(event), event.key(), reference),
+        known -> new Request(step.apply(known), key));
   }
 }

@@ -61,8 +61,7 @@ public final class OrderEndpoints {
   private Answer open(Exchange exchange) throws InterruptedException {
     NewOrder body = exchange.body(NEW);
     HoldToken token = exchange.holdToken(body.holdToken());
-    KnownEvent event = book.events().find(exchange.param("event"));
-    event.permit(exchange.credential());
+    KnownEvent event = book.events().find(exchange);
     boolean withoutFees = Boolean.TRUE.equals(body.withoutFees());
     requireSecret(exchange, "withoutFees", withoutFees);
     requireSecret(exchange, "payMillis", body.payMillis() != null);
@@ -79,7 +78,7 @@ public final class OrderEndpoints {
             body.payMillis(),
             ShopNotes.of(body.reference(), body.metadata(), ""));
     Reply reply = opener.open(exchange, event, wish, key);
-    return shown(exchange, 201, event.key(), ((OrderOpened) reply.outcome()).order(), reply);
+    return shown(exchange, 201, event, ((OrderOpened) reply.outcome()).order(), reply);
   }
 
   private static void requireSecret(Exchange exchange, String field, boolean given) {
@@ -101,10 +100,10 @@ public final class OrderEndpoints {
   private Answer cancel(Exchange exchange) throws InterruptedException {
     Shown body = exchange.body(SHOWN);
     String reference = reference(exchange);
-    KnownEvent event = book.event(exchange.param("event"), reference);
+    KnownEvent event = book.event(exchange, reference);
     boolean secret = book.permit(event, reference, exchange.credential(), body.key());
     if (!secret) {
-      OrderState state = book.findLatest(event.key(), reference).order().state();
+      OrderState state = book.findLatest(event, reference).order().state();
       if (state != OrderState.OPEN && state != OrderState.CANCELLED) {
         throw Problem.of(Rejection.ORDER_STEP_NOT_POSSIBLE, state.name()).thrown();
       }
@@ -112,8 +111,8 @@ public final class OrderEndpoints {
     // Browsers share a public key, and the step repeats harmlessly without one of its own.
     RequestKey key = secret ? exchange.requestKey(event.group(), null) : null;
     Reply reply =
-        book.take(event.key(), reference, key, where -> new CancelOrder(where.number(), reference));
-    return shown(exchange, 200, event.key(), reference, reply);
+        book.take(event, reference, key, where -> new CancelOrder(where.number(), reference));
+    return shown(exchange, 200, event, reference, reply);
   }
 
   /** The order that a path names. */
@@ -121,9 +120,10 @@ public final class OrderEndpoints {
     return OrderKeys.reference(exchange.param("order"));
   }
 
-  private Answer shown(Exchange exchange, int status, String event, String reference, Reply reply) {
+  private Answer shown(
+      Exchange exchange, int status, KnownEvent event, String reference, Reply reply) {
     Order order = book.find(event, reference).document(exchange, exchange.credential().secret());
     return Sender.stamped(
-        Answer.json(status, Json.type(Order.class), lines.shown(event, order)), reply);
+        Answer.json(status, Json.type(Order.class), lines.shown(event.key(), order)), reply);
   }
 }

@@ -11,6 +11,7 @@ import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.ask.Ground;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.ask.PastEvents;
+import io.seatkeeper.server.api.ask.Scope;
 import io.seatkeeper.server.api.orders.OrderDocuments.BuyerName;
 import io.seatkeeper.server.api.orders.OrderDocuments.Order;
 import io.seatkeeper.server.api.orders.OrderDocuments.OrderPage;
@@ -187,7 +188,7 @@ public final class OrderLists {
 
   /** Where the event that is asked about is; null where it was deleted. */
   private @Nullable Shard home(Exchange exchange) {
-    KnownEvent event = book.events().known(exchange.param("event"));
+    KnownEvent event = book.events().known(Scope.of(exchange), exchange.param("event"));
     return event == null ? null : event.shard();
   }
 

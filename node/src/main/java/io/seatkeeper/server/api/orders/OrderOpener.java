@@ -83,7 +83,7 @@ final class OrderOpener {
       OrderKeys.Naming naming = keys.naming(event.group(), named, attempt);
       Reply reply =
           book.ask(
-              event.key(),
+              event,
               naming.reference(),
               key,
               where ->

@@ -14,6 +14,7 @@ import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.Ground;
 import io.seatkeeper.server.api.ask.PastEvents;
+import io.seatkeeper.server.api.ask.Scope;
 import io.seatkeeper.server.api.orders.OrderDocuments.Order;
 import io.seatkeeper.server.api.orders.OrderDocuments.OrderPage;
 import io.seatkeeper.server.auth.OrderKeys;
@@ -63,7 +64,7 @@ final class OrderSearch {
     String workspace = exchange.credential().workspace();
     String only = exchange.query("event");
     if (only != null) {
-      book.events().findKept(only).permit(exchange.credential());
+      var _ = book.events().findKept(Scope.of(exchange), only);
     }
     // An order of several events, and one that moves, is met more than once.
     TreeMap<String, Hit> found = new TreeMap<>();

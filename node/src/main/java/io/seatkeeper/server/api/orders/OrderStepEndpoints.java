@@ -114,16 +114,16 @@ public final class OrderStepEndpoints {
    */
   private void bookPaid(Exchange exchange, String reference, TakenPayment taken)
       throws InterruptedException {
-    KnownEvent event = book.event(exchange.param("event"), reference);
+    KnownEvent event = book.event(exchange, reference);
     book.permit(event, reference, exchange.credential(), null);
-    OrderView order = book.find(event.key(), reference).order();
+    OrderView order = book.find(event, reference).order();
     boolean full = taken.amount() == null || taken.amount() == order.total();
     if (order.state() != OrderState.OPEN || order.isFree() || !full) {
       return;
     }
     Outcome outcome =
         book.ask(
-                event.key(),
+                event,
                 reference,
                 null,
                 at -> new ConfirmOrder(at.number(), reference, taken.payment()))
@@ -142,10 +142,10 @@ public final class OrderStepEndpoints {
       @Nullable String shown,
       Function<KnownEvent, OrderCommand> step)
       throws InterruptedException {
-    KnownEvent event = book.event(exchange.param("event"), reference);
+    KnownEvent event = book.event(exchange, reference);
     book.permit(event, reference, exchange.credential(), shown);
-    Reply reply = book.take(event.key(), reference, exchange.requestKey(event.group(), null), step);
-    OrderBook.Found found = book.find(event.key(), reference);
+    Reply reply = book.take(event, reference, exchange.requestKey(event.group(), null), step);
+    OrderBook.Found found = book.find(event, reference);
     if (found.order().state() == OrderState.CAPTURED) {
       // The buyer may have begun to pay as well, and nobody asks about captured orders any more.
       payments.lookAfter(new OrderName(event.key(), reference));

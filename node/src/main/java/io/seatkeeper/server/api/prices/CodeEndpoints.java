@@ -93,8 +93,7 @@ public final class CodeEndpoints {
   }
 
   private KnownEvent event(Exchange exchange) {
-    KnownEvent event = events.find(exchange.param("event"));
-    event.permit(exchange.credential());
+    KnownEvent event = events.find(exchange);
     return event;
   }
 

@@ -12,6 +12,7 @@ import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.KnownEvent;
+import io.seatkeeper.server.api.ask.Scope;
 import io.seatkeeper.server.api.ask.Sender;
 import io.seatkeeper.server.api.terms.CodeBook;
 import io.seatkeeper.server.api.terms.CodeDesk;
@@ -84,7 +85,7 @@ public final class PriceEndpoints {
   }
 
   private Answer read(Exchange exchange) {
-    KnownEvent event = events.find(exchange.param("event"));
+    KnownEvent event = events.find(exchange);
     Credential credential = exchange.credentialOrNull();
     boolean shop =
         credential != null
@@ -98,7 +99,7 @@ public final class PriceEndpoints {
   /** What a buyer with a code sees and pays, unless others have used it up. */
   private Answer readWithCode(Exchange exchange) {
     String typed = exchange.body(TYPED).code();
-    KnownEvent event = events.find(exchange.param("event"));
+    KnownEvent event = events.find(exchange);
     KeptCodes.Found code = desk.find(exchange, event, typed);
     Seen seen = find(event, code.name());
     if (code.mostOrders() > 0 && seen.codeUses() >= code.mostOrders()) {
@@ -110,8 +111,7 @@ public final class PriceEndpoints {
   private Answer set(Exchange exchange) throws InterruptedException {
     NewPriceList body = exchange.body(NEW);
     Prices prices = body.checked();
-    KnownEvent event = events.find(exchange.param("event"));
-    event.permit(exchange.credential());
+    KnownEvent event = events.find(exchange);
     PaymentProvider provider = providers.of(event.mode());
     if (provider != null) {
       check(prices, provider);
@@ -124,9 +124,9 @@ public final class PriceEndpoints {
     List<String> hidden = hidden(body, before);
     Reply reply =
         Set.copyOf(before).equals(Set.copyOf(hidden))
-            ? sender.whileMoving(() -> set(event.key(), prices))
+            ? sender.whileMoving(() -> set(event, prices))
             : set(event, prices, before, hidden);
-    Seen seen = find(events.find(event.key()));
+    Seen seen = find(events.find(exchange));
     return Sender.stamped(
         answer(
             PriceList.ofAll(
@@ -144,13 +144,13 @@ public final class PriceEndpoints {
     both.addAll(hidden);
     hide(event, List.copyOf(both));
     try {
-      sender.whileMoving(() -> set(event.key(), inOtherOrder(prices)));
+      sender.whileMoving(() -> set(event, inOtherOrder(prices)));
     } catch (ProblemException refused) {
       hide(event, before);
       throw refused;
     }
     hide(event, hidden);
-    return sender.whileMoving(() -> set(event.key(), prices));
+    return sender.whileMoving(() -> set(event, prices));
   }
 
   /**
@@ -168,8 +168,8 @@ public final class PriceEndpoints {
         rotated);
   }
 
-  private Reply set(String key, Prices prices) throws InterruptedException {
-    KnownEvent event = events.find(key);
+  private Reply set(KnownEvent found, Prices prices) throws InterruptedException {
+    KnownEvent event = events.find(Scope.of(found), found.key());
     return sender.sendAndWait(
         event.shard(), event, Request.unkeyed(new SetPrices(event.number(), prices)));
   }

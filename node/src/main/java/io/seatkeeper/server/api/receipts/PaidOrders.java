@@ -9,6 +9,7 @@ import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.Ground;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.ask.PastEvents;
+import io.seatkeeper.server.api.ask.Scope;
 import io.seatkeeper.server.api.orders.AwaitedOrders;
 import io.seatkeeper.server.api.orders.OrderDocuments.Line;
 import io.seatkeeper.server.api.orders.OrderWords;
@@ -125,7 +126,7 @@ public final class PaidOrders {
   }
 
   List<Source> ofEvent(String key, Credential asking) {
-    KnownEvent living = events.known(key);
+    KnownEvent living = events.known(Scope.of(asking), key);
     Shard home = living == null ? null : living.shard();
     return past.read(
         key,

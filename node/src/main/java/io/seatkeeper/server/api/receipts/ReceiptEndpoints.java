@@ -112,9 +112,9 @@ public final class ReceiptEndpoints {
   private Answer makeOutTo(Exchange exchange) throws InterruptedException {
     NewRecipient body = exchange.body(RECIPIENT);
     String order = OrderEndpoints.reference(exchange);
-    KnownEvent event = orders.event(exchange.param("event"), order);
+    KnownEvent event = orders.event(exchange, order);
     orders.permit(event, order, exchange, body.key());
-    Found found = orders.find(event.key(), order);
+    Found found = orders.find(event, order);
     String name = TypedText.clean(body.name());
     if (name.isEmpty()) {
       recipients.forget(event.workspace(), event.group(), order);

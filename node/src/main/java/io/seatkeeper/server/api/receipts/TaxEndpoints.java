@@ -43,13 +43,12 @@ public final class TaxEndpoints {
   }
 
   private Answer read(Exchange exchange) {
-    return shown(events.find(exchange.param("event")));
+    return shown(events.find(exchange));
   }
 
   private Answer set(Exchange exchange) throws InterruptedException {
     Taxes taxes = exchange.body(BODY);
-    KnownEvent event = events.find(exchange.param("event"));
-    event.permit(exchange.credential());
+    KnownEvent event = events.find(exchange);
     check(taxes);
     book.tell(event.workspace(), event.number(), taxes);
     return shown(event);

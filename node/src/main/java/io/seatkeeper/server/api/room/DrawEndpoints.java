@@ -116,7 +116,7 @@ public final class DrawEndpoints {
   }
 
   private Answer draw(Exchange exchange) {
-    KnownEvent event = events.find(exchange.param("event"));
+    KnownEvent event = events.find(exchange);
     String key = ByteText.of(keys.signing(event).publicKey().getEncoded());
     return answer(Draw.class, Rooms.read(event, room -> drawOf(room, key)));
   }
@@ -164,7 +164,7 @@ public final class DrawEndpoints {
 
   private Answer batches(Exchange exchange) {
     Window window = Window.asked(exchange, MOST_BATCHES);
-    KnownEvent event = events.find(exchange.param("event"));
+    KnownEvent event = events.find(exchange);
     Part<SlipBatch> seen = Rooms.read(event, room -> window.of(room.batches(), room::batch));
     Bytes puzzle = Rooms.read(event, room -> room.plan().puzzle());
     long now = time.millis();
@@ -205,8 +205,7 @@ public final class DrawEndpoints {
   private Answer entries(Exchange exchange) {
     Window window = Window.asked(exchange, MOST_ENTRIES);
     Part<RoomEntry> seen =
-        Rooms.read(
-            events.find(exchange.param("event")), room -> window.of(room.entries(), room::entry));
+        Rooms.read(events.find(exchange), room -> window.of(room.entries(), room::entry));
     return answer(
         Entries.class, new Entries(seen.items().stream().map(Entry::of).toList(), seen.next()));
   }

@@ -7,6 +7,7 @@ import io.seatkeeper.core.state.RoomView;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.KnownEvent;
+import io.seatkeeper.server.api.ask.Scope;
 import io.seatkeeper.server.exchange.Answer;
 import io.seatkeeper.server.exchange.Caching;
 import io.seatkeeper.server.exchange.Exchange;
@@ -165,7 +166,7 @@ public final class LineBoard {
   }
 
   private Notice make(String key, Slot slot) {
-    KnownEvent event = events.find(key);
+    KnownEvent event = events.find(Scope.ANY, key);
     LineDocuments.Beside beside = besides.apply(event);
     long now = time.millis();
     Seen seen =

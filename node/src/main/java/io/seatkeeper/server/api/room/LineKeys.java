@@ -8,6 +8,7 @@ import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.KnownEvent;
+import io.seatkeeper.server.api.ask.Scope;
 import io.seatkeeper.server.auth.HoldTokens;
 import io.seatkeeper.server.auth.SigningKey;
 import io.seatkeeper.server.json.ByteText;
@@ -53,7 +54,7 @@ final class LineKeys {
 
   /** Signs for a batch that the log has taken. */
   PlaceInLine.Receipt sign(String key, SlipsLogged logged, SlipBatch batch) {
-    KnownEvent event = events.find(key);
+    KnownEvent event = events.find(Scope.ANY, key);
     Bytes puzzle = Rooms.read(event, room -> room.plan().puzzle());
     long now = time.millis();
     BatchReceipt receipt =

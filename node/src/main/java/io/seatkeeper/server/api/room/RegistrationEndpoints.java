@@ -179,8 +179,7 @@ public final class RegistrationEndpoints {
   }
 
   private KnownEvent own(Exchange exchange) {
-    KnownEvent event = ground.events().find(exchange.param("event"));
-    event.permit(exchange.credential());
+    KnownEvent event = ground.events().find(exchange);
     return event;
   }
 
@@ -199,7 +198,7 @@ public final class RegistrationEndpoints {
           .at("/mail")
           .thrown();
     }
-    KnownEvent event = ground.events().find(exchange.param("event"));
+    KnownEvent event = ground.events().find(exchange);
     LineNotes notes = book.of(event);
     String way = person.mail() != null ? "mail" : person.phone() != null ? "phone" : "code";
     if (!notes.ways().contains(way)) {

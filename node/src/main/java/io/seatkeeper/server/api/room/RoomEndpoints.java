@@ -167,8 +167,7 @@ public final class RoomEndpoints {
   }
 
   private Answer read(Exchange exchange) {
-    KnownEvent event = events.find(exchange.param("event"));
-    event.permit(exchange.credential());
+    KnownEvent event = events.find(exchange);
     return shown(event);
   }
 
@@ -283,8 +282,7 @@ public final class RoomEndpoints {
 
   private Answer say(Exchange exchange) throws InterruptedException {
     String text = TypedText.clean(exchange.body(MESSAGE).text());
-    KnownEvent event = events.find(exchange.param("event"));
-    event.permit(exchange.credential());
+    KnownEvent event = events.find(exchange);
     Reply reply =
         book.change(
                 event,
@@ -317,8 +315,7 @@ public final class RoomEndpoints {
       throws InterruptedException {
     return sender.whileMoving(
         () -> {
-          KnownEvent event = events.find(exchange.param("event"));
-          event.permit(exchange.credential());
+          KnownEvent event = events.find(exchange);
           Reply reply = sender.sendAndWait(event.shard(), event, request.apply(event));
           return Sender.stamped(shown(event), reply);
         });
@@ -329,8 +326,7 @@ public final class RoomEndpoints {
     String buyer = PublicKeys.buyer(exchange.credential(), body.buyer(), null);
     return sender.whileMoving(
         () -> {
-          KnownEvent event = events.find(exchange.param("event"));
-          event.permit(exchange.credential());
+          KnownEvent event = events.find(exchange);
           Standing standing = Standing.of(event);
           long inside =
               Math.max(1, Math.min(standing.plan().insideMillis(), standing.maxHoldMillis()));

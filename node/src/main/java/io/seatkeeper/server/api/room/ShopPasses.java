@@ -3,6 +3,7 @@ package io.seatkeeper.server.api.room;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.KnownEvent;
+import io.seatkeeper.server.api.ask.Scope;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.auth.KeyRing;
 import io.seatkeeper.server.page.ShopKeys;
@@ -26,7 +27,7 @@ public final class ShopPasses implements ShopKeys {
 
   @Override
   public String lineKey(String event) {
-    KnownEvent known = events.known(event);
+    KnownEvent known = events.known(Scope.ANY, event);
     return known == null ? "" : known.lineKey();
   }
 

@@ -6,6 +6,7 @@ import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.server.api.ask.ApiPart;
 import io.seatkeeper.server.api.ask.Ground;
+import io.seatkeeper.server.api.ask.Scope;
 import io.seatkeeper.server.api.ask.Sender;
 import io.seatkeeper.server.api.shows.CallOffDocuments.CalledOff;
 import io.seatkeeper.server.api.shows.ShowsPart;
@@ -86,7 +87,8 @@ public final class WaitingPart extends ApiPart {
 
   private static Outcome logged(Sender sender, String event, IntFunction<RoomCommand> command)
       throws InterruptedException {
-    Reply reply = sender.ask(event, about -> Request.unkeyed(command.apply(about.number())));
+    Reply reply =
+        sender.ask(Scope.ANY, event, about -> Request.unkeyed(command.apply(about.number())));
     if (reply.outcome() instanceof Outcome.Refused refused) {
       throw Problem.of(refused).thrown();
     }

@@ -127,7 +127,6 @@ public final class HoldEndpoints {
       HoldToken token,
       BestAvailable best,
       Function<List<KnownEvent>, ChannelAccess> accessTo) {
-    event.permit(exchange.credential());
     RequestKey key = exchange.requestKey(event.group(), token);
     List<KnownEvent> about = List.of(event);
     ChannelAccess access = accessTo.apply(about);

@@ -74,14 +74,14 @@ public final class KeptEndpoints {
   }
 
   private Answer read(Exchange exchange) {
-    KnownEvent event = events.find(exchange.param("event"));
+    KnownEvent event = events.find(exchange);
     return answer(event, PresaleCode.NONE, List.of()).forEverybody();
   }
 
   private Answer readWithMeans(Exchange exchange) {
     SeatRequests.Means means = exchange.body(MEANS);
     List<String> channels = means.channels();
-    KnownEvent event = events.find(exchange.param("event"));
+    KnownEvent event = events.find(exchange);
     PresaleCode code = codes.presaleCode(exchange, List.of(event), means.presaleCode());
     return answer(event, code, channels == null ? List.of() : channels);
   }

@@ -38,8 +38,7 @@ public final class LabelEndpoint {
 
   private Answer find(Exchange exchange) {
     SeatRequests.Pasted body = exchange.body(PASTED);
-    KnownEvent event = events.find(exchange.param("event"));
-    event.permit(exchange.credential());
+    KnownEvent event = events.find(exchange);
     Set<String> found = new LinkedHashSet<>();
     List<String> unknown = new ArrayList<>();
     for (String line : body.lines()) {

@@ -57,7 +57,7 @@ public final class ObjectEndpoints {
   }
 
   private Answer details(Exchange exchange) {
-    KnownEvent event = events.find(exchange.param("event"));
+    KnownEvent event = events.find(exchange);
     int object = event.object(exchange.param("label"));
     Credential credential = exchange.credentialAt(event.workspace());
     if (credential != null) {
@@ -133,8 +133,7 @@ public final class ObjectEndpoints {
   }
 
   private Answer owners(Exchange exchange) {
-    KnownEvent event = events.find(exchange.param("event"));
-    event.permit(exchange.credential());
+    KnownEvent event = events.find(exchange);
     int limit = (int) exchange.query("limit", 1, LARGEST_PAGE, PAGE);
     int after = (int) exchange.query("after", 0, LARGEST_INDEX, -1);
     Owners page = read(event, (_, view) -> ownersAfter(view, after, limit));

@@ -39,8 +39,7 @@ public final class PlanEndpoint {
   }
 
   private Answer plan(Exchange exchange) {
-    KnownEvent event = events.find(exchange.param("event"));
-    event.permit(exchange.credential());
+    KnownEvent event = events.find(exchange);
     Plan plan =
         event
             .shard()

@@ -58,15 +58,14 @@ public final class UpdateEndpoint {
     if (body.updates().size() > MOST_UPDATES) {
       throw Problem.of(Rejection.TOO_MANY_OBJECTS, Integer.toString(MOST_UPDATES)).thrown();
     }
-    KnownEvent event = events.find(exchange.param("event"));
-    event.permit(exchange.credential());
+    KnownEvent event = events.find(exchange);
     List<ObjectUpdate> updates =
         body.updates().stream().map(patch -> update(event, patch)).toList();
     RequestKey key = exchange.requestKey(event.group(), null);
     Request request = new Request(new UpdateObjects(event.number(), updates), key);
     return sender.whileMoving(
         () -> {
-          KnownEvent there = events.find(event.key());
+          KnownEvent there = events.find(exchange);
           Reply reply = sender.sendAndWait(there.shard(), there, request);
           int updated = ((ObjectsUpdated) reply.outcome()).objects();
           Updated answer = new Updated(updated, objects(there, updates));

@@ -16,6 +16,7 @@ import io.seatkeeper.replication.Reply;
 import io.seatkeeper.server.api.ask.DeletedPapers;
 import io.seatkeeper.server.api.ask.Ground;
 import io.seatkeeper.server.api.ask.KnownEvent;
+import io.seatkeeper.server.api.ask.Scope;
 import io.seatkeeper.server.api.events.EventPlaces;
 import io.seatkeeper.server.api.seatsio.OuterEvents.Outer;
 import io.seatkeeper.server.exchange.Answer;
@@ -150,7 +151,7 @@ final class OuterEventEndpoints {
             SETTINGS);
     Reply reply = ground.sender().sendAndWait(place.shard(), null, new Request(command, key));
     ground.setups().carriedOut(command);
-    KnownEvent event = ground.events().find(inner);
+    KnownEvent event = ground.events().find(Scope.of(workspace), inner);
     if (!reply.repeated()) {
       papers.makeWay(event);
     }

@@ -15,6 +15,7 @@ import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.Ground;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.ask.PaperFolder;
+import io.seatkeeper.server.api.ask.Scope;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.problem.Problem;
@@ -116,7 +117,7 @@ final class OuterEvents {
   @Nullable KnownEvent known(String workspace, String outer) {
     return Stream.of(inner(workspace, outer), outer, inner(workspace, decodedOnceMore(outer)))
         .filter(key -> shards.having(key) != null)
-        .map(events::find)
+        .map(key -> events.find(Scope.ANY, key))
         .filter(event -> event.workspace().equals(workspace))
         .findFirst()
         .orElse(null);
@@ -141,7 +142,7 @@ final class OuterEvents {
                     .read(view -> view.events(workspace).stream().map(EventView::key).toList())
                     .stream())
         .distinct()
-        .map(events::find)
+        .map(key -> events.find(Scope.of(workspace), key))
         .sorted(Comparator.comparingInt(KnownEvent::number).reversed())
         .toList();
   }

@@ -21,6 +21,7 @@ import io.seatkeeper.replication.Reply;
 import io.seatkeeper.server.api.ask.Ground;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.ask.Leases;
+import io.seatkeeper.server.api.ask.Scope;
 import io.seatkeeper.server.api.ask.Sender;
 import io.seatkeeper.server.api.seatsio.OuterChange.Target;
 import io.seatkeeper.server.auth.HoldToken;
@@ -330,7 +331,8 @@ final class OuterSale {
 
   private Reply send(KnownEvent event, RequestKey key, Function<KnownEvent, Command> command)
       throws InterruptedException {
-    Reply reply = sender.ask(event.key(), at -> new Request(command.apply(at), key));
+    Reply reply =
+        sender.ask(Scope.of(event), event.key(), at -> new Request(command.apply(at), key));
     if (reply.outcome() instanceof Refused refused) {
       throw Problem.of(refused).thrown();
     }

@@ -15,6 +15,7 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.ask.Ground;
 import io.seatkeeper.server.api.ask.KnownEvent;
+import io.seatkeeper.server.api.ask.Scope;
 import io.seatkeeper.server.api.events.EventsPart;
 import io.seatkeeper.server.api.receipts.TaxBook;
 import io.seatkeeper.server.auth.WorkspaceKeys;
@@ -66,7 +67,7 @@ final class TrialEvents {
       String key = shard.read(view -> keyOf(view, number));
       if (key != null) {
         if (numberOf(shard, key) == number) {
-          end(ground.events().find(key));
+          end(ground.events().find(Scope.of(trial), key));
         }
         int draft = events.copier.remake(shard, number, real, numberOf(shard, key));
         taxes.hand(trial, number, real, draft);

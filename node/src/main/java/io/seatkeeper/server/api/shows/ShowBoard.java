@@ -14,6 +14,7 @@ import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.Ground;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.ask.PaperFolder.Kept;
+import io.seatkeeper.server.api.ask.Scope;
 import io.seatkeeper.server.api.shows.CallOffDocuments.CalledOff;
 import io.seatkeeper.server.api.shows.ShowRequests.FurtherDate;
 import io.seatkeeper.server.api.shows.ShowRequests.Show;
@@ -146,7 +147,7 @@ public final class ShowBoard implements ShowList {
    * @param real whether real tickets are sold here: then no trial is listed between them
    */
   private @Nullable ListedShow read(String key, Kept<Show> told, boolean real) {
-    KnownEvent event = events.find(key);
+    KnownEvent event = events.find(Scope.ANY, key);
     boolean listed =
         Boolean.TRUE.equals(told.record().listed()) && (!real || event.mode() == Mode.LIVE);
     Letterhead house = profiles.letterhead(event.workspace());

@@ -88,10 +88,10 @@ public final class Sale {
                 asking(request, selections),
                 reply -> wording.answer(about, reply));
     if (chosen.isExact(about)) {
-      send.accept(selections(exchange, chosen, about));
+      send.accept(selections(chosen, about));
     } else {
       // The first label that is not in a large house as it stands has all of them looked through.
-      exchange.offload(() -> selections(exchange, chosen, about), send);
+      exchange.offload(() -> selections(chosen, about), send);
     }
   }
 
@@ -100,12 +100,10 @@ public final class Sale {
     return shard -> request.ask(shard, selections);
   }
 
-  private static List<Selection> selections(
-      Exchange exchange, Chosen chosen, List<KnownEvent> about) {
+  private static List<Selection> selections(Chosen chosen, List<KnownEvent> about) {
     List<Selection> selections = new ArrayList<>(about.size());
     for (int index = 0; index < about.size(); index++) {
       KnownEvent event = about.get(index);
-      event.permit(exchange.credential());
       if (!event.group().equals(about.getFirst().group())) {
         throw Problem.of(Rejection.EVENTS_IN_DIFFERENT_GROUPS, event.key()).thrown();
       }

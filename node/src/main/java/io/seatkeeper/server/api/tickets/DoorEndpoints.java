@@ -11,6 +11,7 @@ import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.ask.PackedAnswer;
+import io.seatkeeper.server.api.ask.Scope;
 import io.seatkeeper.server.api.shows.ShowBook;
 import io.seatkeeper.server.api.shows.ShowTimes;
 import io.seatkeeper.server.api.tickets.DoorDocuments.AskPlaces;
@@ -108,8 +109,7 @@ public final class DoorEndpoints {
     NewDoorPass body = exchange.body(NEW);
     List<ShowTimes> times = new ArrayList<>();
     for (String key : body.events()) {
-      KnownEvent event = events.find(key);
-      event.permit(exchange.credential());
+      KnownEvent event = events.find(Scope.of(exchange), key);
       times.add(ShowTimes.of(shows.of(event.workspace(), event.key()).record()));
     }
     Instant until =
@@ -131,8 +131,7 @@ public final class DoorEndpoints {
   }
 
   private Answer endAll(Exchange exchange) throws InterruptedException {
-    KnownEvent event = events.find(exchange.param("event"));
-    event.permit(exchange.credential());
+    KnownEvent event = events.find(exchange);
     keys.endAll(event);
     return Answer.empty(204);
   }
@@ -141,7 +140,7 @@ public final class DoorEndpoints {
     DoorPass pass = keys.verified(exchange.body(OPEN).pass());
     List<DoorEvent> found = new ArrayList<>();
     for (String key : pass.events()) {
-      KnownEvent event = events.find(key);
+      KnownEvent event = event(pass, key);
       String name =
           event
               .shard()
@@ -250,8 +249,7 @@ public final class DoorEndpoints {
   }
 
   private Answer figures(Exchange exchange) {
-    KnownEvent event = events.find(exchange.param("event"));
-    event.permit(exchange.credential());
+    KnownEvent event = events.find(exchange);
     PlaceList list = lists.of(event);
     DoorCount count = DoorCount.of(book.of(event.workspace(), event.key()), list.moved());
     List<EntranceFigures> entrances =
@@ -299,6 +297,6 @@ public final class DoorEndpoints {
     if (!pass.events().contains(key)) {
       throw Problems.eventUnknown(key).thrown();
     }
-    return events.find(key);
+    return events.find(Scope.of(pass.workspace()), key);
   }
 }

@@ -10,6 +10,7 @@ import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.ask.PastEvents;
+import io.seatkeeper.server.api.ask.Scope;
 import io.seatkeeper.server.api.ask.Trail;
 import io.seatkeeper.server.api.orders.BookedPlaces;
 import io.seatkeeper.server.api.orders.OrderBook;
@@ -122,7 +123,7 @@ public final class TicketBook {
    * @throws ProblemException when there is no such order, or it is not the caller's
    */
   Tickets read(Exchange exchange) {
-    KnownEvent event = orders.events().find(exchange.param("event"));
+    KnownEvent event = orders.events().find(exchange);
     String reference = reference(event, exchange.param("order"));
     String name = exchange.query("ticket");
     String shown = exchange.query("key");
@@ -190,8 +191,8 @@ public final class TicketBook {
     return profiles.letterhead(event.workspace());
   }
 
-  Letterhead letterhead(String event) {
-    return letterhead(orders.events().findKept(event));
+  Letterhead letterhead(Exchange exchange) {
+    return letterhead(orders.events().findKept(Scope.of(exchange), exchange.param("event")));
   }
 
   /** Orders that were opened here have references of one form; others keep their own. */
@@ -202,7 +203,7 @@ public final class TicketBook {
 
   private Booking find(KnownEvent event, String reference, boolean keyed) {
     try {
-      OrderBook.Found found = orders.find(event.key(), reference);
+      OrderBook.Found found = orders.find(event, reference);
       OrderView order = found.order();
       State state =
           TicketRule.hasTickets(order)

@@ -71,7 +71,7 @@ public final class TicketEndpoints {
     }
     String language = Objects.requireNonNullElse(exchange.query("lang"), "en");
     byte[] paper =
-        new TicketPaper(new TicketWords(texts, language), book.letterhead(tickets.event()))
+        new TicketPaper(new TicketWords(texts, language), book.letterhead(exchange))
             .print(tickets.tickets(), isForRoll(exchange));
     return Answer.of(200, "application/pdf", paper)
         .with("content-disposition", "inline; filename=\"tickets.pdf\"");

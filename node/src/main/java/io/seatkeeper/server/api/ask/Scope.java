@@ -1,0 +1,82 @@
+package io.seatkeeper.server.api.ask;
+
+import io.seatkeeper.server.auth.Credential;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.problem.Problems;
+
+/**
+ * The workspace in which an event is looked up. A key alone does not say whose event is meant: it
+ * passes from one workspace to another when the trial ends.
+ */
+public sealed interface Scope {
+  /**
+   * Every workspace: for public pages, and for names from outside that carry no workspace. {@code
+   * UnscopedLookupsTest} lists who may use it.
+   */
+  Scope ANY = new Any();
+
+  /** The workspace of the request's key; every workspace on a route that needs no key. */
+  static Scope of(Exchange exchange) {
+    return exchange.needsKey() ? of(exchange.credential()) : ANY;
+  }
+
+  /** The workspace of a key. Another workspace's event is refused with 403. */
+  static Scope of(Credential credential) {
+    return new OfKey(credential);
+  }
+
+  /** One workspace. Another workspace's event is unknown. */
+  static Scope of(String workspace) {
+    return new OfWorkspace(workspace);
+  }
+
+  /** The workspace of an event that was found before. */
+  static Scope of(KnownEvent event) {
+    return of(event.workspace());
+  }
+
+  /** Whether the event belongs to this scope. */
+  boolean includes(KnownEvent event);
+
+  /**
+   * Returns the event if it belongs to this scope.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException if it does not
+   */
+  default KnownEvent require(KnownEvent event) {
+    if (!includes(event)) {
+      throw Problems.eventUnknown(event.key()).thrown();
+    }
+    return event;
+  }
+
+  /** See {@link #ANY}. */
+  record Any() implements Scope {
+    @Override
+    public boolean includes(KnownEvent event) {
+      return true;
+    }
+  }
+
+  /** See {@link #of(Credential)}. */
+  record OfKey(Credential credential) implements Scope {
+    @Override
+    public boolean includes(KnownEvent event) {
+      return event.workspace().equals(credential.workspace());
+    }
+
+    @Override
+    public KnownEvent require(KnownEvent event) {
+      event.permit(credential);
+      return event;
+    }
+  }
+
+  /** See {@link #of(String)}. */
+  record OfWorkspace(String workspace) implements Scope {
+    @Override
+    public boolean includes(KnownEvent event) {
+      return event.workspace().equals(workspace);
+    }
+  }
+}

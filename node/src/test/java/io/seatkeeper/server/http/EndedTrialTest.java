@@ -1,0 +1,71 @@
+package io.seatkeeper.server.http;
+
+import static io.seatkeeper.server.http.TestShop.sound;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.server.http.TestServer.Response;
+import java.nio.file.Path;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Keys and door passes from the trial give no access to the live workspace. */
+class EndedTrialTest {
+  private static final String GO_LIVE = "/v1/real-workspace";
+  private static final String END_TRIAL = "{'endTrial':true}";
+  private static final Map<String, String> GO_LIVE_KEY = TestServer.freshKey();
+
+  @TempDir static Path directory;
+
+  @AutoClose private static TestPost post;
+  @AutoClose private static TestServer server;
+  private static String trialPass;
+  private static String live;
+
+  @BeforeAll
+  static void goLive() {
+    post = TestPost.open();
+    server = post.connectedServerIn(directory);
+    TestShop.open(server, "gala");
+    trialPass = doorPass(server.secretKey());
+    live =
+        sound(send("POST", GO_LIVE, server.secretKey(), END_TRIAL, GO_LIVE_KEY))
+            .json("secretKey")
+            .toString();
+  }
+
+  private static Response send(
+      String method, String path, @Nullable String key, String body, Map<String, String> headers) {
+    return server.send(method, path, key, body.isEmpty() ? null : body.replace('\'', '"'), headers);
+  }
+
+  private static Response send(String method, String path, @Nullable String key, String body) {
+    return send(method, path, key, body, TestServer.freshKey());
+  }
+
+  private static String doorPass(String key) {
+    String body = "{'events':['gala'],'entrance':'North'}";
+    return sound(send("POST", "/v1/door-passes", key, body)).json("pass").toString();
+  }
+
+  @Test
+  void shouldOpenTheLiveEventsDoorWithALivePassOnly() {
+    String places = "{'pass':'%s','event':'gala'}";
+    String scans =
+        "{'pass':'%s','event':'gala','phone':'0123456789ab','from':0,'scans':[],'heard':[]}";
+
+    for (Map.Entry<String, String> request :
+        Map.of("/v1/door", "{'pass':'%s'}", "/v1/door/places", places, "/v1/door/scans", scans)
+            .entrySet()) {
+      sound(send("POST", request.getKey(), null, request.getValue().replace("%s", doorPass(live))));
+      assertThat(
+              send("POST", request.getKey(), null, request.getValue().replace("%s", trialPass))
+                  .code())
+          .as(request.getKey())
+          .isEqualTo("EVENT_UNKNOWN");
+    }
+  }
+}
