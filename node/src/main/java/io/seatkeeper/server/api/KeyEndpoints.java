@@ -43,7 +43,6 @@ final class KeyEndpoints {
   private static final Logger LOG = LoggerFactory.getLogger(KeyEndpoints.class);
   private static final String SECRET = "secret";
   private static final String PUBLIC = "public";
-  private static final String NO_GROUP = "";
 
   /** What papers about revoked keys are called, before the key's hash. */
   private static final String REVOKED = "revoked/";
@@ -111,7 +110,7 @@ final class KeyEndpoints {
           .thrown();
     }
     WorkspaceView workspace = workspace(exchange.credential());
-    RequestKey asked = exchange.requestKey(NO_GROUP, null);
+    RequestKey asked = exchange.privateRequestKey();
     String before = derived(workspace, secret, asked);
     String key = before;
     for (RequestKey next = asked; isRevoked(workspace, key); next = after(next)) {

@@ -221,12 +221,24 @@ public final class Exchange {
    */
   public RequestKey requestKey(String group, @Nullable HoldToken token, int part) {
     Credential asking = credential();
+    byte[] caller =
+        asking.secret() || token == null
+            ? asking.retryHash().getBytes(UTF_8)
+            : ByteBuffer.allocate(8).putLong(token.lease().token()).array();
+    return requestKeyOf(caller, group, part);
+  }
+
+  /**
+   * The identity and digest of a request whose response contains a new API key. Only the key that
+   * sent it can replay it; from any other key it is a new request.
+   */
+  public RequestKey privateRequestKey() {
+    return requestKeyOf(credential().keyHash().getBytes(UTF_8), "", 0);
+  }
+
+  private RequestKey requestKeyOf(byte[] caller, String group, int part) {
     MessageDigest sha = WorkspaceKeys.sha256();
-    if (asking.secret() || token == null) {
-      sha.update(asking.retryHash().getBytes(UTF_8));
-    } else {
-      sha.update(ByteBuffer.allocate(8).putLong(token.lease().token()).array());
-    }
+    sha.update(caller);
     sha.update((byte) 0);
     sha.update(group.getBytes(UTF_8));
     sha.update((byte) 0);

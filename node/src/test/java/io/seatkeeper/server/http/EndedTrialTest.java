@@ -68,4 +68,29 @@ class EndedTrialTest {
           .isEqualTo("EVENT_UNKNOWN");
     }
   }
+
+  @Test
+  void shouldReplayTheLiveKeyOnlyToTheKeyThatWentLive() {
+    Response other = send("POST", GO_LIVE, trialKey("agency"), END_TRIAL, GO_LIVE_KEY);
+    Response same = send("POST", GO_LIVE, server.secretKey(), END_TRIAL, GO_LIVE_KEY);
+
+    assertThat(other.code()).isEqualTo("REAL_WORKSPACE_EXISTS");
+    assertThat(same.json("secretKey")).isEqualTo(live);
+  }
+
+  @Test
+  void shouldReplayANewKeyOnlyToTheKeyThatCreatedIt() {
+    Map<String, String> once = TestServer.freshKey();
+    String body = "{'name':'counter'}";
+    String creator = trialKey("creator");
+    Response first = sound(send("POST", "/v1/keys", creator, body, once));
+
+    assertThat(send("POST", "/v1/keys", server.secretKey(), body, once).status()).isEqualTo(409);
+    assertThat(send("POST", "/v1/keys", creator, body, once).body()).isEqualTo(first.body());
+  }
+
+  private static String trialKey(String name) {
+    String body = "{'name':'%s'}".formatted(name);
+    return sound(send("POST", "/v1/keys", server.secretKey(), body)).json("key").toString();
+  }
 }

@@ -99,7 +99,7 @@ final class TrialMove {
           .at("/endTrial")
           .thrown();
     }
-    RequestKey request = exchange.requestKey("", null);
+    RequestKey request = exchange.privateRequestKey();
     String asked = request.identityHigh() + "/" + request.identityLow();
     turn.acquire();
     try {
