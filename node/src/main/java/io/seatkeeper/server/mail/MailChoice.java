@@ -7,6 +7,7 @@ public final class MailChoice {
   private final @Nullable MailSettings configured;
   private volatile @Nullable MailSettings chosen;
   private volatile String chosenPages = "";
+  private volatile @Nullable String liveWorkspace;
 
   /**
    * Before the owner has chosen anything.
@@ -26,6 +27,17 @@ public final class MailChoice {
   public void choose(@Nullable MailSettings settings, String pages) {
     chosen = settings;
     chosenPages = pages;
+  }
+
+  /** From now on only this workspace uses the mail server: the trial has ended. */
+  public void reserveFor(String workspace) {
+    liveWorkspace = workspace;
+  }
+
+  /** Whether a workspace may use the mail server and see its settings. */
+  public boolean serves(String workspace) {
+    String live = liveWorkspace;
+    return live == null || live.equals(workspace);
   }
 
   /** Whether the configuration says it, so that no choice counts. */

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.http;
 
+import io.seatkeeper.testsupport.Until;
 import static io.seatkeeper.server.http.TestShop.sound;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -92,5 +93,37 @@ class EndedTrialTest {
   private static String trialKey(String name) {
     String body = "{'name':'%s'}".formatted(name);
     return sound(send("POST", "/v1/keys", server.secretKey(), body)).json("key").toString();
+  }
+
+  @Test
+  void shouldReserveTheKeyOfADeletedLiveEvent() {
+    String event = "{'key':'matinee','chart':'house'}";
+    sound(send("POST", "/v1/events", live, event));
+    sound(send("DELETE", "/v1/events/matinee", live, ""));
+
+    assertThat(send("POST", "/v1/events", server.secretKey(), event).code()).isEqualTo("EVENT_EXISTS");
+    sound(send("PUT", "/v1/deleted-events/matinee", live, "{'deleted':false}"));
+  }
+
+  @Test
+  void shouldShowTheMailServerToTheLiveWorkspaceOnly() {
+    sound(send("PUT", "/v1/connections/mail", live, post.account()));
+
+    assertThat(sound(send("GET", "/v1/connections", live, "")).body()).contains("tickets@example.org");
+    assertThat(sound(server.get("/v1/connections")).body()).doesNotContain("tickets@example.org");
+  }
+
+  @Test
+  void shouldSendNoMailForTheTrial() {
+    sound(send("PUT", "/v1/connections/mail", live, post.account()));
+    TestShop shop = TestShop.open(server, "practice");
+    TestShop.Opened order = shop.order("Stalls-A-1");
+    String buyer = shop.path("/orders/" + order.reference() + "/buyer");
+    sound(send("PUT", buyer, server.secretKey(), "{'name':'Ada','mail':'ada@example.org'}"));
+
+    sound(shop.step(order, "confirmation", "{\"payment\":\"own-1\"}"));
+
+    Until.holds("the mail is dropped", () -> server.get(buyer).body().contains("The trial has ended"));
+    assertThat(post.letters()).isEmpty();
   }
 }

@@ -195,9 +195,8 @@ public final class EventCopier {
       throws InterruptedException {
     Original original =
         shard.read(view -> Original.of(Objects.requireNonNull(view.event(deleted))));
-    String group = EventDirectory.groupOf(original.key);
     EventPlaces.Place place =
-        places.prepare(workspace, group, original.chart, original.chartVersion);
+        places.prepare(workspace, original.key, original.chart, original.chartVersion);
     Asker steps = places.asker();
     int number = known == 0 ? create(steps, place, original, workspace, original.key) : known;
     furnish(steps, place.shard(), original, number);
@@ -262,7 +261,7 @@ public final class EventCopier {
   private int make(Steps steps, Original original, String key, KeptCodes coded, boolean sameSale)
       throws InterruptedException {
     EventPlaces.Place place =
-        places.prepare(original.workspace, steps.group, original.chart, original.chartVersion);
+        places.prepare(original.workspace, key, original.chart, original.chartVersion);
     Shard shard = place.shard();
     int number = create(steps, place, original, original.workspace, key);
     if (!coded.equals(KeptCodes.NONE)) {

@@ -94,7 +94,7 @@ public final class EventEndpoints {
     this.sender = sender;
     this.setups = setups;
     this.witness = witness;
-    this.places = new EventPlaces(shards, sender, setups);
+    this.places = new EventPlaces(shards, events, sender, setups);
     this.charts = new EventCharts(shards, sender, setups);
   }
 
@@ -134,7 +134,7 @@ public final class EventEndpoints {
     EventPlaces.Place place =
         places.prepare(
             exchange.credential().workspace(),
-            group,
+            body.key(),
             body.chart(),
             body.chartVersion() == null ? 0 : body.chartVersion());
     CreateEvent command =

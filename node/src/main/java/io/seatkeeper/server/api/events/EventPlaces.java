@@ -1,5 +1,8 @@
 package io.seatkeeper.server.api.events;
 
+import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.server.api.ask.EventDirectory;
+import io.seatkeeper.server.api.ask.Scope;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.PlaceGroup;
 import io.seatkeeper.core.command.Request;
@@ -24,11 +27,13 @@ import java.util.Map;
  */
 public final class EventPlaces {
   private final ShardRouter shards;
+  private final EventDirectory events;
   private final Asker asker;
   private final ShardCopies copies;
 
-  public EventPlaces(ShardRouter shards, Sender sender, SetupListener setups) {
+  public EventPlaces(ShardRouter shards, EventDirectory events, Sender sender, SetupListener setups) {
     this.shards = shards;
+    this.events = events;
     this.asker = (shard, command) -> send(sender, setups, shard, command);
     this.copies = new ShardCopies(asker);
   }
@@ -42,13 +47,18 @@ public final class EventPlaces {
   public record Place(Shard shard, int chartVersion) {}
 
   /**
-   * The place for an event of a group; its shard has workspace and chart from now on.
+   * The place for a new event with a key; its shard has workspace and chart from now on.
    *
    * @param version the chart's version; 0 for the newest
-   * @throws io.seatkeeper.server.problem.ProblemException when the chart is unknown
+   * @throws io.seatkeeper.server.problem.ProblemException when the chart is unknown, or the key is reserved
    */
-  public Place prepare(String workspace, String group, String chart, int version)
+  public Place prepare(String workspace, String key, String chart, int version)
       throws InterruptedException {
+    // A deleted live event needs its key to be restored.
+    if (events.deleted(Scope.ANY, key).stream()
+        .anyMatch(event -> event.mode() == Mode.LIVE && !event.workspace().equals(workspace))) {
+      throw Problem.of(Rejection.EVENT_EXISTS, key).thrown();
+    }
     if (shards.shards().size() == 1) {
       return new Place(shards.catalogue(), version);
     }
@@ -56,7 +66,7 @@ public final class EventPlaces {
     if (wanted == null) {
       throw Problem.of(Rejection.CHART_UNKNOWN, chart).thrown();
     }
-    Shard shard = place(group);
+    Shard shard = place(EventDirectory.groupOf(key));
     copies.workspace(shards.catalogue(), shard, workspace);
     copies.chart(shard, wanted);
     return new Place(shard, wanted.version());

@@ -46,7 +46,7 @@ public final class EventsPart extends ApiPart {
     answers(new SaleEndpoints(events, sender, terms.sales).routes());
     copier =
         new EventCopier(
-            new EventPlaces(shards, sender, setups),
+            new EventPlaces(shards, events, sender, setups),
             sender,
             setups,
             shows.book,

@@ -32,6 +32,11 @@ final class Outbox implements AutoCloseable {
     return way;
   }
 
+  /** Whether a workspace may send. */
+  boolean serves(String workspace) {
+    return choice.serves(workspace);
+  }
+
   @Override
   public synchronized void close() {
     if (way != null) {

@@ -49,6 +49,8 @@ public final class Postman implements AutoCloseable {
       "More than %d mails an hour to this address or about this order"
           .formatted(MailLimit.MOST_AN_HOUR);
 
+  private static final String TRIAL_ENDED = "The trial has ended and sends no mail";
+
   private final TimeSource time;
   private final MailBook book;
   private final Outbox outbox;
@@ -212,6 +214,10 @@ public final class Postman implements AutoCloseable {
   private Rest send(Waiting mail, Rest before) throws InterruptedException {
     Outbox.Way way = outbox.way();
     if (way == null || !book.waits(mail)) {
+      return Rest.NONE;
+    }
+    if (!outbox.serves(mail.workspace())) {
+      book.settle(mail, BuyerMail.DROPPED, TRIAL_ENDED, null);
       return Rest.NONE;
     }
     Letter letter = way.writer().write(mail);

@@ -107,7 +107,11 @@ final class LinkSender implements AutoCloseable {
   }
 
   /** Refuses what needs a mail server, where there is none. */
-  MailSettings requireMail() {
+  MailSettings requireMail(String workspace) {
+    if (!choice.serves(workspace)) {
+      throw Problem.of(ProblemCode.MAIL_NOT_POSSIBLE, "The trial has ended and sends no mail.")
+          .thrown();
+    }
     MailSettings now = choice.settings();
     if (now == null) {
       throw Problem.of(
@@ -118,7 +122,7 @@ final class LinkSender implements AutoCloseable {
   }
 
   void mail(Link link, String to, byte[] secret) throws InterruptedException {
-    MailSettings now = requireMail();
+    MailSettings now = requireMail(link.event().workspace());
     MailWords words = new MailWords(texts, link.language());
     String name = link.eventName();
     LetterText text =

@@ -103,7 +103,7 @@ public final class RegistrationEndpoints {
     LineRequests.RegistrationWays wish = exchange.body(WAYS);
     KnownEvent event = own(exchange);
     if (Boolean.TRUE.equals(wish.mail())) {
-      links.requireMail();
+      links.requireMail(exchange.credential().workspace());
     }
     if (wish.smsUrl() != null && !wish.smsUrl().isEmpty()) {
       links.requirePages();

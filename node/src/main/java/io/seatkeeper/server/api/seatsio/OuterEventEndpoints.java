@@ -57,7 +57,7 @@ final class OuterEventEndpoints {
     this.ground = ground;
     this.events = events;
     this.papers = papers;
-    this.places = new EventPlaces(ground.shards(), ground.sender(), ground.setups());
+    this.places = new EventPlaces(ground.shards(), ground.events(), ground.sender(), ground.setups());
   }
 
   List<Route> routes() {
@@ -139,7 +139,7 @@ final class OuterEventEndpoints {
       String workspace, String chart, Outer outer, String name, RequestKey key)
       throws InterruptedException {
     String inner = OuterEvents.inner(workspace, outer.key());
-    EventPlaces.Place place = places.prepare(workspace, workspace, chart, 0);
+    EventPlaces.Place place = places.prepare(workspace, inner, chart, 0);
     events.keep(workspace, inner, outer);
     CreateEvent command =
         new CreateEvent(

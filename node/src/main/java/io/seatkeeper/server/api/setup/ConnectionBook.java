@@ -72,6 +72,11 @@ final class ConnectionBook implements CertificateKeeper.Store {
   synchronized void refresh() {
     String pages = pages();
     MailAccount account = shared(mail, MAIL).record();
+    // After reading the account and before using it: it may be the live workspace's.
+    workspaces().stream()
+        .filter(workspace -> workspace.mode() == Mode.LIVE)
+        .findFirst()
+        .ifPresent(live -> ground.mail().reserveFor(live.workspace()));
     ground
         .mail()
         .choose(

@@ -212,15 +212,15 @@ final class ConnectionEndpoints {
         200,
         Json.type(Connections.class),
         new Connections(
-            mail(), cards(asking.mode()), address(), real, move.isUnderWay(asking.workspace())));
+            mail(asking.workspace()), cards(asking.mode()), address(), real, move.isUnderWay(asking.workspace())));
   }
 
   private static String setBy(boolean fixed, boolean set) {
     return fixed ? "configuration" : set ? "owner" : "nobody";
   }
 
-  private MailState mail() {
-    MailSettings now = ground.mail().settings();
+  private MailState mail(String workspace) {
+    MailSettings now = ground.mail().serves(workspace) ? ground.mail().settings() : null;
     return new MailState(
         setBy(ground.mail().isFixed(), now != null),
         now == null

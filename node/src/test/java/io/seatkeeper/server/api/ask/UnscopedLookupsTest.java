@@ -19,8 +19,8 @@ class UnscopedLookupsTest {
   /** Payment providers and order links name an order without its workspace. */
   private static final List<String> NAMED_FROM_OUTSIDE = List.of("DisputeBook", "OrderBook");
 
-  /** It tries several keys, and keeps the one of the caller's workspace. */
-  private static final List<String> FILTERED = List.of("OuterEvents");
+  /** They compare the workspaces of what they find with the caller's. */
+  private static final List<String> FILTERED = List.of("EventPlaces", "OuterEvents");
 
   @Test
   void shouldLookInEveryWorkspaceOnlyWhereItWasDecided() throws IOException {
