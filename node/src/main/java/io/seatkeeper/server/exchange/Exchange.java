@@ -40,7 +40,7 @@ public final class Exchange {
   private List<String> values = List.of();
   private Map<String, String> query = Map.of();
   private @Nullable Credential credential;
-  private boolean loggedIn;
+  private @Nullable Shown shown;
   private String idempotencyKey = "";
   private ReceivedBody body = ReceivedBody.NONE;
   private byte @Nullable [] digest;
@@ -161,7 +161,7 @@ public final class Exchange {
    * and can be told so.
    */
   public @Nullable Credential credentialAt(String workspace) {
-    return credential != null && loggedIn && !credential.workspace().equals(workspace)
+    return credential != null && shown instanceof Shown.Pass && !credential.workspace().equals(workspace)
         ? null
         : credential;
   }
@@ -172,6 +172,14 @@ public final class Exchange {
       throw new IllegalStateException(route().template() + " asks for no key");
     }
     return credential;
+  }
+
+  /**
+   * Whether the request's key or session is still valid; may block. Streams and long polls ask
+   * before they send.
+   */
+  public boolean isStillAuthenticated() {
+    return shown != null && front.isValid(shown);
   }
 
   /** The body. */
@@ -446,14 +454,10 @@ public final class Exchange {
     trace = as;
   }
 
-  /**
-   * Notes who asks.
-   *
-   * @param byCookie whether a cookie says so, on a route that needs no key
-   */
-  void authenticated(Credential shown, boolean byCookie) {
-    credential = shown;
-    loggedIn = byCookie;
+  /** Notes who asks, and by which key or cookie. */
+  void authenticated(Credential caller, Shown by) {
+    credential = caller;
+    shown = by;
   }
 
   void keyed(String key) {

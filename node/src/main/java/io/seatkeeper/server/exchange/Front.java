@@ -240,13 +240,18 @@ public final class Front implements Reception {
       Gate.permitSimulation(exchange.request(), credential);
       if (!Gate.isIdle(route, credential)) {
         Gate.permit(route, credential);
-        exchange.authenticated(credential, shown instanceof Shown.Pass);
+        exchange.authenticated(credential, shown);
       }
     } else if (route.access() != Access.TOLERANT && !(shown instanceof Shown.Pass)) {
       throw shown.unknown(keys);
     }
     entrance.approach(exchange, route.step());
     readBody(exchange, route);
+  }
+
+  boolean isValid(Shown shown) {
+    keys.refresh();
+    return shown.known(keys, time) != null;
   }
 
   String pagesFor(HttpServerRequest request) {

@@ -56,15 +56,13 @@ final class ChangeEndpoints implements AutoCloseable {
   private final TimeSource time;
   private final ChangeFeed feed;
   private final EventDirectory events;
-  private final Shard catalogue;
   private final Semaphore waiting = new Semaphore(MOST_WAITING);
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
-  ChangeEndpoints(ChangeFeed feed, EventDirectory events, Shard catalogue, TimeSource time) {
+  ChangeEndpoints(ChangeFeed feed, EventDirectory events, TimeSource time) {
     this.time = time;
     this.feed = feed;
     this.events = events;
-    this.catalogue = catalogue;
   }
 
   private record Asked(Interest interest, Cursor after, int limit) {}
@@ -130,7 +128,8 @@ final class ChangeEndpoints implements AutoCloseable {
                 exchange,
                 Answer.JSON,
                 response -> {
-                  ChangePage page = await(begun.asked, begun.page, wait, response);
+                  ChangePage next = await(begun.asked, begun.page, wait, response);
+ ChangePage page = exchange.isStillAuthenticated() ? next : begun.page;
                   sent(response.end(Buffer.buffer(Json.type(ChangePage.class).toJsonBytes(page))));
                 });
           }
@@ -167,7 +166,6 @@ final class ChangeEndpoints implements AutoCloseable {
       return;
     }
     String resumed = exchange.header("last-event-id");
-    Credential key = exchange.credential();
     exchange.offload(
         () -> asked(exchange, resumed == null ? exchange.query(Route.AFTER) : resumed),
         asked ->
@@ -178,7 +176,7 @@ final class ChangeEndpoints implements AutoCloseable {
                   sent(response.setChunked(true).write("retry: 1000\n\n"));
                   ChangePage page = new ChangePage(List.of(), asked.after.text(), true);
                   page = await(asked, page, SIGN_OF_LIFE, response);
-                  while (!response.closed() && isStillKey(key)) {
+                  while (!response.closed() && exchange.isStillAuthenticated()) {
                     sent(response.write(messages(page)));
                     page = await(asked, page, SIGN_OF_LIFE, response);
                   }
@@ -193,13 +191,6 @@ final class ChangeEndpoints implements AutoCloseable {
             .map(change -> "data: " + Json.type(WorkspaceChange.class).toJson(change) + "\n")
             .toList();
     return String.join("\n", data) + "id: " + page.cursor() + "\n\n";
-  }
-
-  private boolean isStillKey(Credential key) {
-    return key.name().isEmpty()
-        || catalogue.read(ShardView::workspaces).stream()
-            .flatMap(workspace -> workspace.keys().stream())
-            .anyMatch(each -> each.hash().equals(key.keyHash()));
   }
 
   /** Lets a caller wait where it takes no place from those who buy. */

@@ -1,0 +1,51 @@
+package io.seatkeeper.server.http;
+
+import static io.seatkeeper.server.http.TestShop.sound;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.server.http.TestServer.Response;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.Iterator;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A stream of changes ends with the session that opened it. */
+class SessionStreamTest {
+  @AutoClose("shutdownNow")
+  private final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+  @Test
+  void shouldEndAtLogout(@TempDir Path directory) throws IOException, InterruptedException {
+    try (TestServer server = TestServer.start(directory)) {
+      TestShop shop = TestShop.open(server, "gala");
+      String key = "{\"key\":\"%s\"}".formatted(server.secretKey());
+      Response session = sound(server.send("POST", "/admin/session", null, key, Map.of()));
+      String cookie = session.header("set-cookie").replaceFirst(";.*", "");
+      Iterator<String> changes = stream(server, cookie);
+      shop.holding("Stalls-A-1");
+      assertThat(changes.next()).contains("Stalls-A-1");
+
+      Map<String, String> headers = Map.of("Cookie", cookie, "Seatkeeper-Csrf", session.json("csrf").toString());
+      sound(server.send("DELETE", "/admin/session", null, null, headers));
+      shop.holding("Stalls-A-2");
+
+      assertThat(changes.hasNext()).isFalse();
+    }
+  }
+
+  private Iterator<String> stream(TestServer server, String cookie) throws IOException, InterruptedException {
+    URI uri = URI.create("http://127.0.0.1:" + server.port() + "/v1/changes/stream?after=now");
+    return client
+        .send(HttpRequest.newBuilder(uri).header("Cookie", cookie).build(), HttpResponse.BodyHandlers.ofLines())
+        .body()
+        .filter(line -> line.startsWith("data: "))
+        .iterator();
+  }
+}
