@@ -148,6 +148,7 @@ public final class SeatkeeperServer implements AutoCloseable {
                 payments,
                 mail,
                 limits.proxies(),
+ config.origins(),
                 config.limits().signedBuyers(),
                 scheduler),
             keys,

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param text as the link has it
  * @param origin as browsers write it; empty when the text is no web address
  */
-record ShopAddress(String text, String origin) {
+public record ShopAddress(String text, String origin) {
   /** The query field that carries the pass. */
   static final String PASS = "seatkeeper_pass";
 
@@ -27,6 +27,24 @@ record ShopAddress(String text, String origin) {
           Pattern.CASE_INSENSITIVE);
 
   private static final Pattern USUAL_PORT = Pattern.compile("(http:.*):80|(https:.*):443");
+
+  /** The organiser pays for each character of a text message. */
+  private static final int MOST_SENT_CHARACTERS = 200;
+
+  /**
+   * What a link that the node sends may say of an address that a visitor has given: a page of a
+   * listed origin or of the node's own, or only that origin if the address is long. Empty for
+   * anything else.
+   *
+   * @param ownOrigin the configured origin of the node's pages
+   */
+  public static String forLink(String text, AllowedOrigins origins, String ownOrigin) {
+    String origin = of(text).origin;
+    if (!origins.listed().contains(origin) && !origin.equals(of(ownOrigin).origin)) {
+      return "";
+    }
+    return origin.isEmpty() || text.length() > MOST_SENT_CHARACTERS ? origin : text;
+  }
 
   static ShopAddress of(String text) {
     Matcher form = FORM.matcher(text);

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.http;
 
+import io.seatkeeper.server.exchange.AllowedOrigins;
 import static io.seatkeeper.server.http.TestShop.sound;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -43,7 +44,7 @@ class LineRegistrationTest {
   static void start() {
     post = TestPost.open();
     server =
-        TestServer.start(TestServer.adjustableConfig(directory).withMail(post.settings(PAGES)));
+        TestServer.start(TestServer.adjustableConfig(directory).withMail(post.settings(PAGES)).withOrigins(AllowedOrigins.of(List.of("https://shop.example"))));
     server.createEvent("house-is-there");
   }
 
@@ -101,6 +102,27 @@ class LineRegistrationTest {
     assertThat(line.join().place().code()).isEqualTo("REGISTRATION_NEEDED");
     assertThat(line.joinRegistered(TestLine.secret()).place().code())
         .isEqualTo("REGISTRATION_NEEDED");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"call-me", "https://call-me.example/", "https://shop.example.call-me.example/", "https://shop.example@call-me.example/"})
+  void shouldLeaveAnUnlistedShopOutOfTheLink(String shop) {
+    TestLine line = line("{'mail':true}");
+
+    sound(line.ask(REGISTER, "{'mail':'zoe@example.org','shop':'" + shop + "'}"));
+
+    assertThat(mailed(line).getFirst()).contains(line.event() + "#registration=");
+  }
+
+  @Test
+  void shouldKeepOnlyTheOriginOfALongShopAddress() {
+    TestLine line = line("{'mail':true}");
+    String shop = "https://shop.example/" + "call-me".repeat(30);
+
+    sound(line.ask(REGISTER, "{'mail':'zoe@example.org','shop':'" + shop + "'}"));
+
+    assertThat(mailed(line).getFirst()).contains("?shop=https%3A%2F%2Fshop.example#");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.ask;
 
+import io.seatkeeper.server.exchange.AllowedOrigins;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.Scheduler;
@@ -19,6 +20,7 @@ import io.seatkeeper.server.people.PeopleBook;
  * @param money who takes buyers' money, and how
  * @param mail how buyers get mail
  * @param proxies whose word is taken for the address behind them
+ * @param origins the shops' sites
  * @param signedBuyers whether live workspaces sell to those only whom their shops have signed
  */
 public record Ground(
@@ -35,6 +37,7 @@ public record Ground(
     Sender sender,
     Leases leases,
     TrustedProxies proxies,
+    AllowedOrigins origins,
     boolean signedBuyers,
     Scheduler scheduler) {
 
@@ -47,6 +50,7 @@ public record Ground(
       PaymentSettings money,
       MailChoice mail,
       TrustedProxies proxies,
+      AllowedOrigins origins,
       boolean signedBuyers,
       Scheduler scheduler) {
     PageSale pageSale = new PageSale(money.providers(), signedBuyers);
@@ -65,6 +69,7 @@ public record Ground(
         new Sender(events, meters, scheduler.time()),
         new Leases(shards),
         proxies,
+        origins,
         signedBuyers,
         scheduler);
   }

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.room;
 
+import io.seatkeeper.server.page.ShopAddress;
 import static java.util.Objects.requireNonNullElse;
 
 import io.seatkeeper.server.api.ask.Ground;
@@ -214,11 +215,12 @@ public final class RegistrationEndpoints {
       return registered(ByteText.of(ofCode(person.code(), notes, registrations, caller)));
     }
     tries.wrong(caller, ground.time().nanos());
+    String pages = links.requirePages();
     LinkSender.Link link =
         new LinkSender.Link(
             event,
-            links.requirePages(),
-            requireNonNullElse(person.shop(), ""),
+            pages,
+            ShopAddress.forLink(requireNonNullElse(person.shop(), ""), ground.origins(), pages),
             requireNonNullElse(person.language(), ""));
     if (person.mail() != null) {
       String mail = TypedText.clean(person.mail());
