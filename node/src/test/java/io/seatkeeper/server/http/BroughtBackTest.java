@@ -1,5 +1,6 @@
 package io.seatkeeper.server.http;
 
+import io.seatkeeper.core.command.Command.Mode;
 import static io.seatkeeper.server.http.TestShop.sound;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -63,24 +64,59 @@ class BroughtBackTest {
   }
 
   @Test
-  void shouldRefuseToDeleteAnEventInMidSale() {
+  void shouldDeleteAnEventWhoseSaleWasNeverClosed() {
+    TestShop shop = TestShop.open(server, "unclosed");
+    paid(shop, "Stalls-A-1");
+    show(shop, Instant.now().plus(Duration.ofDays(1)));
+
+    assertThat(server.delete(shop.path("?over=true")).status()).isEqualTo(204);
+
+    sound(bringBack("unclosed"));
+    assertThat(server.get(shop.path("")).json("saleState")).isEqualTo("paused");
+    assertThat(shop.status("Stalls-A-1")).isEqualTo("booked");
+  }
+
+  @Test
+  void shouldKeepSellingAfterARefusedDeletion() {
+    TestShop shop = TestShop.open(server, "refused");
+    paid(shop, "Stalls-A-1");
+
+    assertThat(server.delete(shop.path("")).code()).isEqualTo("ORDERS_PAID");
+
+    assertThat(server.get(shop.path("")).json("saleState")).isEqualTo("on-sale");
+  }
+
+  @Test
+  void shouldReleaseTheHoldsOfALiveEventToDeleteIt(@TempDir Path other) {
+    try (TestServer live = TestServer.start(TestServer.config(other).withWorkspace("main", Mode.LIVE))) {
+      live.createEvent("gala");
+      String hold = "{'holdToken':'%s','objects':['Stalls-A-1',{'label':'Floor','quantity':3}]}";
+      sound(live.post("/v1/events/gala/holds", hold.formatted(live.token()).replace('\'', '"')));
+      assertThat(live.delete("/v1/events/gala?over=true&strict=true").code()).isEqualTo("PLACES_HELD");
+
+      assertThat(live.delete("/v1/events/gala?over=true").status()).isEqualTo(204);
+    }
+  }
+
+  @Test
+  void shouldRefuseAStrictDeletionInMidSale() {
     TestShop shop = TestShop.open(server, "selling");
     paid(shop, "Stalls-A-1");
 
-    Response refused = server.delete(shop.path("?over=true"));
+    Response refused = server.delete(shop.path("?over=true&strict=true"));
 
     assertThat(refused.code()).isEqualTo("EVENT_SELLS");
     assertThat(refused.status()).isEqualTo(409);
   }
 
   @Test
-  void shouldRefuseToDeleteAShowThatPeopleHavePaidForAndNotSeen() {
+  void shouldRefuseAStrictDeletionOfAShowThatPeopleHavePaidForAndNotSeen() {
     TestShop shop = TestShop.open(server, "tomorrow");
     paid(shop, "Stalls-A-1");
     show(shop, Instant.now().plus(Duration.ofDays(1)));
     shop.pause();
 
-    assertThat(server.delete(shop.path("?over=true")).code()).isEqualTo("SHOW_TO_COME");
+    assertThat(server.delete(shop.path("?over=true&strict=true")).code()).isEqualTo("SHOW_TO_COME");
   }
 
   @Test
@@ -89,7 +125,7 @@ class BroughtBackTest {
     paid(shop, "Stalls-A-1");
     show(shop, Instant.now().minus(Duration.ofDays(1)));
 
-    sound(server.delete(shop.path("?over=true")));
+    sound(server.delete(shop.path("?over=true&strict=true")));
 
     assertThat(server.get(shop.path("")).code()).isEqualTo("EVENT_UNKNOWN");
   }

@@ -57,6 +57,7 @@ public final class DeletionEndpoints {
   private final Sender sender;
   private final ShowBook shows;
   private final DeletedPapers papers;
+  private final EventDeleter deleter;
 
   public DeletionEndpoints(
       ShardRouter shards,
@@ -71,12 +72,13 @@ public final class DeletionEndpoints {
     this.sender = sender;
     this.shows = shows;
     this.papers = papers;
+    this.deleter = new EventDeleter(sender);
   }
 
   public List<Route> routes() {
     return List.of(
         Route.delete("/v1/events/{event}", Access.SECRET, Endpoint.blocking(this::delete))
-            .taking("over"),
+            .taking("over", "strict"),
         Route.read(DELETED, Access.SECRET, Endpoint.blocking(this::list))
             .allowing(READER, BOX_OFFICE),
         Route.put(DELETED + "/{event}", Access.SECRET, Endpoint.blocking(this::bringBack)),
@@ -84,32 +86,33 @@ public final class DeletionEndpoints {
   }
 
   private Answer delete(Exchange exchange) throws InterruptedException {
-    boolean over = isOver(exchange);
-    return sender.whileMoving(() -> deleteOnce(exchange, over));
+    boolean over = flag(exchange, "over");
+    boolean strict = flag(exchange, "strict");
+    return sender.whileMoving(
+        () -> {
+          KnownEvent event = events.find(exchange);
+          papers.requireDone(event);
+          Reply reply = strict ? deleteUnlessSelling(event, over) : deleter.delete(event, over);
+          papers.leave(event);
+          return Sender.stamped(Answer.empty(204), reply);
+        });
   }
 
-  /**
-   * Whether the organiser says that the event is over, so that it may go with paid orders in it.
-   */
-  private static boolean isOver(Exchange exchange) {
-    String said = exchange.query("over");
+  private static boolean flag(Exchange exchange, String name) {
+    String said = exchange.query(name);
     if (said != null && !said.equals("true") && !said.equals("false")) {
-      throw Problem.of(ProblemCode.QUERY_INVALID, "The parameter over must be true or false.")
-          .about("over")
+      throw Problem.of(ProblemCode.QUERY_INVALID, "The parameter " + name + " must be true or false.")
+          .about(name)
           .thrown();
     }
     return "true".equals(said);
   }
 
-  private Answer deleteOnce(Exchange exchange, boolean over) throws InterruptedException {
-    KnownEvent event = events.find(exchange);
-    papers.requireDone(event);
+  private Reply deleteUnlessSelling(KnownEvent event, boolean over) throws InterruptedException {
     if (over && event.shard().read(view -> Behaviours.hasPaidOrders(view, event.number()))) {
       requireOver(event);
     }
-    Reply reply = send(event, new DeleteEvent(event.number(), over));
-    papers.leave(event);
-    return Sender.stamped(Answer.empty(204), reply);
+    return send(event, new DeleteEvent(event.number(), over));
   }
 
   /** People who have paid for a show are not to lose it because somebody says that it is over. */
@@ -128,20 +131,8 @@ public final class DeletionEndpoints {
                   + " wrong, correct that first.")
           .thrown();
     }
-    if (isOnSale(event)) {
-      // Nobody buys any more what is over, though nobody ended the sale.
-      send(event, new SetSaleState(event.number(), SaleState.PAUSED));
-    }
-  }
-
-  private static boolean isOnSale(KnownEvent event) {
-    return event
-        .shard()
-        .read(
-            view -> {
-              EventView seen = view.event(event.number());
-              return seen != null && seen.sale().state() == SaleState.ON_SALE;
-            });
+    // Nobody buys any more what is over, though nobody ended the sale.
+    deleter.pause(event);
   }
 
   private Reply send(KnownEvent event, EventCommand command) throws InterruptedException {

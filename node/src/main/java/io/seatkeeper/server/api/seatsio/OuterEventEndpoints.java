@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.seatsio;
 
+import io.seatkeeper.server.api.events.EventDeleter;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.CreateEvent;
 import io.seatkeeper.core.command.Command.DeleteEvent;
@@ -209,15 +210,7 @@ final class OuterEventEndpoints {
   private Answer delete(Exchange exchange) throws InterruptedException {
     KnownEvent event = events.latest(exchange);
     papers.requireDone(event);
-    try {
-      send(event, new DeleteEvent(event.number()));
-    } catch (ProblemException refused) {
-      if (!refused.problem().is(Rejection.EVENT_SELLS)) {
-        throw refused;
-      }
-      send(event, new SetSaleState(event.number(), SaleState.PAUSED));
-      send(event, new DeleteEvent(event.number()));
-    }
+    new EventDeleter(ground.sender()).delete(event, false);
     papers.leave(event);
     return Answer.empty(204);
   }

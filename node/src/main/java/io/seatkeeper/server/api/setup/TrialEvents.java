@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.setup;
 
+import io.seatkeeper.server.api.events.EventDeleter;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.DeleteEvent;
 import io.seatkeeper.core.command.Command.SetSaleState;
@@ -93,12 +94,7 @@ final class TrialEvents {
 
   /** No money of a trial is real, so nobody has to return any before the event can go. */
   private void end(KnownEvent event) throws InterruptedException {
-    Shard shard = event.shard();
-    SaleState state =
-        shard.read(view -> Objects.requireNonNull(view.event(event.number())).sale().state());
-    if (state == SaleState.ON_SALE || state == SaleState.SCHEDULED) {
-      send(event, new SetSaleState(event.number(), SaleState.PAUSED));
-    }
+    new EventDeleter(ground.sender()).pause(event);
     for (OrderView order : unsettled(event)) {
       if (order.state() == OrderState.OPEN || order.state().isBooked()) {
         send(event, new CancelOrder(event.number(), order.reference()));

@@ -1,0 +1,90 @@
+package io.seatkeeper.server.api.events;
+
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.DeleteEvent;
+import io.seatkeeper.core.command.Command.ReleaseObjects;
+import io.seatkeeper.core.command.Command.SetSaleState;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.SaleState;
+import io.seatkeeper.core.command.Selection;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.EventView.AreaShareView;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.server.api.ask.KnownEvent;
+import io.seatkeeper.server.api.ask.Scope;
+import io.seatkeeper.server.api.ask.Sender;
+import io.seatkeeper.server.problem.ProblemException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Deletes an event that may still be on sale. */
+public final class EventDeleter {
+  private final Sender sender;
+
+  public EventDeleter(Sender sender) {
+    this.sender = sender;
+  }
+
+  /**
+   * Deletes the event; pauses its sale and releases its holds if they prevent that. The engine
+   * checks the orders first, so a deletion that is refused because of them changes nothing.
+   *
+   * @param over whether paid orders may be in it
+   */
+  public Reply delete(KnownEvent event, boolean over) throws InterruptedException {
+    DeleteEvent delete = new DeleteEvent(event.number(), over);
+    try {
+      return send(event, delete);
+    } catch (ProblemException refused) {
+      if (!refused.problem().is(Rejection.EVENT_SELLS)
+          && !refused.problem().is(Rejection.PLACES_HELD)) {
+        throw refused;
+      }
+    }
+    pause(event);
+    for (ReleaseObjects release : event.shard().read(view -> holds(view.event(event.number())))) {
+      // A refusal means that the hold has ended meanwhile.
+      var _ = sender.ask(Scope.of(event), event.key(), _ -> Request.unkeyed(release));
+    }
+    return send(event, delete);
+  }
+
+  /** Pauses the sale if it is open or scheduled. Unlike a closed sale, it can be resumed. */
+  public void pause(KnownEvent event) throws InterruptedException {
+    if (event.shard().read(view -> sells(view.event(event.number())))) {
+      send(event, new SetSaleState(event.number(), SaleState.PAUSED));
+    }
+  }
+
+  private static boolean sells(@Nullable EventView event) {
+    return event != null
+        && (event.sale().state() == SaleState.ON_SALE || event.sale().state() == SaleState.SCHEDULED);
+  }
+
+  private static List<ReleaseObjects> holds(@Nullable EventView event) {
+    List<ReleaseObjects> releases = new ArrayList<>();
+    for (int object = 0; event != null && object < event.venue().objectCount(); object++) {
+      if (event.venue().areaOf(object) >= 0) {
+        for (AreaShareView share : event.areaShares(object)) {
+          if (share.token() != 0) {
+            releases.add(release(event, share.token(), object, share.quantity()));
+          }
+        }
+      } else if (event.token(object) != 0) {
+        releases.add(release(event, event.token(object), object, 1));
+      }
+    }
+    return releases;
+  }
+
+  private static ReleaseObjects release(EventView event, long token, int object, int quantity) {
+    Selection selection = Selection.withQuantities(event.event(), new int[] {object}, new int[] {quantity});
+    return new ReleaseObjects(token, "", List.of(selection));
+  }
+
+  private Reply send(KnownEvent event, Command command) throws InterruptedException {
+    return sender.sendAndWait(event.shard(), event, Request.unkeyed(command));
+  }
+}
