@@ -142,9 +142,6 @@ public final class ServeCommand implements Callable<Integer> {
     if (configuration.backup() != null) {
       server.backUp(configuration.backup(), configuration.telemetry().node());
     }
-    if (tellKeys(server.freshKeys(), configuration.keysFile())) {
-      server.keysTold();
-    }
     if (pages != null) {
       server.followPages(pages);
     }
@@ -204,7 +201,8 @@ public final class ServeCommand implements Callable<Integer> {
               configuration.https(),
               configuration.mail()),
           StripeProvider.settings(configuration.stripe(), configuration.node().scheduler()),
-          configuration.outside());
+          configuration.outside(),
+          keys -> tellKeys(keys, configuration.keysFile()));
     } catch (NodeStartException e) {
       throw new CommandException(codeOf(e), String.valueOf(e.getMessage()), e);
     } catch (IOException e) {
@@ -246,10 +244,7 @@ public final class ServeCommand implements Callable<Integer> {
    * Tells a new workspace's keys; false where that failed and is left to the next start. What is
    * printed ends in journals and shipped logs, so the keys are printed only where no file is named.
    */
-  private static boolean tellKeys(@Nullable WorkspaceKeys keys, @Nullable Path file) {
-    if (keys == null) {
-      return true;
-    }
+  private static boolean tellKeys(WorkspaceKeys keys, @Nullable Path file) {
     if (file == null) {
       System.out.println("The keys of this node, shown this once:");
       System.out.println("  secret key  " + keys.secretKey() + "  (everything; for your servers)");

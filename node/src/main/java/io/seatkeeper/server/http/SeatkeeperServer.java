@@ -59,6 +59,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -110,7 +111,8 @@ public final class SeatkeeperServer implements AutoCloseable {
       long movesEveryMillis,
       SetupListener setups,
       PaymentSettings payments,
-      OutsideSettings outside)
+      OutsideSettings outside,
+      Predicate<WorkspaceKeys> deliverKeys)
       throws IOException {
     Scheduler scheduler = config.node().scheduler();
     this.time = scheduler.time();
@@ -119,6 +121,7 @@ public final class SeatkeeperServer implements AutoCloseable {
     this.drainMillis = config.bounds().drainMillis();
     this.untoldKeys = new UntoldKeys(config.node().dataDirectory());
     this.freshKeys = Founding.of(config, node, untoldKeys);
+    boolean delivered = freshKeys != null && deliverKeys.test(freshKeys);
     this.retryUpkeep = new RetryUpkeep(node, config.retries());
     retryUpkeep.start(scheduler);
     this.meters = new Meters(config.telemetry().metered(), time);
@@ -148,7 +151,7 @@ public final class SeatkeeperServer implements AutoCloseable {
                 payments,
                 mail,
                 limits.proxies(),
- config.origins(),
+                config.origins(),
                 config.limits().signedBuyers(),
                 scheduler),
             keys,
@@ -224,6 +227,9 @@ public final class SeatkeeperServer implements AutoCloseable {
     this.dataDirectory = config.node().dataDirectory();
     this.https = new OwnHttps(api.certificates(), listeners, dataDirectory, meters, scheduler);
     tellOperator(config.host(), operatorKey);
+    if (delivered) {
+      keysTold();
+    }
     this.keyUpkeep = Upkeep.every(scheduler, KEYS_MILLIS, "key-upkeep", keys::refresh);
     this.textUpkeep = Upkeep.every(scheduler, TEXTS_MILLIS, "text-upkeep", api.texts()::refresh);
     if (node.router().ofEvents().size() > 1) {
@@ -261,13 +267,30 @@ public final class SeatkeeperServer implements AutoCloseable {
    */
   public static SeatkeeperServer start(
       ServerConfig config, PaymentSettings payments, OutsideSettings outside) throws IOException {
+    return start(config, payments, outside, _ -> false);
+  }
+
+  /**
+   * The same, handing out {@link #freshKeys} before the node listens: scripts read them as soon as
+   * it is ready.
+   *
+   * @param deliverKeys returns false if it failed; the next start then tries again
+   * @throws IOException when the port cannot be listened on
+   */
+  public static SeatkeeperServer start(
+      ServerConfig config,
+      PaymentSettings payments,
+      OutsideSettings outside,
+      Predicate<WorkspaceKeys> deliverKeys)
+      throws IOException {
     return start(
         config,
         MoveStep.Listener.NONE,
         GroupMover.EVERY_MILLIS,
         SetupListener.NONE,
         payments,
-        outside);
+        outside,
+        deliverKeys);
   }
 
   static SeatkeeperServer start(
@@ -276,7 +299,8 @@ public final class SeatkeeperServer implements AutoCloseable {
       long movesEveryMillis,
       SetupListener setups,
       PaymentSettings payments,
-      OutsideSettings outside)
+      OutsideSettings outside,
+      Predicate<WorkspaceKeys> deliverKeys)
       throws IOException {
     // The operator's own certificate goes first.
     OutsideSettings its =
@@ -288,7 +312,7 @@ public final class SeatkeeperServer implements AutoCloseable {
     try {
       node = Node.open(config.node(), config.fatal(), tracing);
       return new SeatkeeperServer(
-          config, node, tracing, steps, movesEveryMillis, setups, payments, its);
+          config, node, tracing, steps, movesEveryMillis, setups, payments, its, deliverKeys);
     } catch (IOException | RuntimeException e) {
       try {
         if (node != null) {

@@ -2,11 +2,18 @@ package io.seatkeeper.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.server.api.setup.OutsideSettings;
 import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.payment.PaymentSettings;
+import io.seatkeeper.testsupport.UnusedPort;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,6 +55,31 @@ class FirstStartTest {
       assertThat(second.freshKeys()).isNull();
     }
     assertThat(untold()).doesNotExist();
+  }
+
+  @Test
+  void shouldDeliverTheKeysBeforeListening() throws IOException {
+    int port = UnusedPort.any();
+    ServerConfig config = TestServer.config(directory).onPort(port);
+    List<Boolean> listening = new ArrayList<>();
+
+    SeatkeeperServer.start(
+            config,
+            PaymentSettings.builtIn(config.node().time()),
+            OutsideSettings.DEFAULT,
+            _ -> listening.add(isListening(port)))
+        .close();
+
+    assertThat(listening).containsExactly(false);
+    assertThat(untold()).doesNotExist();
+  }
+
+  private static boolean isListening(int port) {
+    try (Socket _ = new Socket(InetAddress.getLoopbackAddress(), port)) {
+      return true;
+    } catch (IOException _) {
+      return false;
+    }
   }
 
   private Path untold() {

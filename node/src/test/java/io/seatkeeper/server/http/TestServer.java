@@ -97,7 +97,7 @@ public final class TestServer implements AutoCloseable {
     try {
       SeatkeeperServer server =
           SeatkeeperServer.start(
-              config, steps, movesEveryMillis, setups, payments, NOTHING_OUTSIDE);
+              config, steps, movesEveryMillis, setups, payments, NOTHING_OUTSIDE, _ -> false);
       return new TestServer(config, server, Objects.requireNonNull(server.freshKeys()));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
