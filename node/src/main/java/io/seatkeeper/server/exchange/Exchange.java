@@ -161,7 +161,9 @@ public final class Exchange {
    * and can be told so.
    */
   public @Nullable Credential credentialAt(String workspace) {
-    return credential != null && shown instanceof Shown.Pass && !credential.workspace().equals(workspace)
+    return credential != null
+            && shown instanceof Shown.Pass
+            && !credential.workspace().equals(workspace)
         ? null
         : credential;
   }

@@ -1,9 +1,9 @@
 package io.seatkeeper.server.http;
 
-import io.seatkeeper.core.command.Command.Mode;
 import static io.seatkeeper.server.http.TestShop.sound;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
@@ -88,11 +88,13 @@ class BroughtBackTest {
 
   @Test
   void shouldReleaseTheHoldsOfALiveEventToDeleteIt(@TempDir Path other) {
-    try (TestServer live = TestServer.start(TestServer.config(other).withWorkspace("main", Mode.LIVE))) {
+    try (TestServer live =
+        TestServer.start(TestServer.config(other).withWorkspace("main", Mode.LIVE))) {
       live.createEvent("gala");
       String hold = "{'holdToken':'%s','objects':['Stalls-A-1',{'label':'Floor','quantity':3}]}";
       sound(live.post("/v1/events/gala/holds", hold.formatted(live.token()).replace('\'', '"')));
-      assertThat(live.delete("/v1/events/gala?over=true&strict=true").code()).isEqualTo("PLACES_HELD");
+      assertThat(live.delete("/v1/events/gala?over=true&strict=true").code())
+          .isEqualTo("PLACES_HELD");
 
       assertThat(live.delete("/v1/events/gala?over=true").status()).isEqualTo(204);
     }

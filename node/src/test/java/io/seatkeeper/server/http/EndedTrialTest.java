@@ -1,10 +1,11 @@
 package io.seatkeeper.server.http;
 
-import io.seatkeeper.testsupport.Until;
 import static io.seatkeeper.server.http.TestShop.sound;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.payment.TestProvider.TestCard;
+import io.seatkeeper.testsupport.Until;
 import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -101,7 +102,8 @@ class EndedTrialTest {
     sound(send("POST", "/v1/events", live, event));
     sound(send("DELETE", "/v1/events/matinee", live, ""));
 
-    assertThat(send("POST", "/v1/events", server.secretKey(), event).code()).isEqualTo("EVENT_EXISTS");
+    assertThat(send("POST", "/v1/events", server.secretKey(), event).code())
+        .isEqualTo("EVENT_EXISTS");
     sound(send("PUT", "/v1/deleted-events/matinee", live, "{'deleted':false}"));
   }
 
@@ -109,7 +111,8 @@ class EndedTrialTest {
   void shouldShowTheMailServerToTheLiveWorkspaceOnly() {
     sound(send("PUT", "/v1/connections/mail", live, post.account()));
 
-    assertThat(sound(send("GET", "/v1/connections", live, "")).body()).contains("tickets@example.org");
+    assertThat(sound(send("GET", "/v1/connections", live, "")).body())
+        .contains("tickets@example.org");
     assertThat(sound(server.get("/v1/connections")).body()).doesNotContain("tickets@example.org");
   }
 
@@ -118,12 +121,12 @@ class EndedTrialTest {
     sound(send("PUT", "/v1/connections/mail", live, post.account()));
     TestShop shop = TestShop.open(server, "practice");
     TestShop.Opened order = shop.order("Stalls-A-1");
-    String buyer = shop.path("/orders/" + order.reference() + "/buyer");
+    String buyer = shop.path("/orders/" + order.order() + "/buyer");
     sound(send("PUT", buyer, server.secretKey(), "{'name':'Ada','mail':'ada@example.org'}"));
 
-    sound(shop.step(order, "confirmation", "{\"payment\":\"own-1\"}"));
+    sound(shop.pay(order, TestCard.SUCCEEDS));
 
-    Until.holds("the mail is dropped", () -> server.get(buyer).body().contains("The trial has ended"));
+    Until.holds("the mail is dropped", () -> server.get(buyer).body().contains("dropped"));
     assertThat(post.letters()).isEmpty();
   }
 }

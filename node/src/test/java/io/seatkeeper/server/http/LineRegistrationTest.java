@@ -1,11 +1,11 @@
 package io.seatkeeper.server.http;
 
-import io.seatkeeper.server.exchange.AllowedOrigins;
 import static io.seatkeeper.server.http.TestShop.sound;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.seatkeeper.server.exchange.AllowedOrigins;
 import io.seatkeeper.server.http.TestLine.Kept;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.vertx.core.json.JsonObject;
@@ -44,7 +44,10 @@ class LineRegistrationTest {
   static void start() {
     post = TestPost.open();
     server =
-        TestServer.start(TestServer.adjustableConfig(directory).withMail(post.settings(PAGES)).withOrigins(AllowedOrigins.of(List.of("https://shop.example"))));
+        TestServer.start(
+            TestServer.adjustableConfig(directory)
+                .withMail(post.settings(PAGES))
+                .withOrigins(AllowedOrigins.of(List.of("https://shop.example"))));
     server.createEvent("house-is-there");
   }
 
@@ -106,7 +109,12 @@ class LineRegistrationTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"call-me", "https://call-me.example/", "https://shop.example.call-me.example/", "https://shop.example@call-me.example/"})
+      strings = {
+        "call-me",
+        "https://call-me.example/",
+        "https://shop.example.call-me.example/",
+        "https://shop.example@call-me.example/"
+      })
   void shouldLeaveAnUnlistedShopOutOfTheLink(String shop) {
     TestLine line = line("{'mail':true}");
 

@@ -12,38 +12,51 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.Map;
-import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A stream of changes ends with the session that opened it. */
 class SessionStreamTest {
-  @AutoClose("shutdownNow")
-  private final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+  private final HttpClient client =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+  @AfterEach
+  void closeClient() {
+    client.shutdownNow();
+  }
 
   @Test
   void shouldEndAtLogout(@TempDir Path directory) throws IOException, InterruptedException {
     try (TestServer server = TestServer.start(directory)) {
-      TestShop shop = TestShop.open(server, "gala");
-      String key = "{\"key\":\"%s\"}".formatted(server.secretKey());
+      server.createEvent("gala");
+      String key = "{\"secretKey\":\"%s\"}".formatted(server.secretKey());
       Response session = sound(server.send("POST", "/admin/session", null, key, Map.of()));
       String cookie = session.header("set-cookie").replaceFirst(";.*", "");
       Iterator<String> changes = stream(server, cookie);
-      shop.holding("Stalls-A-1");
+      book(server, "Stalls-A-1");
       assertThat(changes.next()).contains("Stalls-A-1");
 
-      Map<String, String> headers = Map.of("Cookie", cookie, "Seatkeeper-Csrf", session.json("csrf").toString());
+      Map<String, String> headers =
+          Map.of("Cookie", cookie, "Seatkeeper-Csrf", session.json("csrf").toString());
       sound(server.send("DELETE", "/admin/session", null, null, headers));
-      shop.holding("Stalls-A-2");
+      book(server, "Stalls-A-2");
 
       assertThat(changes.hasNext()).isFalse();
     }
   }
 
-  private Iterator<String> stream(TestServer server, String cookie) throws IOException, InterruptedException {
+  private static void book(TestServer server, String seat) {
+    sound(server.post("/v1/events/gala/bookings", "{\"objects\":[\"" + seat + "\"]}"));
+  }
+
+  private Iterator<String> stream(TestServer server, String cookie)
+      throws IOException, InterruptedException {
     URI uri = URI.create("http://127.0.0.1:" + server.port() + "/v1/changes/stream?after=now");
     return client
-        .send(HttpRequest.newBuilder(uri).header("Cookie", cookie).build(), HttpResponse.BodyHandlers.ofLines())
+        .send(
+            HttpRequest.newBuilder(uri).header("Cookie", cookie).build(),
+            HttpResponse.BodyHandlers.ofLines())
         .body()
         .filter(line -> line.startsWith("data: "))
         .iterator();

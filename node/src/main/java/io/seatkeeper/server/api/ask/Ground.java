@@ -1,10 +1,10 @@
 package io.seatkeeper.server.api.ask;
 
-import io.seatkeeper.server.exchange.AllowedOrigins;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.exchange.AllowedOrigins;
 import io.seatkeeper.server.exchange.TrustedProxies;
 import io.seatkeeper.server.mail.MailChoice;
 import io.seatkeeper.server.metrics.Meters;

@@ -3,15 +3,12 @@ package io.seatkeeper.server.api.changes;
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
 
-import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.Scope;
 import io.seatkeeper.server.api.changes.ChangeDocuments.ChangePage;
 import io.seatkeeper.server.api.changes.ChangeDocuments.WorkspaceChange;
-import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.exchange.Access;
 import io.seatkeeper.server.exchange.Answer;
 import io.seatkeeper.server.exchange.Exchange;
@@ -129,7 +126,7 @@ final class ChangeEndpoints implements AutoCloseable {
                 Answer.JSON,
                 response -> {
                   ChangePage next = await(begun.asked, begun.page, wait, response);
- ChangePage page = exchange.isStillAuthenticated() ? next : begun.page;
+                  ChangePage page = exchange.isStillAuthenticated() ? next : begun.page;
                   sent(response.end(Buffer.buffer(Json.type(ChangePage.class).toJsonBytes(page))));
                 });
           }

@@ -17,8 +17,7 @@ public final class ChangesPart extends ApiPart {
             new PaperStrand.Books(
                 ground.catalogue(), ground.events(), shows.book, shows.calledOff, tickets.scans),
             new TrailWords(ground.past(), ground.trail()));
-    ChangeEndpoints changes =
-        new ChangeEndpoints(feed, ground.events(), ground.time());
+    ChangeEndpoints changes = new ChangeEndpoints(feed, ground.events(), ground.time());
     ends(changes::close);
     answers(changes.routes());
     Courier courier = new Courier(destinations, ground.time());

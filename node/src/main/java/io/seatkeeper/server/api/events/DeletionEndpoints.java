@@ -7,10 +7,8 @@ import io.seatkeeper.core.command.Command.BringEventBack;
 import io.seatkeeper.core.command.Command.DeleteEvent;
 import io.seatkeeper.core.command.Command.EventCommand;
 import io.seatkeeper.core.command.Command.ForgetEvent;
-import io.seatkeeper.core.command.Command.SetSaleState;
 import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Reply;
@@ -101,7 +99,8 @@ public final class DeletionEndpoints {
   private static boolean flag(Exchange exchange, String name) {
     String said = exchange.query(name);
     if (said != null && !said.equals("true") && !said.equals("false")) {
-      throw Problem.of(ProblemCode.QUERY_INVALID, "The parameter " + name + " must be true or false.")
+      throw Problem.of(
+              ProblemCode.QUERY_INVALID, "The parameter " + name + " must be true or false.")
           .about(name)
           .thrown();
     }

@@ -60,7 +60,8 @@ public final class EventDeleter {
 
   private static boolean sells(@Nullable EventView event) {
     return event != null
-        && (event.sale().state() == SaleState.ON_SALE || event.sale().state() == SaleState.SCHEDULED);
+        && (event.sale().state() == SaleState.ON_SALE
+            || event.sale().state() == SaleState.SCHEDULED);
   }
 
   private static List<ReleaseObjects> holds(@Nullable EventView event) {
@@ -80,7 +81,8 @@ public final class EventDeleter {
   }
 
   private static ReleaseObjects release(EventView event, long token, int object, int quantity) {
-    Selection selection = Selection.withQuantities(event.event(), new int[] {object}, new int[] {quantity});
+    Selection selection =
+        Selection.withQuantities(event.event(), new int[] {object}, new int[] {quantity});
     return new ReleaseObjects(token, "", List.of(selection));
   }
 

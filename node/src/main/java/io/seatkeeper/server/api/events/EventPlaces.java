@@ -1,9 +1,7 @@
 package io.seatkeeper.server.api.events;
 
-import io.seatkeeper.core.command.Command.Mode;
-import io.seatkeeper.server.api.ask.EventDirectory;
-import io.seatkeeper.server.api.ask.Scope;
 import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.command.Command.PlaceGroup;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Outcome.GroupPlaced;
@@ -13,6 +11,8 @@ import io.seatkeeper.core.state.PlacementView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.api.ask.EventDirectory;
+import io.seatkeeper.server.api.ask.Scope;
 import io.seatkeeper.server.api.ask.Sender;
 import io.seatkeeper.server.api.ask.SetupListener;
 import io.seatkeeper.server.moves.Asker;
@@ -31,7 +31,8 @@ public final class EventPlaces {
   private final Asker asker;
   private final ShardCopies copies;
 
-  public EventPlaces(ShardRouter shards, EventDirectory events, Sender sender, SetupListener setups) {
+  public EventPlaces(
+      ShardRouter shards, EventDirectory events, Sender sender, SetupListener setups) {
     this.shards = shards;
     this.events = events;
     this.asker = (shard, command) -> send(sender, setups, shard, command);
@@ -50,7 +51,8 @@ public final class EventPlaces {
    * The place for a new event with a key; its shard has workspace and chart from now on.
    *
    * @param version the chart's version; 0 for the newest
-   * @throws io.seatkeeper.server.problem.ProblemException when the chart is unknown, or the key is reserved
+   * @throws io.seatkeeper.server.problem.ProblemException when the chart is unknown, or the key is
+   *     reserved
    */
   public Place prepare(String workspace, String key, String chart, int version)
       throws InterruptedException {

@@ -49,8 +49,6 @@ public final class Postman implements AutoCloseable {
       "More than %d mails an hour to this address or about this order"
           .formatted(MailLimit.MOST_AN_HOUR);
 
-  private static final String TRIAL_ENDED = "The trial has ended and sends no mail";
-
   private final TimeSource time;
   private final MailBook book;
   private final Outbox outbox;
@@ -216,11 +214,7 @@ public final class Postman implements AutoCloseable {
     if (way == null || !book.waits(mail)) {
       return Rest.NONE;
     }
-    if (!outbox.serves(mail.workspace())) {
-      book.settle(mail, BuyerMail.DROPPED, TRIAL_ENDED, null);
-      return Rest.NONE;
-    }
-    Letter letter = way.writer().write(mail);
+    Letter letter = outbox.serves(mail.workspace()) ? way.writer().write(mail) : null;
     if (letter == null) {
       book.settle(mail, BuyerMail.DROPPED, "", null);
       return Rest.NONE;

@@ -114,7 +114,11 @@ public final class LineRequests {
           @Nullable String phone,
       @Says("A code of the organiser's.") @Bounds(least = 1, most = 40) @Nullable String code,
       @Says("Of the message, by two letters.") @Bounds(most = 35) @Nullable String language,
-      @Says("The shop's page to which the link is to lead after the line. Ignored unless http.allowed-origins lists its origin; above 200 characters only the origin is kept.") @Bounds(most = 1000)
+      @Says(
+              "The shop's page to which the link is to lead after the line. Ignored unless"
+                  + " http.allowed-origins lists its origin; above 200 characters only the origin"
+                  + " is kept.")
+          @Bounds(most = 1000)
           @Nullable String shop) {}
 
   /** How people are to be let in. */

@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.room;
 
-import io.seatkeeper.server.page.ShopAddress;
 import static java.util.Objects.requireNonNullElse;
 
 import io.seatkeeper.server.api.ask.Ground;
@@ -20,6 +19,7 @@ import io.seatkeeper.server.json.ByteText;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.json.Says;
+import io.seatkeeper.server.page.ShopAddress;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.room.Registrations;

@@ -1,15 +1,11 @@
 package io.seatkeeper.server.api.seatsio;
 
-import io.seatkeeper.server.api.events.EventDeleter;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.CreateEvent;
-import io.seatkeeper.core.command.Command.DeleteEvent;
-import io.seatkeeper.core.command.Command.SetSaleState;
 import io.seatkeeper.core.command.Command.UpdateEvent;
 import io.seatkeeper.core.command.EventSettings;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
-import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.command.SettingsChange;
 import io.seatkeeper.core.engine.Limits;
 import io.seatkeeper.core.outcome.Rejection;
@@ -18,13 +14,13 @@ import io.seatkeeper.server.api.ask.DeletedPapers;
 import io.seatkeeper.server.api.ask.Ground;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.ask.Scope;
+import io.seatkeeper.server.api.events.EventDeleter;
 import io.seatkeeper.server.api.events.EventPlaces;
 import io.seatkeeper.server.api.seatsio.OuterEvents.Outer;
 import io.seatkeeper.server.exchange.Answer;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemException;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -58,7 +54,8 @@ final class OuterEventEndpoints {
     this.ground = ground;
     this.events = events;
     this.papers = papers;
-    this.places = new EventPlaces(ground.shards(), ground.events(), ground.sender(), ground.setups());
+    this.places =
+        new EventPlaces(ground.shards(), ground.events(), ground.sender(), ground.setups());
   }
 
   List<Route> routes() {

@@ -212,7 +212,11 @@ final class ConnectionEndpoints {
         200,
         Json.type(Connections.class),
         new Connections(
-            mail(asking.workspace()), cards(asking.mode()), address(), real, move.isUnderWay(asking.workspace())));
+            mail(asking.workspace()),
+            cards(asking.mode()),
+            address(),
+            real,
+            move.isUnderWay(asking.workspace())));
   }
 
   private static String setBy(boolean fixed, boolean set) {

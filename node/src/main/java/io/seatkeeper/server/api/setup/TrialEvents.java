@@ -1,14 +1,11 @@
 package io.seatkeeper.server.api.setup;
 
-import io.seatkeeper.server.api.events.EventDeleter;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.DeleteEvent;
-import io.seatkeeper.core.command.Command.SetSaleState;
 import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.command.OrderCommand.CancelOrder;
 import io.seatkeeper.core.command.OrderCommand.RecordRefund;
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
@@ -17,13 +14,13 @@ import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.ask.Ground;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.ask.Scope;
+import io.seatkeeper.server.api.events.EventDeleter;
 import io.seatkeeper.server.api.events.EventsPart;
 import io.seatkeeper.server.api.receipts.TaxBook;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.problem.Problems;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
