@@ -107,8 +107,8 @@ export class OfficeDesk {
     return this.ask('PATCH', path, body);
   }
 
-  delete(path) {
-    return this.ask('DELETE', path);
+  delete(path, headers = {}) {
+    return this.ask('DELETE', path, undefined, undefined, { headers });
   }
 
   /** One wish; asked again under the same key when nobody knows whether it was carried out. */

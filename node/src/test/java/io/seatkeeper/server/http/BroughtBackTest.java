@@ -59,6 +59,11 @@ class BroughtBackTest {
         .toList();
   }
 
+  private static Response deleteStrictly(TestServer node, String path) {
+    return node.send(
+        "DELETE", path + "?over=true", node.secretKey(), null, Map.of("Seatkeeper-Strict", "true"));
+  }
+
   private static Response bringBack(String event) {
     return put("/v1/deleted-events/" + event, "{\"deleted\":false}");
   }
@@ -93,8 +98,7 @@ class BroughtBackTest {
       live.createEvent("gala");
       String hold = "{'holdToken':'%s','objects':['Stalls-A-1',{'label':'Floor','quantity':3}]}";
       sound(live.post("/v1/events/gala/holds", hold.formatted(live.token()).replace('\'', '"')));
-      assertThat(live.delete("/v1/events/gala?over=true&strict=true").code())
-          .isEqualTo("PLACES_HELD");
+      assertThat(deleteStrictly(live, "/v1/events/gala").code()).isEqualTo("PLACES_HELD");
 
       assertThat(live.delete("/v1/events/gala?over=true").status()).isEqualTo(204);
     }
@@ -105,7 +109,7 @@ class BroughtBackTest {
     TestShop shop = TestShop.open(server, "selling");
     paid(shop, "Stalls-A-1");
 
-    Response refused = server.delete(shop.path("?over=true&strict=true"));
+    Response refused = deleteStrictly(server, shop.path(""));
 
     assertThat(refused.code()).isEqualTo("EVENT_SELLS");
     assertThat(refused.status()).isEqualTo(409);
@@ -118,7 +122,7 @@ class BroughtBackTest {
     show(shop, Instant.now().plus(Duration.ofDays(1)));
     shop.pause();
 
-    assertThat(server.delete(shop.path("?over=true&strict=true")).code()).isEqualTo("SHOW_TO_COME");
+    assertThat(deleteStrictly(server, shop.path("")).code()).isEqualTo("SHOW_TO_COME");
   }
 
   @Test
@@ -127,7 +131,7 @@ class BroughtBackTest {
     paid(shop, "Stalls-A-1");
     show(shop, Instant.now().minus(Duration.ofDays(1)));
 
-    sound(server.delete(shop.path("?over=true&strict=true")));
+    sound(deleteStrictly(server, shop.path("")));
 
     assertThat(server.get(shop.path("")).code()).isEqualTo("EVENT_UNKNOWN");
   }

@@ -47,6 +47,10 @@ import org.jspecify.annotations.Nullable;
 /** Events are deleted, found again and brought back. */
 public final class DeletionEndpoints {
   private static final String DELETED = "/v1/deleted-events";
+
+  /** A header, because a new parameter would change the method's signature in generated clients. */
+  private static final String STRICT = "Seatkeeper-Strict";
+
   private static final JsonBody<Deletion> DELETION = JsonBody.of(Deletion.class);
 
   private final TimeSource time;
@@ -76,7 +80,7 @@ public final class DeletionEndpoints {
   public List<Route> routes() {
     return List.of(
         Route.delete("/v1/events/{event}", Access.SECRET, Endpoint.blocking(this::delete))
-            .taking("over", "strict"),
+            .taking("over"),
         Route.read(DELETED, Access.SECRET, Endpoint.blocking(this::list))
             .allowing(READER, BOX_OFFICE),
         Route.put(DELETED + "/{event}", Access.SECRET, Endpoint.blocking(this::bringBack)),
@@ -84,8 +88,8 @@ public final class DeletionEndpoints {
   }
 
   private Answer delete(Exchange exchange) throws InterruptedException {
-    boolean over = flag(exchange, "over");
-    boolean strict = flag(exchange, "strict");
+    boolean over = flag("over", exchange.query("over"), ProblemCode.QUERY_INVALID);
+    boolean strict = flag(STRICT, exchange.header(STRICT), ProblemCode.REQUEST_MALFORMED);
     return sender.whileMoving(
         () -> {
           KnownEvent event = events.find(exchange);
@@ -96,15 +100,13 @@ public final class DeletionEndpoints {
         });
   }
 
-  private static boolean flag(Exchange exchange, String name) {
-    String said = exchange.query(name);
-    if (said != null && !said.equals("true") && !said.equals("false")) {
-      throw Problem.of(
-              ProblemCode.QUERY_INVALID, "The parameter " + name + " must be true or false.")
+  private static boolean flag(String name, @Nullable String value, ProblemCode invalid) {
+    if (value != null && !value.equals("true") && !value.equals("false")) {
+      throw Problem.of(invalid, "The value of " + name + " must be true or false.")
           .about(name)
           .thrown();
     }
-    return "true".equals(said);
+    return "true".equals(value);
   }
 
   private Reply deleteUnlessSelling(KnownEvent event, boolean over) throws InterruptedException {
