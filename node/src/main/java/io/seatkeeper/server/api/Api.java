@@ -115,7 +115,7 @@ public final class Api implements AutoCloseable {
   }
 
   private String laterKey(String event) {
-    KnownEvent known = events().known(Scope.ANY, event);
+    KnownEvent known = events().known(Scope.any(), event);
     return known == null ? "" : money.ways.pageKey(known);
   }
 

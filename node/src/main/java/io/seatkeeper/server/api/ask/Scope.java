@@ -13,11 +13,13 @@ public sealed interface Scope {
    * Every workspace: for public pages, and for names from outside that carry no workspace. {@code
    * UnscopedLookupsTest} lists who may use it.
    */
-  Scope ANY = new Any();
+  static Scope any() {
+    return new Any();
+  }
 
   /** The workspace of the request's key; every workspace on a route that needs no key. */
   static Scope of(Exchange exchange) {
-    return exchange.needsKey() ? of(exchange.credential()) : ANY;
+    return exchange.needsKey() ? of(exchange.credential()) : any();
   }
 
   /** The workspace of a key. Another workspace's event is refused with 403. */
@@ -50,7 +52,7 @@ public sealed interface Scope {
     return event;
   }
 
-  /** See {@link #ANY}. */
+  /** See {@link #any}. */
   record Any() implements Scope {
     @Override
     public boolean includes(KnownEvent event) {

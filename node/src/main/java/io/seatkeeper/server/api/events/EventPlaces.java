@@ -57,7 +57,7 @@ public final class EventPlaces {
   public Place prepare(String workspace, String key, String chart, int version)
       throws InterruptedException {
     // A deleted live event needs its key to be restored.
-    if (events.deleted(Scope.ANY, key).stream()
+    if (events.deleted(Scope.any(), key).stream()
         .anyMatch(event -> event.mode() == Mode.LIVE && !event.workspace().equals(workspace))) {
       throw Problem.of(Rejection.EVENT_EXISTS, key).thrown();
     }

@@ -174,7 +174,7 @@ public final class DisputeBook implements DisputeDesk {
 
   private @Nullable String workspaceOf(OrderName order) {
     try {
-      return events.find(Scope.ANY, order.event()).workspace();
+      return events.find(Scope.any(), order.event()).workspace();
     } catch (ProblemException e) {
       if (e.problem().status() != 404) {
         throw e;

@@ -199,7 +199,7 @@ public final class OrderBook implements OrderSteps {
   /** The same order as it is. */
   public Shown show(Exchange exchange, String reference) {
     String event = exchange.param("event");
-    KnownEvent known = events.known(Scope.ANY, event);
+    KnownEvent known = events.known(Scope.any(), event);
     Credential credential =
         known == null ? exchange.credentialOrNull() : exchange.credentialAt(known.workspace());
     return show(event, reference, credential, exchange.query("key"));
@@ -213,7 +213,7 @@ public final class OrderBook implements OrderSteps {
   public Shown show(
       String eventKey, String reference, @Nullable Credential credential, @Nullable String key) {
     try {
-      KnownEvent event = events.find(Scope.ANY, eventKey);
+      KnownEvent event = events.find(Scope.any(), eventKey);
       boolean secret = permit(event, reference, credential, key);
       Found found = find(event, reference);
       return new Shown(
@@ -300,7 +300,7 @@ public final class OrderBook implements OrderSteps {
 
   @Override
   public @Nullable Ordered find(OrderName name) {
-    return ordered(() -> find(Scope.ANY, name.event(), name.reference()));
+    return ordered(() -> find(Scope.any(), name.event(), name.reference()));
   }
 
   @Override
@@ -310,7 +310,7 @@ public final class OrderBook implements OrderSteps {
 
   /** Payment providers name an order by event and reference, without its workspace. */
   private KnownEvent event(OrderName name) {
-    return event(Scope.ANY, name.event(), name.reference());
+    return event(Scope.any(), name.event(), name.reference());
   }
 
   private static @Nullable Ordered ordered(Supplier<Found> find) {

@@ -166,7 +166,7 @@ public final class LineBoard {
   }
 
   private Notice make(String key, Slot slot) {
-    KnownEvent event = events.find(Scope.ANY, key);
+    KnownEvent event = events.find(Scope.any(), key);
     LineDocuments.Beside beside = besides.apply(event);
     long now = time.millis();
     Seen seen =

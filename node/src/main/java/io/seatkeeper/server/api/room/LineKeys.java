@@ -54,7 +54,7 @@ final class LineKeys {
 
   /** Signs for a batch that the log has taken. */
   PlaceInLine.Receipt sign(String key, SlipsLogged logged, SlipBatch batch) {
-    KnownEvent event = events.find(Scope.ANY, key);
+    KnownEvent event = events.find(Scope.any(), key);
     Bytes puzzle = Rooms.read(event, room -> room.plan().puzzle());
     long now = time.millis();
     BatchReceipt receipt =

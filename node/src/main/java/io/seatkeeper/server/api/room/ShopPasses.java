@@ -27,7 +27,7 @@ public final class ShopPasses implements ShopKeys {
 
   @Override
   public String lineKey(String event) {
-    KnownEvent known = events.known(Scope.ANY, event);
+    KnownEvent known = events.known(Scope.any(), event);
     return known == null ? "" : known.lineKey();
   }
 

@@ -88,7 +88,7 @@ public final class WaitingPart extends ApiPart {
   private static Outcome logged(Sender sender, String event, IntFunction<RoomCommand> command)
       throws InterruptedException {
     Reply reply =
-        sender.ask(Scope.ANY, event, about -> Request.unkeyed(command.apply(about.number())));
+        sender.ask(Scope.any(), event, about -> Request.unkeyed(command.apply(about.number())));
     if (reply.outcome() instanceof Outcome.Refused refused) {
       throw Problem.of(refused).thrown();
     }

@@ -117,7 +117,7 @@ final class OuterEvents {
   @Nullable KnownEvent known(String workspace, String outer) {
     return Stream.of(inner(workspace, outer), outer, inner(workspace, decodedOnceMore(outer)))
         .filter(key -> shards.having(key) != null)
-        .map(key -> events.find(Scope.ANY, key))
+        .map(key -> events.find(Scope.any(), key))
         .filter(event -> event.workspace().equals(workspace))
         .findFirst()
         .orElse(null);

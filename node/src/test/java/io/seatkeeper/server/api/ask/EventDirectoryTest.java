@@ -21,7 +21,7 @@ class EventDirectoryTest {
             new EventDirectory(new ShardRouter(List.of(node.shard())), _ -> true)) {
       node.createEvent("show");
       String key = keyIn(directory.pageKey("show"));
-      directory.forget(directory.find(Scope.ANY, "show"));
+      directory.forget(directory.find(Scope.any(), "show"));
 
       CompletionStage<String> unread = directory.pageKey("show");
 

@@ -27,7 +27,7 @@ class UnscopedLookupsTest {
     List<String> using = new ArrayList<>();
     try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
-        if (Files.readString(file).matches("(?s).*\\bScope\\.(ANY|Any)\\b.*")) {
+        if (Files.readString(file).matches("(?s).*\\bScope\\.[aA]ny\\b.*")) {
           using.add(file.getFileName().toString().replace(".java", ""));
         }
       }
