@@ -96,8 +96,10 @@ class BroughtBackTest {
     try (TestServer live =
         TestServer.start(TestServer.config(other).withWorkspace("main", Mode.LIVE))) {
       live.createEvent("gala");
-      String hold = "{'holdToken':'%s','objects':['Stalls-A-1',{'label':'Floor','quantity':3}]}";
-      sound(live.post("/v1/events/gala/holds", hold.formatted(live.token()).replace('\'', '"')));
+      String hold =
+          "{'holdToken':'%s','objects':['Stalls-A-1',{'label':'Floor','quantity':3}]}"
+              .formatted(live.token());
+      sound(live.post("/v1/events/gala/holds", hold.replace('\'', '"')));
       assertThat(deleteStrictly(live, "/v1/events/gala").code()).isEqualTo("PLACES_HELD");
 
       assertThat(live.delete("/v1/events/gala?over=true").status()).isEqualTo(204);
