@@ -43,7 +43,7 @@ class SourceRulesTest {
           Map.entry("replication.cluster", 39),
           Map.entry("server.charts", 57),
           Map.entry("server.cli", 47),
-          Map.entry("server.exchange", 42),
+          Map.entry("server.exchange", 41),
           Map.entry("server.payment", 43),
           Map.entry("simulation.model", 32),
           Map.entry("testbed.bench", 31),
