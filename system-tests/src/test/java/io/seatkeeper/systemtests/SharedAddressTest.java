@@ -105,9 +105,7 @@ class SharedAddressTest {
     assertThat(together).allMatch(crowd -> crowd.tooOften() == 0);
     assertThat(besideScript).allMatch(crowd -> crowd.tooOften() == 0);
     assertThat(millis(together)).isLessThan(millis(apart) * 5 / 4);
-    SpeedTarget.check(
-        "a purchase beside a script",
-        () -> assertThat(millis(besideScript)).isLessThan(millis(together) * 5 / 4));
+    assertThat(millis(besideScript)).isLessThan(millis(together) * 5 / 4);
   }
 
   private static void print(String who, List<Crowd> crowds) {
