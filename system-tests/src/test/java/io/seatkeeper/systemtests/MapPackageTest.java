@@ -158,9 +158,9 @@ class MapPackageTest {
 
   @Test
   void shouldSayWhenTheHoldHasEnded() {
+    open("index");
     String token =
         new JsonObject(house.post("/v1/hold-tokens", "{'holdMillis':5000}")).getString("holdToken");
-    open("index");
     ask("map.addEventListener('expired', ({ detail }) => (window.ended = detail.objects))");
     ask("map.holdToken = '" + token + "'");
     await("map.ready");

@@ -11,6 +11,7 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 
 /** A node with small shows, and browsers to visit their pages with. */
 final class PageHouse implements AutoCloseable {
@@ -59,6 +60,19 @@ final class PageHouse implements AutoCloseable {
   void advance(Duration duration, PageVisitor visitor) {
     house.time().advance(duration);
     visitor.page().clock().fastForward(duration.toMillis());
+  }
+
+  /** The same up to an instant, unless it has passed. */
+  void advanceTo(Instant instant, PageVisitor visitor) {
+    Duration left = Duration.between(now(), instant);
+    if (left.isPositive()) {
+      advance(left, visitor);
+    }
+  }
+
+  /** The node's time. */
+  Instant now() {
+    return house.time().instant();
   }
 
   /** Ends the node; its pages stay open. */

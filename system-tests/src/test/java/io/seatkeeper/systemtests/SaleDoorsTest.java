@@ -9,6 +9,7 @@ import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Accessibility;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** An event's page before its sale, in a presale, in a pause, and after its end. */
 @Tag("slow")
 class SaleDoorsTest {
-  private static final int SOON_SECONDS = 6;
+  /** The part of a countdown that runs in real time. */
+  private static final Duration LAST_SECONDS = Duration.ofSeconds(2);
 
   @TempDir private static Path folder;
   private static PageHouse pages;
@@ -42,14 +44,16 @@ class SaleDoorsTest {
   @Test
   void shouldCountDownAndOpenTheDoors() {
     Show show = pages.draft();
-    Instant soon = Instant.now().plusSeconds(SOON_SECONDS);
-    show.put("/sale/schedule", "{'onSaleAt':'" + soon + "','timeZone':'Europe/Zurich'}");
-    try (PageVisitor buyer = show.visit(Look.DARK)) {
+    Instant opening = pages.now().plusSeconds(600);
+    show.put("/sale/schedule", "{'onSaleAt':'" + opening + "','timeZone':'Europe/Zurich'}");
+    try (PageVisitor buyer = show.withAdjustableClock(Look.DARK).open(show.url())) {
       buyer.find("#doors").waitFor();
       assertThat(buyer.find(".doors").textContent()).contains("Europe/Zurich");
       Accessibility.assertWell(buyer.page(), "closed doors");
       buyer.clickSeat("S-A-1");
       buyer.awaitText("The doors are not open yet.");
+
+      pages.advanceTo(opening.minus(LAST_SECONDS), buyer);
 
       buyer.awaitGone(".doors");
       buyer.clickSeat("S-A-1");
@@ -62,13 +66,15 @@ class SaleDoorsTest {
   @Test
   void shouldOpenOnTimeForWhoIsTurnedAwayFromTheFeed() {
     Show show = pages.draft();
-    show.put("/sale/schedule", "{'onSaleAt':'" + Instant.now().plusSeconds(SOON_SECONDS) + "'}");
-    try (PageVisitor buyer = show.newcomer(Look.DARK)) {
+    Instant opening = pages.now().plusSeconds(600);
+    show.put("/sale/schedule", "{'onSaleAt':'" + opening + "'}");
+    try (PageVisitor buyer = show.withAdjustableClock(Look.DARK)) {
       Route.FulfillOptions full = new Route.FulfillOptions().setStatus(503);
       buyer.page().route("**/changes*", route -> route.fulfill(full));
       buyer.open(show.url());
       buyer.find("#doors").waitFor();
 
+      pages.advanceTo(opening.minus(LAST_SECONDS), buyer);
       buyer.awaitGone(".doors");
       buyer.clickSeat("S-A-1");
       buyer.click("#hold");
@@ -79,7 +85,7 @@ class SaleDoorsTest {
   @Test
   void shouldNotCloseTheDoorsAgainWhenAnOlderAnswerComesLate() {
     Show show = pages.draft();
-    show.put("/sale/schedule", "{'onSaleAt':'" + Instant.now().plusSeconds(3600) + "'}");
+    show.put("/sale/schedule", "{'onSaleAt':'" + pages.now().plusSeconds(3600) + "'}");
     try (PageVisitor buyer = show.newcomer(Look.DARK)) {
       List<Route> late = new ArrayList<>();
       buyer.page().route("**/prices", late::add);
@@ -107,7 +113,7 @@ class SaleDoorsTest {
   @Test
   void shouldLetInWhoHasThePresalesCode() {
     Show show = pages.draft();
-    Instant now = Instant.now();
+    Instant now = pages.now();
     show.put(
         "/sale/schedule",
         "{'onSaleAt':'%s','presales':[{'channel':'','code':'SESAME','from':'%s','until':'%s'}]}"
@@ -134,7 +140,7 @@ class SaleDoorsTest {
   void shouldOpenAChannelsSeatsToWhoHasItsCode() {
     Show show = pages.draft();
     show.updateObjects("{'label':'S-A-5','channel':'fanclub'}");
-    Instant now = Instant.now();
+    Instant now = pages.now();
     show.put(
         "/sale/schedule",
         "{'onSaleAt':'%s','presales':[{'channel':'fanclub','code':'SESAME','from':'%s','until':'%s'}]}"
@@ -173,7 +179,7 @@ class SaleDoorsTest {
         SmallHall.seats().stream()
             .map("{'label':'%s','channel':'fanclub'}"::formatted)
             .collect(Collectors.joining(",")));
-    Instant now = Instant.now();
+    Instant now = pages.now();
     show.put(
         "/sale/schedule",
         "{'presales':[{'channel':'fanclub','code':'SESAME','from':'%s','until':'%s'}]}"

@@ -44,8 +44,8 @@ class WaitingJoinTest {
   void shouldJoinRightAfterADrawThatIsAboutToClose() {
     Show show = pages.draft();
     show.put("/waiting-room", "{'on':true,'drawBeforeMillis':120000}");
-    show.put("/sale/schedule", "{'onSaleAt':'" + Instant.now().plusSeconds(127) + "'}");
     try (PageVisitor buyer = show.newcomer(Look.PHONE)) {
+      show.put("/sale/schedule", "{'onSaleAt':'" + Instant.now().plusSeconds(127) + "'}");
       buyer.page().navigate(show.url());
       buyer.awaitText("The draw closes in a moment");
 

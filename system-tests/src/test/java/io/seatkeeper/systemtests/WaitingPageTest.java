@@ -88,9 +88,10 @@ class WaitingPageTest {
   @Test
   void shouldLetInWhoJoinedBeforeTheDoorsAndHoldTheSeats() {
     Show show = pages.draft().withRoom("");
-    show.put("/sale/schedule", "{'onSaleAt':'" + Instant.now().plusSeconds(10) + "'}");
+    Instant opening = pages.now().plusSeconds(60);
+    show.put("/sale/schedule", "{'onSaleAt':'" + opening + "'}");
     List<Response> loaded = new ArrayList<>();
-    try (PageVisitor buyer = show.newcomer(Look.PHONE)) {
+    try (PageVisitor buyer = show.withAdjustableClock(Look.PHONE)) {
       buyer.page().onResponse(loaded::add);
       buyer.page().navigate(show.url());
       buyer.awaitText("You are in the draw");
@@ -101,6 +102,7 @@ class WaitingPageTest {
           .isLessThan(MOST_BYTES);
       Accessibility.assertWell(buyer.page(), "a draw");
 
+      pages.advanceTo(opening.minusSeconds(2), buyer);
       buyer.find("seat-page").waitFor();
       buyer.awaitHeard("It is your turn.");
       buyer.hold("S-A-1");

@@ -107,7 +107,7 @@ class WaitingWordsTest {
 
   @Test
   void shouldCountOnWithTheTimeThatTheOrganiserAdds() {
-    Show show = pages.show("'purchaseLimit':20").withRoom(",'insideMillis':10000");
+    Show show = pages.show("'purchaseLimit':20").withRoom(",'insideMillis':55000");
     try (PageVisitor buyer = open(show)) {
       buyer.hold("S-A-1");
 
