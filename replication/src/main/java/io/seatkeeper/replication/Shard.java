@@ -1,6 +1,8 @@
 package io.seatkeeper.replication;
 
+import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.snapshot.GroupExport;
 import io.seatkeeper.core.state.ShardView;
 import java.time.Duration;
@@ -130,5 +132,13 @@ public interface Shard {
   interface Subscription extends AutoCloseable {
     @Override
     void close();
+  }
+
+  /**
+   * Why a change of an event's description would be refused by this node's state; null when it
+   * would not.
+   */
+  default @Nullable Refused whyRefused(Command command) {
+    return null;
   }
 }

@@ -97,7 +97,12 @@ public enum Behaviour {
   TOKEN_RETRIES(15),
 
   /** A frozen group is unfrozen only under the epoch that it is frozen for. */
-  UNFREEZE_FENCING(15);
+  UNFREEZE_FENCING(15),
+
+  /**
+   * A confirmed order can be corrected before it is paid. Its payment may then be of any amount.
+   */
+  UNPAID_CORRECTIONS(16);
 
   private final int since;
 

@@ -129,6 +129,7 @@ public sealed interface OrderCommand extends Command {
   /**
    * Changes a part of a paid order: it gives places back, gets others, or costs less. What was paid
    * too much is to be returned then; what is missing is to be paid, while the order has its places.
+   * From behaviour version 16 on, a confirmed order can change its places before it is paid.
    *
    * @param corrections how often the order was corrected before: whoever has not seen the last one
    *     is refused

@@ -19,8 +19,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes a part of an order that was paid, or cost nothing: for the organiser, whatever the limits
- * for buyers. An order that gives back its last place ends.
+ * Changes a part of an order that has its places: for the organiser, whatever the limits for
+ * buyers. An order that gives back its last place ends.
  */
 final class CorrectionHandler {
   private final ShardState state;
@@ -97,7 +97,7 @@ final class CorrectionHandler {
         correction.returned().size() + correction.taken().size());
   }
 
-  private static @Nullable Refused stands(CorrectOrder command, OrderView order) {
+  private @Nullable Refused stands(CorrectOrder command, OrderView order) {
     OrderState stands = order.state();
     if (stands == OrderState.OPEN) {
       return new Refused(Rejection.ORDER_NOT_CONFIRMED, order.reference());
@@ -105,7 +105,7 @@ final class CorrectionHandler {
     if (!stands.isBooked()) {
       return new Refused(Rejection.ORDER_ENDED, stands.name());
     }
-    if (stands == OrderState.CONFIRMED && !order.isFree()) {
+    if (order.awaitsPayment() && !isPossibleUnpaid(command, order)) {
       return new Refused(Rejection.ORDER_STEP_NOT_POSSIBLE, stands.name());
     }
     if (command.corrections() != order.corrections().count()) {
@@ -114,6 +114,14 @@ final class CorrectionHandler {
     return order.corrections().count() >= Limits.LEDGER_ENTRIES
         ? new Refused(Rejection.TOO_MUCH_STATE, "corrections of an order")
         : null;
+  }
+
+  /** Nothing was paid, so nothing can be kept or refunded. */
+  private boolean isPossibleUnpaid(CorrectOrder command, OrderView order) {
+    return Behaviour.UNPAID_CORRECTIONS.isIn(state.behaviourVersion())
+        && command.kept() == 0
+        && command.allowance() == 0
+        && order.ledger().secondPayments().isEmpty();
   }
 
   /** A place is there for the order to take. */
@@ -266,11 +274,19 @@ final class CorrectionHandler {
               lines,
               order
                   .correctionsSoFar()
-                  .with(returned, command.kept())
+                  .with(paidFor(returned), command.kept())
                   .with(command.event(), -command.allowance()),
               wallMillis);
+      if (order.awaitsPayment()) {
+        corrected = corrected.charging(corrected.total());
+      }
       boolean follows = Behaviour.CAPTURING.isIn(state.behaviourVersion());
       return follows && order.saved() > 0 ? corrected.saving(saved()) : corrected;
+    }
+
+    /** Lines with what was paid for them: no later refund is attributed to unpaid ones. */
+    private List<OrderLine> paidFor(List<OrderLine> lines) {
+      return order.awaitsPayment() ? lines.stream().map(OrderLine::unpaid).toList() : lines;
     }
 
     /** What the code still saves: places that come in for others can be as cheap as those were. */

@@ -142,11 +142,11 @@ final class OrderHandler implements Handler<OrderCommand> {
         yield new PaymentRecorded(reference, order.state());
       }
       case RecordPayment payment when order.state() == OrderState.CONFIRMED -> {
-        transfers.capture(order, payment.payment());
+        transfers.capture(charging(payment, order), payment.payment());
         yield new PaymentRecorded(reference, OrderState.CAPTURED);
       }
       case RecordPayment payment -> {
-        transfers.turn(order, OrderState.REFUND_DUE, payment.payment(), "");
+        transfers.turn(charging(payment, order), OrderState.REFUND_DUE, payment.payment(), "");
         yield new PaymentRecorded(reference, OrderState.REFUND_DUE);
       }
       case RecordRefund refund -> {
@@ -190,7 +190,21 @@ final class OrderHandler implements Handler<OrderCommand> {
         && command.evenSecond()
         && !order.isTaken()
         && order.taken(command.payment()) == 0
-        && (command.taken() == 0 || command.taken() == order.charged());
+        && isOfPrice(command, order);
+  }
+
+  /**
+   * Whether an amount can be the order's own payment. The buyer of an order that was corrected
+   * before it was paid may have sent the earlier total.
+   */
+  private static boolean isOfPrice(RecordPayment command, OrderView order) {
+    return command.taken() == 0
+        || command.taken() == order.charged()
+        || (order.isCorrected() && !order.isTaken());
+  }
+
+  private static OrderView charging(RecordPayment command, OrderView order) {
+    return order.isCorrected() && command.taken() > 0 ? order.charging(command.taken()) : order;
   }
 
   /** Whether a further payment counts for what the order costs, whose own was taken. */
@@ -311,7 +325,7 @@ final class OrderHandler implements Handler<OrderCommand> {
       }
       return second(command, order);
     }
-    if (command.taken() != 0 && command.taken() != order.charged()) {
+    if (!isOfPrice(command, order)) {
       return new Refused(Rejection.PAYMENT_DIFFERS, order.reference());
     }
     return switch (order.state()) {
@@ -327,8 +341,7 @@ final class OrderHandler implements Handler<OrderCommand> {
           ? new PaymentRecorded(order.reference(), order.state())
           : new Refused(Rejection.PAYMENT_DIFFERS, order.reference());
     }
-    boolean ofPrice = command.taken() == 0 || command.taken() == order.charged();
-    if (!ofPrice && !isCounted(command, order)) {
+    if (!isOfPrice(command, order) && !isCounted(command, order)) {
       return new Refused(Rejection.ORDER_STEP_NOT_POSSIBLE, order.state().name());
     }
     Refused refused = full(order.ledger().secondPayments());

@@ -236,6 +236,25 @@ public final class SeatEngine {
   }
 
   /**
+   * Why a change of an event's description would be refused now. Changes nothing.
+   *
+   * @return null when it would not, or for another command
+   */
+  public @Nullable Refused whyRefused(Command command) {
+    Outcome early =
+        switch (command) {
+          case UpdateEvent updated -> updateEvent.check(updated);
+          case SetPrices priced -> setPrices.check(priced);
+          case ScheduleSale scheduled -> scheduleSale.check(scheduled);
+          case ChangeChart changed -> changeChart.check(changed);
+          case DeleteEvent deleted -> deleteEvent.check(deleted);
+          case BringEventBack wanted -> bringEventBack.check(wanted);
+          default -> null;
+        };
+    return early instanceof Refused refused ? refused : null;
+  }
+
+  /**
    * A copy of everything in a placement group that is frozen for a move; null when it is not. Equal
    * on every replica that applied the same index.
    */

@@ -50,7 +50,7 @@ public record MoneyView(
   }
 
   private static MoneyView of(OrderView order, int event) {
-    if (order.isCorrected()) {
+    if (order.isCorrected() && order.isTaken()) {
       return ofCorrected(order, event);
     }
     long amount = order.amountIn(event);

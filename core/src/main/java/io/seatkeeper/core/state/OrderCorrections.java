@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What became of an order since its own payment was taken: places it gave back, what of its money
- * was kept or given for nothing, and what else was paid for it.
+ * What became of an order since it was confirmed: places it gave back, what of its money was kept
+ * or given for nothing, and what else was paid for it.
  *
  * @param count how often it was corrected
  * @param firstEvent the first of its events when it was paid, to which its fee belongs
- * @param charged what its own payment took, in minor units
- * @param returned lines it gave back, with what they had cost
+ * @param charged what its own payment took, or is to take, in minor units
+ * @param returned lines it gave back, with what was paid for them
  * @param adjustments what it costs besides its lines and its fee
  * @param keptAtEnd what was kept when it gave back the last of its places
  * @param payments further payments, which count for what it costs
@@ -46,6 +46,11 @@ public record OrderCorrections(
 
   public boolean isNone() {
     return equals(NONE);
+  }
+
+  OrderCorrections charging(long amount) {
+    return new OrderCorrections(
+        count, firstEvent, amount, returned, adjustments, keptAtEnd, payments);
   }
 
   /** With one more payment. */

@@ -20,4 +20,9 @@ public record OrderLine(
   public long amount() {
     return quantity * (price + fee);
   }
+
+  /** The same tickets without a price. */
+  public OrderLine unpaid() {
+    return new OrderLine(event, object, quantity, ticketType, 0, 0);
+  }
 }

@@ -22,7 +22,7 @@ final class OrderMoney {
   OrderMoney(OrderView order) {
     this.order = order;
     this.corrections = order.ledger().corrections();
-    if (!order.payment().isEmpty()) {
+    if (order.isTaken()) {
       payments.add(new FurtherPayment(order.payment(), corrections.charged()));
     }
     payments.addAll(corrections.payments());
@@ -56,7 +56,7 @@ final class OrderMoney {
 
   /** What is still to be paid. */
   long owed() {
-    return order.state().isBooked() ? Math.max(0, worth() - left) : 0;
+    return order.isPaid() ? Math.max(0, worth() - left) : 0;
   }
 
   /** What the organiser has of it for places that were given back. */

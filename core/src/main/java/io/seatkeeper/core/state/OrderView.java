@@ -178,6 +178,11 @@ public record OrderView(
     return isCorrected() ? corrections().charged() : total;
   }
 
+  /** Whether it has its places, and its own payment is still to come. */
+  public boolean awaitsPayment() {
+    return state == OrderState.CONFIRMED && !isFree();
+  }
+
   /** Whether its own payment was taken, whatever became of it. */
   public boolean isTaken() {
     return state == OrderState.CAPTURED
@@ -328,6 +333,13 @@ public record OrderView(
         payment,
         refund,
         ledgerWith(corrections));
+  }
+
+  /** A corrected order whose own payment is of another amount; at 0 it needs none. */
+  public OrderView charging(long amount) {
+    OrderLedger charged = ledger.with(corrections().charging(amount));
+    return with(
+        state, payByLogMillis, changedWallMillis, amount == 0 ? "" : payment, refund, charged);
   }
 
   /** The order after a correction that gave all of its places back. */

@@ -1,6 +1,8 @@
 package io.seatkeeper.replication.cluster;
 
+import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Outcome.Ticked;
 import io.seatkeeper.core.snapshot.GroupExport;
 import io.seatkeeper.core.state.ShardView;
@@ -178,6 +180,11 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
       throw closedNow();
     }
     return applied.read(reader);
+  }
+
+  @Override
+  public @Nullable Refused whyRefused(Command command) {
+    return applied.whyRefused(command);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.seatkeeper.replication.state;
 
+import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Applied;
 import io.seatkeeper.core.outcome.Change;
@@ -14,6 +15,7 @@ import io.seatkeeper.replication.snapshot.FrameWriter;
 import io.seatkeeper.replication.snapshot.SnapshotId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -145,6 +147,11 @@ public final class AppliedShard implements OwnCommands.AppliedState {
 
   private static boolean isTaken(Applied result) {
     return result.outcome() instanceof Refused refused && refused.rejection().meansTaken();
+  }
+
+  /** See {@link ReplicatedState#whyRefused}. */
+  public @Nullable Refused whyRefused(Command command) {
+    return read(_ -> Optional.ofNullable(state.whyRefused(command))).orElse(null);
   }
 
   /** Whether many asked lately for what is taken, so that {@link #whyTaken} is worth its time. */

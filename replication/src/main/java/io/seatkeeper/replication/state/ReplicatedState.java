@@ -1,5 +1,6 @@
 package io.seatkeeper.replication.state;
 
+import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Applied;
 import io.seatkeeper.core.outcome.Outcome.Refused;
@@ -58,5 +59,10 @@ public interface ReplicatedState {
   interface Frames {
     /** The next frame, or null after the last. */
     byte @Nullable [] next() throws IOException;
+  }
+
+  /** Why a change of an event's description would be refused now; null when it would not. */
+  default @Nullable Refused whyRefused(Command command) {
+    return null;
   }
 }

@@ -2,6 +2,7 @@ package io.seatkeeper.replication.state;
 
 import io.seatkeeper.core.codec.CommandCodec;
 import io.seatkeeper.core.codec.Snapshot;
+import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.core.outcome.Applied;
@@ -81,5 +82,10 @@ public final class SeatState implements ReplicatedState {
   public FrameWriter capture() {
     Snapshot snapshot = SnapshotCodec.capture(engine);
     return sink -> snapshot.frames(sink::frame);
+  }
+
+  @Override
+  public @Nullable Refused whyRefused(Command command) {
+    return engine.whyRefused(command);
   }
 }

@@ -52,6 +52,10 @@ final class Money {
         && applied.outcome() instanceof Outcome.Done done
         && !applied.repeated()) {
       note(command, done, KeptAnswers.orderChanged(applied));
+      OrderView order = view.order(command.event(), command.order());
+      if (order != null && KeptAnswers.orderChanged(applied)) {
+        noteNewPrice(command, done, order);
+      }
       Reference reference = new Reference(command.event(), command.order());
       checkEntry(reference, entries.getOrDefault(reference, Entry.NOTHING), view, faults);
     }
@@ -140,6 +144,27 @@ final class Money {
       default -> {
         // Says nothing about money.
       }
+    }
+  }
+
+  /** Only a correction before the payment changes an order's price, and then the payment itself. */
+  private void noteNewPrice(OrderCommand command, Outcome.Done done, OrderView order) {
+    long price;
+    if (done instanceof Outcome.OrderCorrected corrected
+        && corrected.state() == OrderState.CONFIRMED) {
+      price = corrected.total();
+    } else if (command instanceof RecordPayment paid
+        && paid.taken() > 0
+        && paid.payment().equals(order.payment())
+        && order.corrections().count() > 0) {
+      price = paid.taken();
+    } else {
+      return;
+    }
+    for (int event : order.events()) {
+      entries.computeIfPresent(
+          new Reference(event, order.reference()),
+          (_, before) -> new Entry(price, before.payments(), before.refunds()));
     }
   }
 

@@ -96,13 +96,19 @@ final class CorrectionRules {
     return new Corrected(corrected, returned, taken);
   }
 
-  private static void checkStands(CorrectOrder command, OrderView order) {
+  private static boolean isUnpaid(OrderView order) {
+    return order.state() == OrderState.CONFIRMED && !order.payment().isEmpty();
+  }
+
+  private void checkStands(CorrectOrder command, OrderView order) {
     OrderState state = order.state();
     Refusal.when(state == OrderState.OPEN, Rejection.ORDER_NOT_CONFIRMED, order.reference());
     boolean booked = state == OrderState.CONFIRMED || state == OrderState.CAPTURED;
     Refusal.when(!booked, Rejection.ORDER_ENDED, state);
+    boolean onlyPlaces =
+        command.kept() + command.allowance() == 0 && order.ledger().secondPayments().isEmpty();
     Refusal.when(
-        state == OrderState.CONFIRMED && !order.payment().isEmpty(),
+        isUnpaid(order) && !(shard.behaviourVersion >= 16 && onlyPlaces),
         Rejection.ORDER_STEP_NOT_POSSIBLE,
         state);
     int before = order.ledger().corrections().count();
@@ -203,7 +209,12 @@ final class CorrectionRules {
       List<OrderLine> taken) {
     OrderCorrections before = soFar(order);
     List<OrderLine> allReturned = new ArrayList<>(before.returned());
-    allReturned.addAll(returned);
+    for (OrderLine line : returned) {
+      allReturned.add(
+          isUnpaid(order)
+              ? new OrderLine(line.event(), line.object(), line.quantity(), line.ticketType(), 0, 0)
+              : line);
+    }
     List<Adjustment> adjustments = new ArrayList<>(before.adjustments());
     long kept = command.kept();
     for (OrderLine line : returned) {
@@ -227,7 +238,7 @@ final class CorrectionRules {
         new OrderCorrections(
             before.count() + 1,
             before.firstEvent(),
-            before.charged(),
+            isUnpaid(order) ? total : before.charged(),
             allReturned,
             adjustments,
             before.keptAtEnd(),
@@ -263,11 +274,27 @@ final class CorrectionRules {
             before.adjustments(),
             command.kept(),
             before.payments());
-    OrderState next = order.payment().isEmpty() ? OrderState.CANCELLED : OrderState.REFUND_DUE;
+    OrderState next =
+        order.state() == OrderState.CAPTURED ? OrderState.REFUND_DUE : OrderState.CANCELLED;
     OrderView ended = with(order, next, order.lines(), order.total(), corrections);
     return next == OrderState.REFUND_DUE && counted(ended) <= 0
         ? with(order, OrderState.REFUNDED, order.lines(), order.total(), corrections)
         : ended;
+  }
+
+  /** A corrected order whose first payment took an amount. */
+  OrderView charged(OrderView order, long amount) {
+    OrderCorrections before = soFar(order);
+    OrderCorrections corrections =
+        new OrderCorrections(
+            before.count(),
+            before.firstEvent(),
+            amount,
+            before.returned(),
+            before.adjustments(),
+            before.keptAtEnd(),
+            before.payments());
+    return with(order, order.state(), order.lines(), order.total(), corrections);
   }
 
   /** An order with a payment that counts for what it costs. */
@@ -316,10 +343,19 @@ final class CorrectionRules {
         order.openedWallMillis(),
         shard.wallMillis,
         order.idempotencyId(),
-        order.payment(),
+        corrections.charged() == 0 ? "" : order.payment(),
         order.refund(),
         new OrderLedger(order.ledger().secondPayments(), order.refunds(), corrections),
         order.marks());
+  }
+
+  /** What an order's own payment is of. */
+  static long price(OrderView order) {
+    return isCorrected(order) ? order.ledger().corrections().charged() : order.total();
+  }
+
+  static boolean takesAnyAmount(OrderView order) {
+    return isCorrected(order) && !order.isTaken();
   }
 
   static boolean isCorrected(OrderView order) {
@@ -331,6 +367,9 @@ final class CorrectionRules {
    * less than 0 for what is still to be paid.
    */
   static long counted(OrderView order) {
+    if (!order.isTaken()) {
+      return 0;
+    }
     OrderCorrections corrections = order.ledger().corrections();
     long left = corrections.charged();
     for (OrderCorrections.FurtherPayment payment : corrections.payments()) {

@@ -219,7 +219,8 @@ final class OrderRules {
     boolean possible = command.taken() >= 0 && command.taken() <= 1_000_000_000_000L;
     Refusal.when(!possible, Rejection.MALFORMED_COMMAND, "taken");
     OrderView order = order(command);
-    Refusal.when(price(order) == 0, Rejection.PAYMENT_NOT_NEEDED, order.reference());
+    Refusal.when(
+        CorrectionRules.price(order) == 0, Rejection.PAYMENT_NOT_NEEDED, order.reference());
     Refusal.when(
         order.state() == OrderState.OPEN, Rejection.ORDER_NOT_CONFIRMED, order.reference());
     boolean another = !order.payment().isEmpty() && !order.payment().equals(command.payment());
@@ -229,7 +230,9 @@ final class OrderRules {
       return new Outcome.PaymentRecorded(order.reference(), order.state());
     }
     Refusal.when(
-        command.taken() != 0 && command.taken() != price(order),
+        command.taken() != 0
+            && command.taken() != CorrectionRules.price(order)
+            && !CorrectionRules.takesAnyAmount(order),
         Rejection.PAYMENT_DIFFERS,
         order.reference());
     OrderState next =
@@ -240,7 +243,9 @@ final class OrderRules {
         };
     if (next != order.state()) {
       shard.aboutToChange();
-      OrderView paid = order.paid(next, shard.wallMillis, command.payment(), "");
+      boolean ofAmount = command.taken() != 0 && CorrectionRules.takesAnyAmount(order);
+      OrderView charged = ofAmount ? correctionRules.charged(order, command.taken()) : order;
+      OrderView paid = charged.paid(next, shard.wallMillis, command.payment(), "");
       replace(order, next == OrderState.CAPTURED ? markRules.numbered(paid) : paid);
     }
     return new Outcome.PaymentRecorded(order.reference(), next);
@@ -248,13 +253,16 @@ final class OrderRules {
 
   /** Whether nothing was taken for the order before, and all that it costs is now. */
   private boolean isFirst(RecordPayment command, OrderView order) {
-    boolean full = command.taken() == 0 || command.taken() == price(order);
+    boolean full =
+        command.taken() == 0
+            || command.taken() == CorrectionRules.price(order)
+            || CorrectionRules.takesAnyAmount(order);
     boolean known = order.isTaken() || isSecond(order, command.payment());
     return shard.behaviourVersion >= 12 && command.evenSecond() && full && !known;
   }
 
   private void second(RecordPayment command, OrderView order) {
-    long known = isSecond(order, command.payment()) ? price(order) : 0;
+    long known = isSecond(order, command.payment()) ? CorrectionRules.price(order) : 0;
     for (FurtherPayment payment : order.ledger().corrections().payments()) {
       known = payment.payment().equals(command.payment()) ? payment.amount() : known;
     }
@@ -267,7 +275,7 @@ final class OrderRules {
     }
     boolean taken = order.isTaken();
     Refusal.when(
-        !taken && command.taken() != 0 && command.taken() != price(order),
+        !taken && command.taken() != 0 && command.taken() != CorrectionRules.price(order),
         Rejection.ORDER_STEP_NOT_POSSIBLE,
         order.state());
     if (taken && command.taken() > 0) {
@@ -276,13 +284,6 @@ final class OrderRules {
     } else {
       note(order, order.ledger().with(command.payment()));
     }
-  }
-
-  /** What an order cost before anything of it was changed. */
-  private static long price(OrderView order) {
-    return CorrectionRules.isCorrected(order)
-        ? order.ledger().corrections().charged()
-        : order.total();
   }
 
   private Outcome refund(RecordRefund command) {
@@ -348,7 +349,7 @@ final class OrderRules {
   private static long due(OrderView order, String payment) {
     if (CorrectionRules.isCorrected(order)) {
       return isSecond(order, payment)
-          ? price(order) - CorrectionRules.returned(order, payment)
+          ? CorrectionRules.price(order) - CorrectionRules.returned(order, payment)
           : CorrectionRules.due(order, payment);
     }
     boolean own = payment.equals(order.payment());

@@ -28,6 +28,11 @@ final class CorrectionCommands {
       return new RecordPayment(
           event, order.reference(), "till-" + dice.between(1, 9), dice.chance(95), amount);
     }
+    if (order.isCorrected() && !order.isTaken() && dice.chance(50)) {
+      String payment = dice.chance(50) ? order.payment() : "transfer";
+      return new RecordPayment(
+          event, order.reference(), payment, dice.chance(95), dice.between(0, 9000));
+    }
     int kind = dice.between(1, 10);
     List<OrderItem> returned = kind <= 8 ? returned(order) : List.of();
     List<NewPlace> taken = kind >= 5 && kind <= 9 ? taken(order) : List.of();

@@ -179,7 +179,7 @@ final class OrderCommands {
   /** What comes next for an order, or what does not. */
   private Command step(int event, OrderView order) {
     boolean isStable = order.state() == OrderState.CAPTURED || order.isFree();
-    if (dice.chance(isStable ? 45 : 4)) {
+    if (dice.chance(isStable || order.isCorrected() ? 45 : order.awaitsPayment() ? 12 : 4)) {
       return corrections.next(event, order);
     }
     boolean mayChange = order.state() == OrderState.OPEN || !order.refunds().isEmpty();

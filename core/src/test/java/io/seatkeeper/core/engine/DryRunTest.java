@@ -1,0 +1,57 @@
+package io.seatkeeper.core.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.core.command.Behaviour;
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.BringEventBack;
+import io.seatkeeper.core.command.Command.ChangeChart;
+import io.seatkeeper.core.command.Command.DeleteEvent;
+import io.seatkeeper.core.command.Command.ScheduleSale;
+import io.seatkeeper.core.command.Command.SetPrices;
+import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.Tick;
+import io.seatkeeper.core.command.Command.UpdateEvent;
+import io.seatkeeper.core.command.SaleSchedule;
+import io.seatkeeper.core.command.SettingsChange;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+
+/** The engine says beforehand why it would refuse a change of an event. */
+final class DryRunTest {
+  private static final int UNKNOWN = 99;
+
+  private final OrderFixture orders = new OrderFixture();
+  private final EngineFixture house = orders.house;
+  private final int event = orders.priced("gala");
+
+  @Test
+  void shouldGiveTheRefusalThatTheCommandGets() {
+    house.done(new SwitchBehaviour(Behaviour.newest()));
+
+    for (Command command :
+        List.of(
+            new UpdateEvent(UNKNOWN, "Name", SettingsChange.NONE),
+            new SetPrices(UNKNOWN, OrderFixture.PRICES),
+            new ScheduleSale(UNKNOWN, SaleSchedule.NONE),
+            new ChangeChart(UNKNOWN, 1),
+            new DeleteEvent(UNKNOWN, true),
+            new BringEventBack(UNKNOWN))) {
+      Refused refused = Objects.requireNonNull(house.engine.whyRefused(command));
+      house.refused(command, refused.rejection());
+    }
+  }
+
+  @Test
+  void shouldChangeNothing() {
+    house.done(new SwitchBehaviour(Behaviour.newest()));
+    long hash = house.engine.view().stateHash();
+
+    assertThat(house.engine.whyRefused(new DeleteEvent(event, true))).isNull();
+    assertThat(house.engine.whyRefused(new Tick())).isNull();
+
+    assertThat(house.engine.view().stateHash()).isEqualTo(hash);
+  }
+}
