@@ -18,7 +18,7 @@ import { textsOf } from './texts.js';
 
 const text = textsOf('orders');
 
-/** Changes a part of a paid order: seats go back, others take their place, or it costs less. */
+/** Changes a part of an order: seats go back, others take their place, or it costs less. */
 export class OfficeCorrection extends OfficePart {
   static properties = {
     event: {},
@@ -134,9 +134,10 @@ export class OfficeCorrection extends OfficePart {
       <fieldset class="seats"><legend class="label">${text('giveBack')}</legend>${order.lines.map((line, at) => this.renderLine(line, at, price))}</fieldset>
       <label class="check"><input id="moving" type="checkbox" .checked=${this.moving} @change=${this.move}> ${text('otherSeats')}</label>
       ${this.moving ? this.renderMap() : nothing}
-      <div class="fields"><label>${text('keptFee')} <input id="kept" inputmode="decimal" autocomplete="off" placeholder=${majorText(0, order.currencyDigits)}></label>
-        <label>${text('allowance')} <input id="allowance" inputmode="decimal" autocomplete="off" placeholder=${majorText(0, order.currencyDigits)}></label></div>
-      ${nothingYet ? nothing : html`<p class="notice ${wish.back < 0 || !clear ? 'warn' : ''}" id="outcome" role="status">${clear ? outcome(wish, price) : text('amountUnclear')}</p>`}
+      ${order.awaited ? nothing : html`<div class="fields"><label>${text('keptFee')} <input id="kept" inputmode="decimal" autocomplete="off" placeholder=${majorText(0, order.currencyDigits)}></label>
+        <label>${text('allowance')} <input id="allowance" inputmode="decimal" autocomplete="off" placeholder=${majorText(0, order.currencyDigits)}></label></div>`}
+      ${nothingYet ? nothing : html`<p class="notice ${wish.back < 0 || !clear ? 'warn' : ''}" id="outcome" role="status">${
+        order.awaited ? text('thenToPay', { amount: price(order.total - wish.back) }) : clear ? outcome(wish, price) : text('amountUnclear')}</p>`}
       <div class="line"><button class="go" id="correct" ?disabled=${this.busy || nothingYet || !clear}>${text('changeNow')}</button>
         <button type="button" class="plain" @click=${() => this.tell('corrected', null)}>${text('leaveIt')}</button></div></form>`;
   }

@@ -112,10 +112,10 @@ export class OfficeEvents extends OfficePart {
   }
 }
 
-/** What is paid or sure to be. */
+/** What was paid, without orders whose money is still to come. */
 function takings({ money: own, otherMoney = [] }) {
   return [own, ...otherMoney].filter(({ currency }) => currency)
-    .map(({ currency, currencyDigits, authorised, captured }) => money(authorised + captured, currency, currencyDigits))
+    .map(({ currency, currencyDigits, captured }) => money(captured, currency, currencyDigits))
     .join(' + ') || text('costsNothing');
 }
 

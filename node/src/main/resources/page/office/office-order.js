@@ -266,7 +266,7 @@ export class OfficeOrder extends OfficePart {
     // The provider returns what is due of a payment of its own; everything else is returned by other means.
     const provided = !isHouseMoney({ order, payment });
     const own = provided && paymentsDue.some((due) => due.payment === payment);
-    const changeable = hasTickets({ state, total });
+    const changeable = hasTickets({ state, total }) || Boolean(this.order.awaited);
     if (this.changing && changeable) {
       return html`<office-correction .desk=${this.desk} .event=${this.event} .order=${this.order} @corrected=${this.corrected}></office-correction>`;
     }

@@ -55,7 +55,10 @@ export class SetupReal extends OfficePart {
   /** @param {boolean} moving */
   renderOffer(moving) {
     return html`<h1>${text('toReal')}</h1>
-      <ul><li>${text('realMoves')}</li><li>${text('realEnds')}</li><li>${text('realKeys')}</li></ul>
+      <ul><li>${text('realMoves')}</li><li>${text('realWebhooks')}</li></ul>
+      <h2>${text('realStays')}</h2>
+      <ul id="stays"><li>${text('realEnds')}</li><li>${text('realOpenings')}</li><li>${text('realTills')}</li>
+        <li>${text('realKeys')}</li><li>${text('realCards')}</li><li>${text('realDeleted')}</li></ul>
       ${moving ? html`<p class="notice warn">${text('realMoving')}</p>` : nothing}
       <div><button class="go" id="start-real" ?disabled=${this.busy} @click=${this.start}>${this.busy ? text('moment') : text('startReal')}</button></div>`;
   }

@@ -99,6 +99,30 @@ class BoxOfficeCorrectionTest {
   }
 
   @Test
+  void shouldTakeASeatOffAReservation() {
+    house.put(show.path("/payment-ways"), "{'counter':{'days':3}}");
+    String token = new JsonObject(house.post("/v1/hold-tokens", "{}")).getString("holdToken");
+    String held = "'holdToken':'" + token + "'";
+    house.post(show.path("/holds"), "{" + held + ",'objects':['S-B-1','S-B-2']}");
+    String reserved =
+        new JsonObject(house.post(show.path("/orders"), "{" + held + "}")).getString("order");
+    house.post(show.path("/orders/" + reserved + "/payment"), "{'way':'counter'}");
+    clerk.page().reload();
+    clerk.go("event/" + show.key() + "/orders/" + reserved);
+    clerk.find("#order").getByText(reserved).first().waitFor();
+    clerk.click("#change");
+
+    clerk.find("[name=returned][value=S-B-2]").check();
+    clerk.find("#outcome").getByText("The buyer then has €66.50 to pay.").waitFor();
+    clerk.show("office-reservation-change");
+    clerk.click("#correct");
+
+    clerk.awaitText(reserved + " is changed.");
+    assertThat(show.status("S-B-2")).isEqualTo("free");
+    clerk.assertContent();
+  }
+
+  @Test
   void shouldReturnMoneyWithoutASeat() {
     clerk.fill("#allowance", "3.00");
     clerk.click("#correct");

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api;
 
+import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.server.api.ask.ApiPart;
 import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.Ground;
@@ -44,6 +45,8 @@ public final class Api implements AutoCloseable {
   private final TextsPart texts;
   private final MoneyPart money;
   private final SetupPart setup;
+  private final IdempotencyCache idempotency;
+  private final ScheduledTask eviction;
   private final List<ApiPart> parts = new ArrayList<>();
 
   /**
@@ -73,15 +76,20 @@ public final class Api implements AutoCloseable {
     money = with(new MoneyPart(ground, shows, orders, receipts));
     with(new BooksPart(shows, texts, receipts, money));
     TicketsPart tickets = with(new TicketsPart(ground, shows, texts, orders));
-    with(new ChangesPart(ground, shows, tickets, outside.webhooks()));
-    MailsPart mails = with(new MailsPart(ground, shows, texts, orders, tickets, handover));
+    ChangesPart changes = with(new ChangesPart(ground, shows, tickets, outside.webhooks()));
+    MailsPart mails = with(new MailsPart(ground, shows, texts, orders, money, tickets, handover));
     with(new BuyersPart(ground, orders, receipts, tickets, mails));
     with(new ListsPart(ground, terms, houses, shows, orders, mails));
     EventsPart events = with(new EventsPart(ground, terms, shows, orders, List.copyOf(parts)));
     with(new SeatsioPart(ground, houses, events));
-    setup = with(new SetupPart(ground, texts, shows, receipts, events, keys, outside));
+    setup =
+        with(
+            new SetupPart(
+                ground, texts, shows, orders, receipts, events, keys, outside, changes::carryOver));
     with(new NodePart(ground, keys, condition));
     parts.forEach(part -> part.start(ground.scheduler()));
+    idempotency = new IdempotencyCache(ground);
+    eviction = idempotency.start(ground.scheduler());
   }
 
   private <T extends ApiPart> T with(T part) {
@@ -91,7 +99,7 @@ public final class Api implements AutoCloseable {
 
   /** Every route. */
   public List<Route> routes() {
-    return parts.stream().flatMap(part -> part.routes().stream()).toList();
+    return idempotency.around(parts.stream().flatMap(part -> part.routes().stream()).toList());
   }
 
   /** What those who watch an event are told besides its map. */
@@ -141,6 +149,7 @@ public final class Api implements AutoCloseable {
 
   @Override
   public void close() {
+    eviction.close();
     parts.reversed().forEach(ApiPart::close);
     events().close();
   }

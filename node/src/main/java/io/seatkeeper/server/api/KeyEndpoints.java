@@ -63,7 +63,8 @@ final class KeyEndpoints {
     return List.of(
         Route.read("/v1/keys", Access.SECRET, Endpoint.blocking(this::list))
             .allowing(READER, BOX_OFFICE),
-        Route.change(HttpMethod.POST, "/v1/keys", Access.SECRET, Endpoint.blocking(this::add)),
+        Route.change(HttpMethod.POST, "/v1/keys", Access.SECRET, Endpoint.blocking(this::add))
+            .replaying(Route.Replay.BY_ENDPOINT),
         Route.delete("/v1/keys/{name}", Access.SECRET, Endpoint.blocking(this::revoke)));
   }
 

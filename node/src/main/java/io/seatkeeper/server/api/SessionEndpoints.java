@@ -78,6 +78,7 @@ public final class SessionEndpoints {
         Route.ask(PATH, Access.OPEN, Endpoint.blocking(this::begin)),
         Route.get(PATH, Access.SECRET, this::read).allowing(READER, DOOR, BOX_OFFICE),
         Route.delete(PATH, Access.SECRET, Endpoint.blocking(this::end))
+            .replaying(Route.Replay.BY_ENDPOINT)
             .allowing(READER, DOOR, BOX_OFFICE));
   }
 

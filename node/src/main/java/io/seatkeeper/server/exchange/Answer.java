@@ -63,4 +63,15 @@ public record Answer(int status, String contentType, Buffer body, List<String> h
     more.add(value);
     return new Answer(status, contentType, body, more);
   }
+
+  /** The same with a header in place of the one of its name. */
+  public Answer replacing(String name, String value) {
+    List<String> others = new ArrayList<>();
+    for (int at = 0; at < headers.size(); at += 2) {
+      if (!headers.get(at).equals(name)) {
+        others.addAll(headers.subList(at, at + 2));
+      }
+    }
+    return new Answer(status, contentType, body, others).with(name, value);
+  }
 }

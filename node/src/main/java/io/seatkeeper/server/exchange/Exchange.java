@@ -6,6 +6,7 @@ import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.replication.CommandTrace;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.auth.HoldToken;
+import io.seatkeeper.server.auth.RequestFingerprint;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problem;
@@ -44,6 +45,7 @@ public final class Exchange {
   private String idempotencyKey = "";
   private ReceivedBody body = ReceivedBody.NONE;
   private byte @Nullable [] digest;
+  private @Nullable Consumer<Answer> beforeAnswer;
   private boolean answered;
   private @Nullable String requestId;
   private @Nullable RequestTrace trace;
@@ -208,7 +210,7 @@ public final class Exchange {
     return front.holdToken(this, text);
   }
 
-  /** The idempotency key, on a route that needs one. */
+  /** The idempotency key; empty when there is none. */
   public String idempotencyKey() {
     return idempotencyKey;
   }
@@ -235,7 +237,7 @@ public final class Exchange {
         asking.secret() || token == null
             ? asking.retryHash().getBytes(UTF_8)
             : ByteBuffer.allocate(8).putLong(token.lease().token()).array();
-    return requestKeyOf(caller, group, part);
+    return fingerprint().of(caller, group, part);
   }
 
   /**
@@ -243,20 +245,21 @@ public final class Exchange {
    * sent it can replay it; from any other key it is a new request.
    */
   public RequestKey privateRequestKey() {
-    return requestKeyOf(credential().keyHash().getBytes(UTF_8), "", 0);
+    return fingerprint().of(credential().keyHash().getBytes(UTF_8), "", 0);
   }
 
-  private RequestKey requestKeyOf(byte[] caller, String group, int part) {
-    MessageDigest sha = WorkspaceKeys.sha256();
-    sha.update(caller);
-    sha.update((byte) 0);
-    sha.update(group.getBytes(UTF_8));
-    sha.update((byte) 0);
-    sha.update(ByteBuffer.allocate(4).putInt(part).array());
-    ByteBuffer identity = ByteBuffer.wrap(sha.digest(idempotencyKey.getBytes(UTF_8)));
-    ByteBuffer digest = ByteBuffer.wrap(digest());
-    return new RequestKey(
-        identity.getLong(), identity.getLong(), digest.getLong(), digest.getLong());
+  /**
+   * The key of one of the request's commands, which no other request has.
+   *
+   * @param part tells it from the others
+   */
+  public RequestKey commandKey(String part) {
+    return fingerprint().exact(credential().retryHash() + " command " + part);
+  }
+
+  /** What follows from the request and its idempotency key. */
+  public RequestFingerprint fingerprint() {
+    return new RequestFingerprint(idempotencyKey, digest());
   }
 
   /** Tells apart what comes under one key. A long body is gone through once for all its parts. */
@@ -307,9 +310,18 @@ public final class Exchange {
     joining = true;
   }
 
+  /** Hands the endpoint's answer to a step that answers in its place. Refusals are not handed. */
+  public void beforeAnswer(Consumer<Answer> step) {
+    beforeAnswer = step;
+  }
+
   /** Answers. Only the first answer counts. */
   public void answer(Answer answer) {
-    if (claim()) {
+    Consumer<Answer> step = beforeAnswer;
+    beforeAnswer = null;
+    if (step != null) {
+      step.accept(answer);
+    } else if (claim()) {
       front.write(this, answer);
     }
   }

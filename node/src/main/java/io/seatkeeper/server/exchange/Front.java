@@ -135,9 +135,9 @@ public final class Front implements Reception {
     draining = true;
   }
 
-  /** Every route of the API's own description, in the order they were given. */
+  /** Every route, in the order they were given. */
   public List<Route> routes() {
-    return table.routes().stream().filter(route -> !SeatsioWire.has(route.template())).toList();
+    return table.routes();
   }
 
   @Override

@@ -216,7 +216,9 @@ final class Gate {
       return SeatsioWire.idempotencyKey(request.getHeader(IDEMPOTENCY_KEY));
     }
     if (!route.keyed()) {
-      return "";
+      String optional =
+          route.replay() == Route.Replay.BY_ENDPOINT ? null : request.getHeader(IDEMPOTENCY_KEY);
+      return optional == null ? "" : optional;
     }
     List<String> headers = request.headers().getAll(IDEMPOTENCY_KEY);
     if (headers.isEmpty()) {

@@ -89,8 +89,25 @@ public final class ReceivedBody {
     return said;
   }
 
+  /** Whether it can be unpacked, to at most so many bytes. */
+  public boolean isReadable(int bytes) {
+    try {
+      return !packed || !exceeds(bytes);
+    } catch (IOException _) {
+      return false;
+    }
+  }
+
   /** Whether it has more bytes, unpacked; false for what cannot be unpacked. */
   private boolean hasMoreThan(int bytes) {
+    try {
+      return exceeds(bytes);
+    } catch (IOException _) {
+      return false;
+    }
+  }
+
+  private boolean exceeds(int bytes) throws IOException {
     try (InputStream whole = open()) {
       byte[] piece = new byte[UNPACKING_BYTES];
       long left = bytes;
@@ -100,8 +117,6 @@ public final class ReceivedBody {
         read = whole.read(piece);
       }
       return left < 0;
-    } catch (IOException _) {
-      return false;
     }
   }
 

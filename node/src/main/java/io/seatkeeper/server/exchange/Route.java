@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param query the query parameters it takes
  * @param causal whether it is a read that waits for a causal token, which is named by the header
  *     {@code Seatkeeper-Token} or, where it takes no other {@code after}, by {@code ?after=}
+ * @param replay what a request gets that is repeated with its idempotency key
  */
 public record Route(
     HttpMethod method,
@@ -35,6 +36,7 @@ public record Route(
     Step step,
     List<String> query,
     boolean causal,
+    Replay replay,
     Endpoint endpoint) {
   /** What a request is to a purchase. */
   public enum Step {
@@ -46,6 +48,21 @@ public record Route(
     REPORTS,
     /** Anything else, such as what finishes one. */
     NONE
+  }
+
+  /** What a request with a secret key gets when it is repeated with its idempotency key. */
+  public enum Replay {
+    /**
+     * The first response, from the idempotency cache. The default of all that changes something.
+     */
+    CACHED,
+    /** No second effect, and what a GET of the path returns: the response has personal data. */
+    CURRENT_STATE,
+    /**
+     * The endpoint runs again. For reads, and for the steps of a purchase: the engine deduplicates
+     * their commands without a second log entry.
+     */
+    BY_ENDPOINT
   }
 
   /** The largest body where nothing else is said. */
@@ -64,7 +81,7 @@ public record Route(
 
   /** A read. */
   public static Route get(String template, Access access, Endpoint endpoint) {
-    return plain(HttpMethod.GET, template, access, 0, endpoint);
+    return plain(HttpMethod.GET, template, access, 0, endpoint).replaying(Replay.BY_ENDPOINT);
   }
 
   /** A read of the state, which waits for causal tokens. */
@@ -81,6 +98,7 @@ public record Route(
         Step.NONE,
         List.of(),
         true,
+        Replay.BY_ENDPOINT,
         endpoint);
   }
 
@@ -98,20 +116,22 @@ public record Route(
         Step.NONE,
         List.of(),
         false,
+        Replay.CACHED,
         endpoint);
   }
 
-  /** A replacement: repeats harmlessly by nature, so that it needs no idempotency key. */
+  /** A replacement; its idempotency key is optional. */
   public static Route put(String template, Access access, Endpoint endpoint) {
     return plain(HttpMethod.PUT, template, access, BODY_BYTES, endpoint);
   }
 
   /** A request with a body that changes nothing durable. */
   public static Route ask(String template, Access access, Endpoint endpoint) {
-    return plain(HttpMethod.POST, template, access, BODY_BYTES, endpoint);
+    return plain(HttpMethod.POST, template, access, BODY_BYTES, endpoint)
+        .replaying(Replay.BY_ENDPOINT);
   }
 
-  /** A removal: repeats harmlessly by nature. */
+  /** A removal; its idempotency key is optional. */
   public static Route delete(String template, Access access, Endpoint endpoint) {
     return plain(HttpMethod.DELETE, template, access, 0, endpoint);
   }
@@ -119,8 +139,19 @@ public record Route(
   private static Route plain(
       HttpMethod method, String template, Access access, int bodyBytes, Endpoint endpoint) {
     return new Route(
-        method, template, access, Set.of(), bodyBytes, false, false, false, Step.NONE, List.of(),
-        false, endpoint);
+        method,
+        template,
+        access,
+        Set.of(),
+        bodyBytes,
+        false,
+        false,
+        false,
+        Step.NONE,
+        List.of(),
+        false,
+        Replay.CACHED,
+        endpoint);
   }
 
   /** The same as the HTTPS port has it. */
@@ -138,6 +169,7 @@ public record Route(
             step,
             query,
             causal,
+            replay,
             endpoint)
         : this;
   }
@@ -161,6 +193,7 @@ public record Route(
         step,
         query,
         causal,
+        replay,
         endpoint);
   }
 
@@ -183,6 +216,7 @@ public record Route(
         step,
         List.of(names),
         causal,
+        replay,
         endpoint);
   }
 
@@ -193,31 +227,42 @@ public record Route(
           keys.requireSay(exchange.credential());
           endpoint.handle(exchange);
         };
-    return method.equals(HttpMethod.GET)
-        ? this
-        : new Route(
-            method, template, access, roles, bodyBytes, packed, picture, keyed, step, query, causal,
-            guarded);
+    return method.equals(HttpMethod.GET) ? this : answeredBy(guarded);
+  }
+
+  /** The same with another endpoint. */
+  public Route answeredBy(Endpoint other) {
+    return new Route(
+        method, template, access, roles, bodyBytes, packed, picture, keyed, step, query, causal,
+        replay, other);
+  }
+
+  /** The same with another rule for repeated requests. */
+  public Route replaying(Replay other) {
+    return new Route(
+        method, template, access, roles, bodyBytes, packed, picture, keyed, step, query, causal,
+        other, endpoint);
   }
 
   /** The same as a step of a purchase. */
   public Route as(Step other) {
     return new Route(
         method, template, access, roles, bodyBytes, packed, picture, keyed, other, query, causal,
-        endpoint);
+        replay, endpoint);
   }
 
   /** The same for bodies that may be long; its endpoint reads them as a stream. */
   public Route withLongBody(int bytes) {
     return new Route(
-        method, template, access, roles, bytes, true, picture, keyed, step, query, causal,
+        method, template, access, roles, bytes, true, picture, keyed, step, query, causal, replay,
         endpoint);
   }
 
   /** The same for a picture; its endpoint reads it as a stream. */
   public Route withPicture(int bytes) {
     return new Route(
-        method, template, access, roles, bytes, packed, true, keyed, step, query, causal, endpoint);
+        method, template, access, roles, bytes, packed, true, keyed, step, query, causal, replay,
+        endpoint);
   }
 
   /**

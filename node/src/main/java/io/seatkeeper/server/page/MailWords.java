@@ -101,6 +101,47 @@ public final class MailWords {
     return text("mail.calledOffPart");
   }
 
+  public String reservedSubject(String event) {
+    return text("mail.reservedSubject").replace("{event}", event);
+  }
+
+  /** What comes before the places of an order that is to be paid later. */
+  public String reserved(String order, boolean changed) {
+    return (changed ? text("mail.reservationChanged") : text("mail.reserved"))
+        .replace("{order}", order);
+  }
+
+  /** What a line of the payment instructions is called, such as {@code iban}. */
+  public String paymentDetail(String name) {
+    return text("order.pay." + name);
+  }
+
+  /** What happens if the money of a transfer, or at the counter, does not come in time. */
+  public String paymentHint(String way) {
+    return text(way.equals("transfer") ? "order.transferHint" : "order.counterHint");
+  }
+
+  public String expiredSubject(String event) {
+    return text("mail.expiredSubject").replace("{event}", event);
+  }
+
+  public String expired(String order) {
+    return text("mail.expired").replace("{order}", order);
+  }
+
+  public String reservationCancelled(String order) {
+    return text("mail.reservationCancelled").replace("{order}", order);
+  }
+
+  public String doNotPay() {
+    return text("mail.doNotPay");
+  }
+
+  /** That money has gone back already, in minor units. */
+  public String refundedEarlier(long amount, String currency, int digits) {
+    return text("mail.refundedEarlier").replace("{amount}", amount(amount, currency, digits));
+  }
+
   public String updatedSubject(String event) {
     return text("mail.updatedSubject").replace("{event}", event);
   }
@@ -137,7 +178,8 @@ public final class MailWords {
     return text("mail.owed").replace("{amount}", amount(amount, currency, digits));
   }
 
-  private String amount(long amount, String currency, int digits) {
+  /** An amount in minor units, as people of the language write it. */
+  public String amount(long amount, String currency, int digits) {
     NumberFormat format =
         NumberFormat.getCurrencyInstance(language.equals("en") ? Locale.UK : Locale.of(language));
     format.setCurrency(Currency.getInstance(currency));

@@ -9,9 +9,10 @@ import io.seatkeeper.server.json.Says;
 @Answered
 public record BuyerMail(
     @Says(
-            "Why it was sent: `tickets`, `updated` after the order was changed, `cancelled`,"
-                + " `changed`, `reminder`, `confirmation`, which asks whether the address is the"
-                + " buyer's, or `orders`, which has the links to all orders of the address.")
+            "Why it was sent: `tickets`, `reservation` with how to pay later, `updated` after the"
+                + " order was changed, `cancelled`, `changed`, `reminder`, `confirmation`, which"
+                + " asks whether the address is the buyer's, or `orders`, which has the links to"
+                + " all orders of the address.")
         String kind,
     @Says("Tells mails of a kind apart; a later one has a higher number.") long number,
     @Says(

@@ -240,7 +240,8 @@ public final class PeopleBook {
     return read(() -> log.read(view -> view.records(workspace, kind, beginning)));
   }
 
-  private List<PeopleRecord> all(String workspace) {
+  /** All records of a workspace. */
+  public List<PeopleRecord> all(String workspace) {
     return read(() -> log.read(view -> view.records(workspace)));
   }
 

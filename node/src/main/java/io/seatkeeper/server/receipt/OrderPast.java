@@ -55,6 +55,17 @@ public record OrderPast(
         paid.wallMillis(), List.copyOf(lines), paid.total(), List.copyOf(corrections));
   }
 
+  /** When something of an event first came on a receipt. */
+  public long since(int event) {
+    return first.stream().anyMatch(line -> line.event() == event)
+        ? wallMillis
+        : corrections.stream()
+            .filter(each -> each.taken.stream().anyMatch(line -> line.event() == event))
+            .mapToLong(Correction::wallMillis)
+            .findFirst()
+            .orElse(wallMillis);
+  }
+
   /** What a correction added stands behind what the order had before. */
   private static List<OrderLine> takeOff(List<OrderLine> lines, List<Taken> taken) {
     List<OrderLine> found = new ArrayList<>();

@@ -7,11 +7,16 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** All taxes that an event ever had, the first ones first. */
+/**
+ * All taxes that an event ever had, the first ones first.
+ *
+ * @param untaxedUntilWallMillis receipts up to this time were issued before it had any, and stay
+ *     without; 0 for none
+ */
 @Json
-public record TaxHistory(List<TaxVersion> versions) {
+public record TaxHistory(List<TaxVersion> versions, long untaxedUntilWallMillis) {
   /** Nobody has told any. */
-  public static final TaxHistory NONE = new TaxHistory(List.of());
+  public static final TaxHistory NONE = new TaxHistory(List.of(), 0);
 
   public TaxHistory {
     versions = List.copyOf(versions);
@@ -46,6 +51,6 @@ public record TaxHistory(List<TaxVersion> versions) {
   public TaxHistory with(long sinceWallMillis, Taxes taxes) {
     List<TaxVersion> longer = new ArrayList<>(versions);
     longer.add(new TaxVersion(sinceWallMillis, taxes));
-    return new TaxHistory(longer);
+    return new TaxHistory(longer, untaxedUntilWallMillis);
   }
 }

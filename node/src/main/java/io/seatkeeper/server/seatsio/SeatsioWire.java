@@ -22,6 +22,9 @@ public final class SeatsioWire {
   /** What their paths begin with here. */
   public static final String PREFIX = "/seatsio/";
 
+  /** The header that says whether a request with an idempotency key was executed or replayed. */
+  public static final String KEY_STATUS = "idempotency-key-status";
+
   private static final String BASIC = "basic ";
 
   private static final Map<String, String> CODES =

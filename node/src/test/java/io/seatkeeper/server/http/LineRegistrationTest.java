@@ -85,6 +85,15 @@ class LineRegistrationTest {
   }
 
   @Test
+  void shouldSendNoLinkForACancelledEvent() {
+    TestLine line = line("{'mail':true}");
+    sound(line.put("/calling-off", "{'note':'Storm.'}"));
+
+    assertThat(line.ask(REGISTER, "{'mail':'ina@example.org'}").code()).isEqualTo("SALE_CLOSED");
+    assertThat(mailed(line)).isEmpty();
+  }
+
+  @Test
   void shouldLetInWhoOpensTheLinkInAMailAndNobodyElse() {
     TestLine line = line("{'mail':true}");
 

@@ -89,6 +89,59 @@ class RealWorkspaceTest {
   }
 
   @Test
+  void shouldTakeOverTheRulesAndTheNamesOfMembers() {
+    put("/v1/mails/reminder", "{'hours':24}");
+    put("/v1/people/rule", "{'days':400}");
+    String members = gala.path("/code-lists/members");
+    put(members, "{'name':'Members','codes':0,'terms':{'percent':10}}");
+    sound(
+        server.send(
+            "PUT",
+            members + "/codes",
+            server.secretKey(),
+            "Code,Name\nM-1001,Mia Member\n",
+            Map.of("Content-Type", "text/csv")));
+
+    String real = startRealSale();
+
+    assertThat(read(real, "/v1/mails/reminder").number("hours")).isEqualTo(24);
+    assertThat(read(real, "/v1/people/rule").number("days")).isEqualTo(400);
+    assertThat(read(real, members + "/codes.csv").body()).contains("Mia Member");
+  }
+
+  @Test
+  void shouldTakeOverWebhooksPausedAndWithNewSecrets() {
+    put("/v1/webhooks/shop", "{'url':'http://127.0.0.1:9/told','types':['scan']}");
+    String secret = server.get("/v1/webhooks").body().replaceFirst("(?s).*(whsec_[^\"]+).*", "$1");
+
+    assertThat(read(startRealSale(), "/v1/webhooks").body())
+        .contains("127.0.0.1:9/told", "\"paused\":true", "whsec_")
+        .doesNotContain(secret);
+  }
+
+  @Test
+  void shouldFindASeatsioEventUnderItsKey() {
+    sound(server.post("/seatsio/events", "{\"chartKey\":\"house\",\"eventKey\":\"Summer Night\"}"));
+
+    assertThat(read(startRealSale(), "/seatsio/events/Summer%20Night").json("key"))
+        .isEqualTo("Summer Night");
+  }
+
+  @Test
+  void shouldLeaveBuyersAndTillsBehindAndSaySo() {
+    put(gala.path("/orders/" + gala.orderOf("Stalls-A-1") + "/buyer"), "{'name':'Ada'}");
+    sound(server.post("/v1/tills", "{\"name\":\"Foyer\",\"currency\":\"EUR\",\"change\":0}"));
+
+    Response started = sound(server.post(PATH, WISH));
+
+    String real = String.valueOf(started.json("secretKey"));
+    assertThat(started.list("staysBehind")).contains("sales", "tills");
+    assertThat(read(real, "/v1/tills").list("items")).isEmpty();
+    assertThat(server.post("/v1/people/search", "{\"text\":\"Ada\"}", real).list("items"))
+        .isEmpty();
+  }
+
+  @Test
   void shouldGoOnWhereALostNodeHasStopped() {
     node.loseAfter(CreateEvent.class);
     assertThat(server.post(PATH, WISH).status()).isEqualTo(500);

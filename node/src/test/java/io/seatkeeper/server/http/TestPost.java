@@ -101,6 +101,14 @@ public final class TestPost implements AutoCloseable {
     return Stream.of(server.getReceivedMessages()).map(Received::new).toList();
   }
 
+  /** The letters to one address, in the order in which they came. */
+  public List<Received> lettersTo(String address) {
+    return server
+        .findReceivedMessages(user -> user.getEmail().equals(address), _ -> true)
+        .map(Received::new)
+        .toList();
+  }
+
   /** A letter as its reader has it. */
   public record Received(MimeMessage message) {
     /** A header as it is on the wire; empty for none. */

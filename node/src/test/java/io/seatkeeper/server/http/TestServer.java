@@ -20,6 +20,7 @@ import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.moves.GroupMover;
 import io.seatkeeper.server.moves.MoveStep;
 import io.seatkeeper.server.payment.PaymentSettings;
+import io.seatkeeper.server.seatsio.SeatsioWire;
 import io.seatkeeper.server.webhook.Destinations;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
@@ -123,6 +124,12 @@ public final class TestServer implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Stops this node and starts it again on its data directory. */
+  public TestServer restarted(PaymentSettings payments) {
+    close();
+    return joinedBy(config, payments);
   }
 
   /** A node as tests want it. */
@@ -251,7 +258,13 @@ public final class TestServer implements AutoCloseable {
     return shard().read(ShardView::contentHash);
   }
 
+  /** The routes of the API's own description. */
   public List<Route> routes() {
+    return allRoutes().stream().filter(route -> !SeatsioWire.has(route.template())).toList();
+  }
+
+  /** The same with those for clients of Seats.io. */
+  public List<Route> allRoutes() {
     return server.routes();
   }
 

@@ -9,6 +9,7 @@ import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.TokenLease;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.CausalToken;
 import io.seatkeeper.replication.OutcomeUnknownException;
 import io.seatkeeper.replication.Reply;
@@ -28,6 +29,7 @@ import io.seatkeeper.server.telemetry.CurrentTrace;
 import io.seatkeeper.server.work.Upkeep;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -36,7 +38,9 @@ import org.jspecify.annotations.Nullable;
 /** Sends commands to their shard and words what comes back. */
 public final class Sender {
   private static final String TOKEN_HEADER = Front.SEATKEEPER_TOKEN.toString();
-  private static final String REPEATED_HEADER = "seatkeeper-repeated";
+
+  /** Marks the response to a request that was repeated. */
+  public static final String REPEATED_HEADER = "seatkeeper-repeated";
 
   private static final Duration CATCH_UP = Duration.ofSeconds(5);
 
@@ -49,6 +53,14 @@ public final class Sender {
   private final EventDirectory events;
   private final Meters meters;
   private final Behaviours behaviours = new Behaviours();
+  private final List<BeforeCommand> listeners = new CopyOnWriteArrayList<>();
+
+  /** Runs before a command is sent by a caller that waits. */
+  @FunctionalInterface
+  public interface BeforeCommand {
+    /** Returns null to let the command go, or the refusal that it would get. */
+    @Nullable Refused before(Shard shard, Command command) throws InterruptedException;
+  }
 
   public Sender(EventDirectory events, Meters meters, TimeSource time) {
     this.time = time;
@@ -69,6 +81,11 @@ public final class Sender {
       Function<Shard, Request> asking,
       Function<Reply, Answer> then) {
     submit(new Ask(exchange, about, asking, then, time.nanos()));
+  }
+
+  /** Adds a listener. It does not hear the commands of {@link #send}, which are about places. */
+  public void listen(BeforeCommand listener) {
+    listeners.add(listener);
   }
 
   /** A command that may have to be asked again somewhere else. */
@@ -239,6 +256,17 @@ public final class Sender {
 
   private Reply replyOf(Shard shard, Request wanted) throws InterruptedException {
     Request request = behaviours.fitting(shard, wanted.by(ActingKey.name()));
+    for (BeforeCommand listener : listeners) {
+      Refused refused = listener.before(shard, request.command());
+      if (refused != null) {
+        return new Reply(
+            shard.read(ShardView::index),
+            shard.logMillis(),
+            refused,
+            false,
+            shard.status().token());
+      }
+    }
     long sentNanos = time.nanos();
     try {
       Reply reply = shard.submit(request, CurrentTrace.get()).get();

@@ -33,7 +33,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.IntPredicate;
-import java.util.function.Predicate;
+import java.util.function.LongPredicate;
 
 /** The settlement of an evening or of some days, as figures and as a workbook. */
 final class SettlementEndpoints {
@@ -120,7 +120,11 @@ final class SettlementEndpoints {
     }
     String workspace = exchange.credential().workspace();
     Map<String, SheetCount> counts = new TreeMap<>();
-    Predicate<LocalDate> days = day -> !day.isBefore(from) && !day.isAfter(until);
+    LongPredicate days =
+        wallMillis -> {
+          LocalDate day = LocalDate.ofInstant(Instant.ofEpochMilli(wallMillis), zone);
+          return !day.isBefore(from) && !day.isAfter(until);
+        };
     inTurn(() -> paid.tellOfAll(workspace, account -> add(counts, account, days, _ -> true)));
     List<Till> open =
         tills.all(workspace).reversed().stream()
@@ -142,10 +146,7 @@ final class SettlementEndpoints {
   }
 
   private void add(
-      Map<String, SheetCount> counts,
-      Account account,
-      Predicate<LocalDate> days,
-      IntPredicate events) {
+      Map<String, SheetCount> counts, Account account, LongPredicate days, IntPredicate events) {
     counts
         .computeIfAbsent(account.order().currency(), SheetCount::new)
         .add(account, tills.paidBy(account.order()), days, events);

@@ -17,7 +17,6 @@ import io.seatkeeper.server.receipt.PricePart;
 import io.seatkeeper.server.receipt.Statement;
 import java.math.BigDecimal;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -25,7 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
-import java.util.function.Predicate;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** Adds up what the receipts of one currency are made of: so it comes to the same, to the cent. */
@@ -79,16 +78,16 @@ final class SheetCount {
    * Counts what is wanted of an order. Its money, and what is of it as a whole, belong to the first
    * of its events.
    *
-   * @param days which days' changes are wanted
+   * @param times the wall times of the changes that are wanted
    * @param events which events' tickets are
    */
-  void add(Account account, String paidBy, Predicate<LocalDate> days, IntPredicate events) {
+  void add(Account account, String paidBy, LongPredicate times, IntPredicate events) {
     OrderView order = account.order();
     List<List<Move>> moves = MoneyMoves.of(order, account.changes(), paidBy);
     long open = 0;
     for (int at = 0; at < moves.size(); at++) {
       Statement change = account.changes().get(at);
-      if (days.test(account.dayOf(change))) {
+      if (times.test(change.wallMillis())) {
         add(account, change, order.isFree() ? "" : paidBy, events);
         open += events.test(order.event()) ? change.gross() - add(moves.get(at)) : 0;
       }

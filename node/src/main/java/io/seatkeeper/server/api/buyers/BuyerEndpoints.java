@@ -70,7 +70,9 @@ public final class BuyerEndpoints {
         Route.get(BUYER, Access.OPTIONAL, Endpoint.blocking(this::read))
             .allowing(BOX_OFFICE)
             .taking("key"),
-        Route.put(BUYER, Access.PUBLIC, Endpoint.blocking(this::set)).allowing(BOX_OFFICE),
+        Route.put(BUYER, Access.PUBLIC, Endpoint.blocking(this::set))
+            .replaying(Route.Replay.CURRENT_STATE)
+            .allowing(BOX_OFFICE),
         Route.delete(BUYER, Access.SECRET, Endpoint.blocking(this::forget)).allowing(BOX_OFFICE),
         Route.ask("/v1/people/search", Access.SECRET, Endpoint.blocking(this::search))
             .allowing(BOX_OFFICE),

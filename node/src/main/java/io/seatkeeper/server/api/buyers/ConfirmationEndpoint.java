@@ -37,9 +37,10 @@ public final class ConfirmationEndpoint {
 
   public Route route() {
     return Route.put(
-        "/v1/events/{event}/orders/{order}/buyer/confirmation",
-        Access.OPEN,
-        Endpoint.blocking(this::confirm));
+            "/v1/events/{event}/orders/{order}/buyer/confirmation",
+            Access.OPEN,
+            Endpoint.blocking(this::confirm))
+        .replaying(Route.Replay.BY_ENDPOINT);
   }
 
   private Answer confirm(Exchange exchange) throws InterruptedException {

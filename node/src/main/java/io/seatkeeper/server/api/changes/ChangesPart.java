@@ -9,6 +9,8 @@ import io.seatkeeper.server.webhook.Destinations;
 
 /** Changes that shops follow, and their webhooks. */
 public final class ChangesPart extends ApiPart {
+  private final WebhookEndpoints webhooks;
+
   public ChangesPart(
       Ground ground, ShowsPart shows, TicketsPart tickets, Destinations destinations) {
     ChangeFeed feed =
@@ -23,10 +25,16 @@ public final class ChangesPart extends ApiPart {
     Courier courier = new Courier(destinations, ground.time());
     ends(courier::close);
     WebhookBook book = new WebhookBook(ground, courier);
-    answers(new WebhookEndpoints(book, feed, destinations, ground.time()).routes());
+    webhooks = new WebhookEndpoints(book, feed, destinations, ground.time());
+    answers(webhooks.routes());
     WebhookSender sender =
         new WebhookSender(book, feed, ground.catalogue(), ground.meters(), ground.time());
     ends(sender::close);
     repeats(sender::start);
+  }
+
+  /** Gives the live workspace the webhooks of the trial. */
+  public void carryOver(String trial, String live) throws InterruptedException {
+    webhooks.carryOver(trial, live);
   }
 }

@@ -9,9 +9,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SequencedMap;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * How far a webhook has come. It is a paper, so that another node goes on from it.
@@ -20,12 +24,27 @@ import java.util.SequencedMap;
  * @param fromMillis changes that happened earlier are passed over
  * @param failures attempts that have failed since the last one that did not
  * @param parcels the oldest first
+ * @param deferred types that the address keeps rejecting, each with a cursor and a retry queue of
+ *     its own, so that they hold up no others
  */
 @Json
-record Progress(String cursor, long fromMillis, int failures, List<Parcel> parcels) {
-  static final Progress NONE = new Progress("", 0, 0, List.of());
+record Progress(
+    String cursor,
+    long fromMillis,
+    int failures,
+    List<Parcel> parcels,
+    Map<String, String> deferred) {
+  Progress {
+    // Earlier releases stored none.
+    deferred = deferred == null ? Map.of() : Map.copyOf(deferred);
+  }
 
-  /** With so many that wait, further changes stay in their trails. */
+  static final Progress NONE = new Progress("", 0, 0, List.of(), Map.of());
+
+  /** Statuses that say that the address is down or busy, and nothing about the change. */
+  private static final Set<Integer> OUTAGES = Set.of(408, 429, 502, 503, 504);
+
+  /** With so many in a retry queue, further changes stay in their trails. */
   static final int MOST_WAITING = 100;
 
   private static final int KEPT_DELIVERED = 20;
@@ -79,6 +98,14 @@ record Progress(String cursor, long fromMillis, int failures, List<Parcel> parce
           hurried);
     }
 
+    private boolean isRejected() {
+      return waits() && status >= 400 && !OUTAGES.contains(status);
+    }
+
+    private Parcel givenUp() {
+      return new Parcel(change, attempts, status, fault, firstMillis, triedMillis, 0, hurried);
+    }
+
     private Parcel hurry() {
       return waits() && !hurried
           ? new Parcel(change, attempts, status, fault, firstMillis, triedMillis, triedMillis, true)
@@ -87,7 +114,7 @@ record Progress(String cursor, long fromMillis, int failures, List<Parcel> parce
   }
 
   static Progress from(Cursor cursor, long fromMillis) {
-    return new Progress(cursor.text(), fromMillis, 0, List.of());
+    return new Progress(cursor.text(), fromMillis, 0, List.of(), Map.of());
   }
 
   /** When the last change happened that it has come to; not before its beginning. */
@@ -112,9 +139,35 @@ record Progress(String cursor, long fromMillis, int failures, List<Parcel> parce
     return failures == 0 ? MOST_WAITING : Courier.AT_ONCE;
   }
 
-  /** How many new changes may be taken beside those that are due. */
-  int room(int due) {
-    return Math.min(batch() - due, MOST_WAITING - waiting().size());
+  /** How many more changes fit into the retry queue of some types. */
+  int room(Set<String> types) {
+    return MOST_WAITING
+        - (int) waiting().stream().filter(each -> types.contains(each.change.type())).count();
+  }
+
+  /** The wanted types that go by the main cursor. */
+  Set<String> undeferred(Set<String> wanted) {
+    return wanted.stream().filter(type -> !deferred.containsKey(type)).collect(Collectors.toSet());
+  }
+
+  /**
+   * Gives up what is not wanted any more. If the main retry queue is full, defers the types that
+   * were rejected.
+   */
+  Progress unblocked(Interest interest) {
+    Set<String> wanted = interest.types().wanted();
+    Map<String, String> lanes = new HashMap<>(deferred);
+    lanes.keySet().retainAll(wanted);
+    List<Parcel> kept =
+        parcels.stream().map(each -> interest.wants(each.change) ? each : each.givenUp()).toList();
+    Progress left = new Progress(cursor, fromMillis, failures, kept, lanes);
+    if (left.room(left.undeferred(wanted)) > 0) {
+      return left;
+    }
+    kept.stream()
+        .filter(Parcel::isRejected)
+        .forEach(each -> lanes.putIfAbsent(each.change.type(), cursor));
+    return new Progress(cursor, fromMillis, failures, kept, lanes);
   }
 
   /**
@@ -134,7 +187,7 @@ record Progress(String cursor, long fromMillis, int failures, List<Parcel> parce
   }
 
   /** After a round of attempts. */
-  Progress after(List<Parcel> tried, String newCursor) {
+  Progress after(List<Parcel> tried, String newCursor, Map<String, String> newDeferred) {
     SequencedMap<String, Parcel> all = new LinkedHashMap<>();
     parcels.forEach(each -> all.put(each.change.id(), each));
     boolean arrived = tried.stream().anyMatch(Parcel::isDelivered);
@@ -152,6 +205,6 @@ record Progress(String cursor, long fromMillis, int failures, List<Parcel> parce
       }
     }
     return new Progress(
-        newCursor, fromMillis, arrived ? 0 : failures + tried.size(), kept.reversed());
+        newCursor, fromMillis, arrived ? 0 : failures + tried.size(), kept.reversed(), newDeferred);
   }
 }

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.changes;
 
+import io.seatkeeper.core.outcome.Change.OrderChanged;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.AuditReader.About;
 import io.seatkeeper.replication.AuditReader.AuditPage;
@@ -89,10 +90,15 @@ final class TrailStrand implements Strand {
     }
     for (int number : shard.audit().changedSince(after.index())) {
       FollowedEvent event = words.event(shard, number);
-      if (event != null && interest.isIn(event.workspace(), event.key())) {
+      if (event != null
+          && (isFollowed(event) || interest.isBeside(event.workspace(), event.key()))) {
         sources.add(new Source(event));
       }
     }
+  }
+
+  private boolean isFollowed(FollowedEvent event) {
+    return interest.isIn(event.workspace(), event.key());
   }
 
   private static Position positionOf(AuditRecord record) {
@@ -131,7 +137,12 @@ final class TrailStrand implements Strand {
     AuditRecord record = first.read.removeFirst();
     position = positionOf(record);
     advanceFirst();
-    return words.of(shard, first.event, record, interest.types());
+    // An order's changes are in the trail of its first event only.
+    boolean wanted =
+        isFollowed(first.event)
+            || (record.change() instanceof OrderChanged order
+                && words.eventsOf(shard, order).anyMatch(this::isFollowed));
+    return wanted ? words.of(shard, first.event, record, interest.types()) : null;
   }
 
   @Override

@@ -95,6 +95,14 @@ final class TrailWords {
         id, type, Instant.ofEpochMilli(record.wallMillis()).toString(), data);
   }
 
+  /** The events of which an order has or had places. */
+  Stream<FollowedEvent> eventsOf(Shard shard, OrderChanged change) {
+    OrderView order = order(shard, change, change.order());
+    return order == null
+        ? Stream.empty()
+        : order.events().stream().flatMap(number -> Stream.ofNullable(event(shard, number)));
+  }
+
   /** Empty for what concerns operators only. */
   private String type(Shard shard, Change change) {
     return switch (change) {

@@ -62,7 +62,8 @@ final class WebhookEndpoints {
         Route.read("/v1/webhooks", Access.SECRET, Endpoint.blocking(this::list)),
         Route.put(ONE, Access.SECRET, Endpoint.blocking(this::set)),
         Route.delete(ONE, Access.SECRET, Endpoint.blocking(this::remove)),
-        Route.ask(ONE + "/deliveries", Access.SECRET, Endpoint.blocking(this::deliver)));
+        Route.ask(ONE + "/deliveries", Access.SECRET, Endpoint.blocking(this::deliver))
+            .replaying(Route.Replay.CACHED));
   }
 
   private Answer list(Exchange exchange) {
@@ -89,8 +90,7 @@ final class WebhookEndpoints {
                 "A workspace has " + MOST + " webhooks at most. Remove one.")
             .thrown();
       }
-      Progress fresh = Progress.from(feed.now(), time.millis() - EARLIER_MILLIS);
-      book.progress.store(workspace, name, PaperCommand.ANY_REVISION, fresh);
+      beginNow(workspace, name);
     }
     Hook hook =
         new Hook(
@@ -102,6 +102,21 @@ final class WebhookEndpoints {
     Reply reply = book.hooks.store(workspace, name, before == null ? 0 : before.revision(), hook);
     return Sender.stamped(
         Answer.json(200, Json.type(Webhook.class), shown(book.hooks.of(workspace, name))), reply);
+  }
+
+  private void beginNow(String workspace, String name) throws InterruptedException {
+    Progress fresh = Progress.from(feed.now(), time.millis() - EARLIER_MILLIS);
+    book.progress.store(workspace, name, PaperCommand.ANY_REVISION, fresh);
+  }
+
+  /** Copies are paused: they have new secrets, which their shops do not know yet. */
+  void carryOver(String trial, String live) throws InterruptedException {
+    for (Kept<Hook> kept : book.hooks.all(trial).values()) {
+      Hook hook = kept.record();
+      beginNow(live, kept.name());
+      Hook paused = new Hook(hook.url(), hook.types(), hook.events(), true, hook.salt());
+      book.hooks.store(live, kept.name(), PaperCommand.ANY_REVISION, paused);
+    }
   }
 
   private String checked(String url) {
@@ -151,7 +166,7 @@ final class WebhookEndpoints {
     }
     Parcel tried = book.send(hook.record(), book.secret(hook), parcel.get());
     if (id != null) {
-      book.note(hook, now -> now.after(List.of(tried), now.cursor()));
+      book.note(hook, now -> now.after(List.of(tried), now.cursor(), now.deferred()));
     }
     return Answer.json(200, Json.type(Delivery.class), shown(tried, id != null && tried.waits()));
   }

@@ -13,6 +13,7 @@ import io.seatkeeper.server.webhook.Courier;
 import io.seatkeeper.server.webhook.WebhookSecret;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -65,30 +66,65 @@ final class WebhookRun {
     if (!feed.knows(Cursor.of(before.cursor()))) {
       long since = before.reachedMillis() - OVERLAP_MILLIS;
       book.note(
-          hook, now -> new Progress(feed.start().text(), since, now.failures(), now.parcels()));
+          hook,
+          now -> new Progress(feed.start().text(), since, now.failures(), now.parcels(), Map.of()));
       return true;
     }
     if (!stored.equals(before.cursor())) {
       stored = before.cursor();
       passed = stored;
     }
+    Interest interest = interest(hook);
+    if (!before.unblocked(interest).equals(before)) {
+      book.note(hook, now -> now.unblocked(interest));
+      return true;
+    }
     long nowMillis = time.millis();
     List<Parcel> parcels = new ArrayList<>(before.due(nowMillis));
-    int room = before.room(parcels.size());
     ChangePage page =
-        room > 0
-            ? feed.read(interest(hook), Cursor.of(passed), room)
-            : new ChangePage(List.of(), passed, false);
-    page.items().stream().filter(before::isFor).map(Parcel::of).forEach(parcels::add);
-    if (parcels.isEmpty() && nowMillis - kept.storedWallMillis() < STORE_EVERY_MILLIS) {
+        read(interest.of(before.undeferred(interest.types().wanted())), passed, before, parcels);
+    Map<String, String> deferred = new HashMap<>();
+    boolean moved = false;
+    for (Map.Entry<String, String> lane : before.deferred().entrySet()) {
+      ChangePage its = read(interest.of(Set.of(lane.getKey())), lane.getValue(), before, parcels);
+      // A type that has caught up goes by the main cursor again. That was read first, and skips
+      // none.
+      if (its.more() || page.more()) {
+        deferred.put(lane.getKey(), its.cursor());
+      }
+      moved |= !its.cursor().equals(lane.getValue()) && its.more();
+    }
+    boolean worthStoring =
+        moved
+            || deferred.size() < before.deferred().size()
+            || nowMillis - kept.storedWallMillis() >= STORE_EVERY_MILLIS;
+    if (parcels.isEmpty() && !worthStoring) {
+      boolean advanced = !passed.equals(page.cursor());
       passed = page.cursor();
-      return page.more();
+      return advanced && page.more();
     }
     List<Parcel> tried = send(hook, parcels);
     // Where another node has gone on meanwhile, its word stands.
     book.note(
-        hook, now -> now.cursor().equals(before.cursor()) ? now.after(tried, page.cursor()) : now);
+        hook,
+        now ->
+            now.cursor().equals(before.cursor()) && now.deferred().equals(before.deferred())
+                ? now.after(tried, page.cursor(), deferred)
+                : now);
     return tried.stream().anyMatch(Parcel::isDelivered);
+  }
+
+  /** Adds new changes to a round's parcels, as far as the round and their retry queue have room. */
+  private ChangePage read(
+      Interest interest, String cursor, Progress progress, List<Parcel> parcels) {
+    int room =
+        Math.min(progress.batch() - parcels.size(), progress.room(interest.types().wanted()));
+    if (room <= 0) {
+      return new ChangePage(List.of(), cursor, true);
+    }
+    ChangePage page = feed.read(interest, Cursor.of(cursor), room);
+    page.items().stream().filter(progress::isFor).map(Parcel::of).forEach(parcels::add);
+    return page;
   }
 
   private static Interest interest(Kept<Hook> hook) {

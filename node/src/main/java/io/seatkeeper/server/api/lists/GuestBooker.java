@@ -6,7 +6,6 @@ import io.seatkeeper.core.command.Caller;
 import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.HoldObjects;
-import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.OrderCommand.ShopNote;
 import io.seatkeeper.core.command.Request;
@@ -27,6 +26,7 @@ import io.seatkeeper.server.api.ask.Sender;
 import io.seatkeeper.server.api.mails.MailDesk;
 import io.seatkeeper.server.api.orders.BuyerTimes;
 import io.seatkeeper.server.api.orders.OrderBook;
+import io.seatkeeper.server.api.orders.OrderOperations;
 import io.seatkeeper.server.api.orders.OrdersPart;
 import io.seatkeeper.server.api.orders.PaidElsewhere;
 import io.seatkeeper.server.auth.OrderKeys;
@@ -34,6 +34,8 @@ import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.people.Buyer;
 import io.seatkeeper.server.people.BuyerMail;
 import io.seatkeeper.server.people.PeopleBook;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.text.TypedText;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
@@ -55,6 +57,7 @@ final class GuestBooker {
   private final Sender sender;
   private final PeopleBook people;
   private final OrderBook orders;
+  private final OrderOperations operations;
   private final BuyerTimes times;
   private final MailDesk desk;
   private final SecureRandom random = new SecureRandom();
@@ -64,6 +67,7 @@ final class GuestBooker {
     this.sender = ground.sender();
     this.people = ground.people();
     this.orders = part.orders;
+    this.operations = part.operations;
     this.times = part.times;
     this.desk = desk;
   }
@@ -120,17 +124,25 @@ final class GuestBooker {
    * @param longestMillis how long the event lets places be held
    * @return why it could not be booked; null when it is
    */
-  @Nullable Refused book(KnownEvent event, Listed listed, boolean mails, long longestMillis)
+  @Nullable Problem book(KnownEvent event, Listed listed, boolean mails, long longestMillis)
       throws InterruptedException {
     String reference = listed.naming().reference();
     Refused refused =
         listed.state() == null ? open(event, listed, Math.min(HOLD_MILLIS, longestMillis)) : null;
     if (refused != null) {
-      return refused;
+      return Problem.of(refused);
     }
     // Before it is booked: whoever sends mails looks at the order then.
     keep(event, listed, mails);
-    return refusal(event, at -> new ConfirmOrder(at.number(), reference, ""));
+    try {
+      operations.confirm(orders.find(event, reference), "", null);
+      return null;
+    } catch (ProblemException e) {
+      if (e.problem().number() == null) {
+        throw e;
+      }
+      return e.problem();
+    }
   }
 
   private @Nullable Refused open(KnownEvent event, Listed listed, long holdMillis)

@@ -3,7 +3,6 @@ package io.seatkeeper.server.api.lists;
 import io.seatkeeper.core.command.EventSettings;
 import io.seatkeeper.core.engine.Limits;
 import io.seatkeeper.core.outcome.OrderState;
-import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.Ground;
@@ -91,12 +90,12 @@ final class GuestEndpoint {
     List<Listed> missing = all.stream().filter(Listed::isMissing).toList();
     List<Listed> unsent =
         all.stream().filter(each -> mails && booker.awaitsTickets(event, each)).toList();
-    Map<Listed, Refused> failed = Collections.synchronizedMap(new IdentityHashMap<>());
+    Map<Listed, Problem> failed = Collections.synchronizedMap(new IdentityHashMap<>());
     if (!checks) {
       together(
           missing,
           each -> {
-            Refused refused = booker.book(event, each, mails, settings.maxHoldMillis());
+            Problem refused = booker.book(event, each, mails, settings.maxHoldMillis());
             if (refused != null) {
               failed.put(each, refused);
             }
@@ -212,15 +211,15 @@ final class GuestEndpoint {
     return found;
   }
 
-  private static void tell(List<Listed> all, Map<Listed, Refused> failed, ListFindings findings) {
+  private static void tell(List<Listed> all, Map<Listed, Problem> failed, ListFindings findings) {
     FirstFew cancelled = new FirstFew();
     FirstFew refused = new FirstFew();
     FirstFew other = new FirstFew();
     for (Listed each : all) {
       OrderState state = each.state();
-      Refused why = failed.get(each);
+      Problem why = failed.get(each);
       if (why != null) {
-        refused.add(() -> "line " + each.party().line() + " (" + Problem.of(why).title() + ")");
+        refused.add(() -> "line " + each.party().line() + " (" + why.title() + ")");
       } else if (state != null && !each.isMissing() && !state.isBooked()) {
         cancelled.add(() -> "line " + each.party().line());
       } else if (state != null && each.people() != each.party().people()) {

@@ -1,17 +1,14 @@
 package io.seatkeeper.server.api.mails;
 
 import io.seatkeeper.core.command.Command.Mode;
-import io.seatkeeper.core.state.OrderLine;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.Scope;
+import io.seatkeeper.server.api.money.PaymentWays;
 import io.seatkeeper.server.api.orders.OrderBook;
 import io.seatkeeper.server.api.orders.OrderDocuments.Order;
-import io.seatkeeper.server.api.shows.CallOffDocuments.CalledOff;
 import io.seatkeeper.server.api.shows.ProfileBook;
-import io.seatkeeper.server.api.terms.PriceDocuments;
 import io.seatkeeper.server.api.tickets.Evenings;
-import io.seatkeeper.server.api.tickets.Evenings.Evening;
 import io.seatkeeper.server.api.tickets.TicketBook;
 import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.mail.GreetedName;
@@ -28,14 +25,13 @@ import io.seatkeeper.server.people.UnsentMail;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.ticket.TicketRule;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Writes mails about orders, with all that is known when they go. */
 public final class LetterWriter {
   private final OrderBook orders;
   private final TicketLetters tickets;
-  private final Evenings evenings;
+  private final UnticketedLetters unticketed;
   private final PeopleBook people;
   private final PageTexts texts;
   private final MailSettings settings;
@@ -45,6 +41,7 @@ public final class LetterWriter {
   public LetterWriter(
       OrderBook orders,
       TicketBook tickets,
+      PaymentWays ways,
       Evenings evenings,
       PeopleBook people,
       PageTexts texts,
@@ -54,7 +51,7 @@ public final class LetterWriter {
     this.profiles = profiles;
     this.orders = orders;
     this.tickets = new TicketLetters(tickets, evenings, settings);
-    this.evenings = evenings;
+    this.unticketed = new UnticketedLetters(ways, evenings, settings);
     this.people = people;
     this.texts = texts;
     this.settings = settings;
@@ -88,7 +85,11 @@ public final class LetterWriter {
     MailWords words = new MailWords(texts, buyer.language());
     LetterDraft draft =
         switch (mail.kind()) {
-          case MailDesk.CANCELLED -> cancelled(found, buyer, words);
+          case MailDesk.CANCELLED -> unticketed.ended(found, buyer, words);
+          case MailDesk.RESERVATION -> unticketed.reservation(mail, found, buyer, words);
+          case String kind
+              when kind.equals(MailDesk.CHANGED) && OrderMails.isReserved(found.order()) ->
+              unticketed.reservation(mail, found, buyer, words);
           case MailDesk.CONFIRMATION -> confirmation(found, buyer, words);
           default -> tickets.write(mail, found, buyer, words);
         };
@@ -113,7 +114,7 @@ public final class LetterWriter {
     if (!buyer.unconfirmed()) {
       return List.of();
     }
-    return found.order().isFree() || found.event().mode() == Mode.TEST
+    return !found.order().isTaken() || found.event().mode() == Mode.TEST
         ? List.of(order, MailLimit.ofAddress(buyer.mail()))
         : List.of(order);
   }
@@ -148,7 +149,7 @@ public final class LetterWriter {
    */
   private @Nullable LetterDraft confirmation(OrderBook.Found found, Buyer buyer, MailWords words) {
     OrderView order = found.order();
-    if (!TicketRule.hasTickets(order) || !MailDesk.awaitsConfirmation(order, buyer)) {
+    if (!TicketRule.hasTickets(order) || !OrderMails.awaitsConfirmation(order, buyer)) {
       return null;
     }
     Order document = found.document(settings.pages());
@@ -163,27 +164,5 @@ public final class LetterWriter {
             .link(words.confirmOpen(), page)
             .paragraph(words.confirmNot());
     return new LetterDraft(words.confirmSubject(document.eventName()), text, null, null);
-  }
-
-  /** Says first why it was cancelled, and only money that no mail has told before. */
-  private LetterDraft cancelled(OrderBook.Found found, Buyer buyer, MailWords words) {
-    OrderView order = found.order();
-    String name = found.document(settings.pages()).eventName();
-    List<Evening> shows =
-        evenings.of(found.event(), order.lines().stream().map(OrderLine::event).toList());
-    List<CalledOff> said = shows.stream().map(Evening::calledOff).filter(Objects::nonNull).toList();
-    LetterText text = new LetterText().title(name).paragraph(greeting(buyer, words));
-    text.paragraph(
-        said.isEmpty() ? words.cancelled(order.reference()) : words.calledOff(order.reference()));
-    said.stream().map(CalledOff::note).distinct().forEach(text::paragraph);
-    shows.forEach(show -> text.paragraph(TicketLetters.facts(show, words.ofTickets())));
-    long money = TicketLetters.moneyBack(order) - buyer.knownMoneyBack();
-    String currency = order.currency();
-    text.paragraph(money <= 0 ? "" : words.money(money, currency, PriceDocuments.digits(currency)));
-    return new LetterDraft(
-        said.isEmpty() ? words.cancelledSubject(name) : words.calledOffSubject(name),
-        text,
-        null,
-        TicketLetters.told(order));
   }
 }

@@ -1,21 +1,16 @@
 package io.seatkeeper.server.api.mails;
 
-import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.ask.Scope;
 import io.seatkeeper.server.api.orders.BuyerTimes;
 import io.seatkeeper.server.api.orders.OrderBook;
 import io.seatkeeper.server.api.orders.OrderBook.Found;
-import io.seatkeeper.server.api.orders.OrderWords;
-import io.seatkeeper.server.api.tickets.PlaceBook;
 import io.seatkeeper.server.mail.MailChoice;
-import io.seatkeeper.server.payment.LostDisputes;
 import io.seatkeeper.server.people.Buyer;
 import io.seatkeeper.server.people.BuyerMail;
 import io.seatkeeper.server.people.MailBook;
 import io.seatkeeper.server.people.PeopleBook;
 import io.seatkeeper.server.people.PeopleBook.Kept;
-import io.seatkeeper.server.people.Told;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
@@ -26,9 +21,10 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Decides which mails the buyers of orders get. Not for event loops. */
+/** Queues the mails that the buyers of orders get. Not for event loops. */
 public final class MailDesk {
   static final String TICKETS = "tickets";
+  static final String RESERVATION = "reservation";
   static final String UPDATED = "updated";
   static final String CANCELLED = "cancelled";
   static final String CHANGED = "changed";
@@ -82,8 +78,9 @@ public final class MailDesk {
     boolean done = !sends();
     while (!done) {
       Kept kept = buyerOf(found);
-      Due due = kept == null ? null : due(found.order(), kept.buyer());
-      done = kept == null || due == null || announce(found, List.of(kept), due.kind, due.number);
+      OrderMails.Due due = kept == null ? null : OrderMails.due(found.order(), kept.buyer());
+      done =
+          kept == null || due == null || announce(found, List.of(kept), due.kind(), due.number());
     }
   }
 
@@ -108,56 +105,6 @@ public final class MailDesk {
     return people.buyer(event.workspace(), event.group(), found.order().reference());
   }
 
-  /** A mail that an order's state calls for. */
-  private record Due(String kind, long number) {}
-
-  private static @Nullable Due due(OrderView order, Buyer buyer) {
-    if (buyer.mail().isEmpty()) {
-      return null;
-    }
-    if (TicketRule.hasTickets(order)) {
-      String kind = awaitsConfirmation(order, buyer) ? CONFIRMATION : TICKETS;
-      return buyer.mail(TICKETS) == null && buyer.mail(kind) == null
-          ? new Due(kind, 1)
-          : update(order, buyer);
-    }
-    boolean hadSomething = buyer.mail(TICKETS) != null || order.refundDue() > 0;
-    boolean ended = !TicketRule.isAwaited(order);
-    return ended && hadSomething && buyer.mail(CANCELLED) == null ? new Due(CANCELLED, 1) : null;
-  }
-
-  /** Buyers with tickets hear of each change to the order; a mail that waits has all of them. */
-  private static @Nullable Due update(OrderView order, Buyer buyer) {
-    BuyerMail tickets = buyer.mail(TICKETS);
-    BuyerMail before = buyer.mail(UPDATED);
-    boolean waits = before != null && before.state().equals(BuyerMail.WAITING);
-    return tickets != null
-            && tickets.state().equals(BuyerMail.SENT)
-            && !waits
-            && isNews(order, tickets, buyer.told())
-        ? new Due(UPDATED, before == null ? 1 : before.number() + 1)
-        : null;
-  }
-
-  /** Other places are news at once, money without them once it has gone back. */
-  private static boolean isNews(OrderView order, BuyerMail tickets, @Nullable Told told) {
-    if (told == null) {
-      // The tickets went out with an earlier release, which did not say what they told.
-      return PlaceBook.isChanged(order)
-          && order.changedWallMillis() > Instant.parse(tickets.at()).toEpochMilli();
-    }
-    return told.places() != TicketLetters.told(order).places()
-        || OrderWords.refunded(order) - LostDisputes.returned(order) > told.moneyBack();
-  }
-
-  /**
-   * Whether the address may be anybody's: who pays nothing can name any, as often as there are
-   * places.
-   */
-  static boolean awaitsConfirmation(OrderView order, Buyer buyer) {
-    return order.isFree() && buyer.unconfirmed();
-  }
-
   /**
    * Has the buyer of an order get a mail, also when there was one of the kind.
    *
@@ -180,7 +127,8 @@ public final class MailDesk {
   }
 
   /**
-   * Has everybody with tickets of an event get a mail, who did not get it before.
+   * Has everybody with tickets of an event get a mail, who did not get it before. Buyers who are to
+   * pay later hear of changes, too.
    *
    * @param number tells it from others of its kind
    * @param wanted leaves out who needs none
@@ -194,8 +142,8 @@ public final class MailDesk {
     for (Kept kept : people.buyers(event.workspace())) {
       Buyer buyer = kept.buyer();
       boolean asked = !buyer.mail().isEmpty() && wanted.test(buyer);
-      Found order = asked ? ticketsOf(event, buyer) : null;
-      if (order == null || awaitsConfirmation(order.order(), buyer)) {
+      Found order = asked ? bookedOf(event, buyer, kind) : null;
+      if (order == null || OrderMails.awaitsConfirmation(order.order(), buyer)) {
         continue;
       }
       told++;
@@ -213,14 +161,17 @@ public final class MailDesk {
     return told;
   }
 
-  private @Nullable Found ticketsOf(KnownEvent event, Buyer buyer) {
+  private @Nullable Found bookedOf(KnownEvent event, Buyer buyer, String kind) {
     try {
       Found found = orders.find(Scope.of(event), buyer.event(), buyer.order());
       // Whoever was moved to another date is not to hear of the first one any more.
       boolean its =
           found.event().group().equals(event.group())
               && found.order().lines().stream().anyMatch(line -> line.event() == event.number());
-      return its && TicketRule.hasTickets(found.order()) ? found : null;
+      boolean booked =
+          TicketRule.hasTickets(found.order())
+              || (kind.equals(CHANGED) && OrderMails.isReserved(found.order()));
+      return its && booked ? found : null;
     } catch (ProblemException e) {
       if (e.problem().status() == 404) {
         return null;

@@ -3,6 +3,7 @@ package io.seatkeeper.server.api.mails;
 import io.seatkeeper.server.api.ask.ApiPart;
 import io.seatkeeper.server.api.ask.Ground;
 import io.seatkeeper.server.api.ask.PaperFolder;
+import io.seatkeeper.server.api.money.MoneyPart;
 import io.seatkeeper.server.api.orders.OrderBook;
 import io.seatkeeper.server.api.orders.OrdersPart;
 import io.seatkeeper.server.api.shows.ShowsPart;
@@ -29,6 +30,7 @@ public final class MailsPart extends ApiPart {
       ShowsPart shows,
       TextsPart texts,
       OrdersPart part,
+      MoneyPart money,
       TicketsPart tickets,
       Duration handover) {
     OrderBook orders = part.orders;
@@ -49,6 +51,7 @@ public final class MailsPart extends ApiPart {
                 new LetterWriter(
                     orders,
                     tickets.tickets,
+                    money.ways,
                     new Evenings(ground.past(), shows.book, shows.calledOff),
                     people,
                     texts.texts.pages(),

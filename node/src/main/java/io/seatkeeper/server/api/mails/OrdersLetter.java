@@ -69,7 +69,7 @@ public final class OrdersLetter {
   /** The same link lets buyers confirm the address, where they have not done so yet. */
   private static String page(Lost lost, Order order) {
     Buyer buyer = lost.kept().buyer();
-    return MailDesk.awaitsConfirmation(lost.shown().order(), buyer)
+    return OrderMails.awaitsConfirmation(lost.shown().order(), buyer)
         ? order.url()
             + "#mail="
             + lost.shown().keys().mailCode(lost.kept().group(), order.order(), buyer.mail())

@@ -59,6 +59,9 @@ public final class Postman implements AutoCloseable {
   /** Mails on their way, or that rest, by their names. */
   private final Map<Name, Rest> rests = new ConcurrentHashMap<>();
 
+  /** The orders about which a mail is being sent: the next one builds on what it has told. */
+  private final Set<List<String>> busyOrders = ConcurrentHashMap.newKeySet();
+
   private final Queue<Waiting> settled = new ConcurrentLinkedQueue<>();
 
   /** The rest of all mails, while the server takes none. */
@@ -174,7 +177,8 @@ public final class Postman implements AutoCloseable {
       if (!all.isOver(time.nanos())) {
         return;
       }
-      if (rests.getOrDefault(Name.of(mail), Rest.NONE).isOver(time.nanos())) {
+      if (rests.getOrDefault(Name.of(mail), Rest.NONE).isOver(time.nanos())
+          && !busyOrders.contains(orderOf(mail))) {
         if (!slots.tryAcquire(untilNanos - time.nanos(), TimeUnit.NANOSECONDS)) {
           return;
         }
@@ -183,7 +187,12 @@ public final class Postman implements AutoCloseable {
     }
   }
 
+  private static List<String> orderOf(Waiting mail) {
+    return List.of(mail.workspace(), mail.group(), mail.mail().order());
+  }
+
   private void begin(Waiting mail) {
+    busyOrders.add(orderOf(mail));
     Name name = Name.of(mail);
     Rest before = rests.getOrDefault(name, Rest.NONE);
     rests.put(name, before.whileOnItsWay(time.nanos()));
@@ -203,6 +212,7 @@ public final class Postman implements AutoCloseable {
                 LOG.warn("A mail waits: {}", e.getClass().getSimpleName());
               } finally {
                 rests.put(name, after);
+                busyOrders.remove(orderOf(mail));
                 slots.release();
               }
             });

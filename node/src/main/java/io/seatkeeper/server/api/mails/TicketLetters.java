@@ -3,7 +3,6 @@ package io.seatkeeper.server.api.mails;
 import io.seatkeeper.core.state.OrderLine;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.api.orders.OrderBook;
-import io.seatkeeper.server.api.orders.OrderWords;
 import io.seatkeeper.server.api.receipts.ReceiptBook;
 import io.seatkeeper.server.api.shows.CallOffDocuments.CalledOff;
 import io.seatkeeper.server.api.terms.PriceDocuments;
@@ -14,7 +13,6 @@ import io.seatkeeper.server.mail.LetterText;
 import io.seatkeeper.server.mail.MailSettings;
 import io.seatkeeper.server.page.MailWords;
 import io.seatkeeper.server.page.TicketWords;
-import io.seatkeeper.server.payment.LostDisputes;
 import io.seatkeeper.server.people.Buyer;
 import io.seatkeeper.server.people.Told;
 import io.seatkeeper.server.people.UnsentMail;
@@ -64,21 +62,23 @@ final class TicketLetters {
     };
   }
 
-  /** What went back of an order's money to its buyer, or is to; banks have taken the rest. */
-  static long moneyBack(OrderView order) {
-    return order.refundDue() + OrderWords.refunded(order) - LostDisputes.returned(order);
-  }
-
-  /** What somebody knows who was told how an order is. */
-  static Told told(OrderView order) {
-    String places =
-        order.lines().stream()
-            .map(
-                line ->
-                    "%d/%d/%s/%d"
-                        .formatted(line.event(), line.object(), line.ticketType(), line.quantity()))
-            .collect(Collectors.joining(" "));
-    return new Told(places.hashCode(), moneyBack(order));
+  /** Names the cancelled events of which an order has no places any more. */
+  static void tellCancelledDates(
+      LetterText text, Evenings evenings, OrderBook.Found found, MailWords words) {
+    List<Integer> left = found.order().lines().stream().map(OrderLine::event).toList();
+    List<Integer> ended =
+        found.order().corrections().returned().stream()
+            .map(OrderLine::event)
+            .filter(event -> !left.contains(event))
+            .toList();
+    for (Evening evening : evenings.of(found.event(), ended)) {
+      CalledOff said = evening.calledOff();
+      if (said != null) {
+        text.paragraph(words.calledOffPart())
+            .paragraph(facts(evening, words.ofTickets()))
+            .paragraph(said.note());
+      }
+    }
   }
 
   /** When and where a show is. */
@@ -132,14 +132,14 @@ final class TicketLetters {
       shows.forEach(show -> text.paragraph(facts(show, words.ofTickets())));
       links(paper != null);
       // It says nothing of money: what goes back is still news.
-      Told told = new Told(told(found.order()).places(), buyer.knownMoneyBack());
+      Told told = new Told(OrderMails.told(found.order()).places(), buyer.knownMoneyBack());
       return new LetterDraft(words.ticketsSubject(its.eventName()), text, paper, told);
     }
 
     /** What the order has now, and what goes back since the last mail. */
     LetterDraft updated() {
       OrderView order = found.order();
-      Told now = told(order);
+      Told now = OrderMails.told(order);
       String currency = order.currency();
       int digits = PriceDocuments.digits(currency);
       long back = now.moneyBack() - buyer.knownMoneyBack();
@@ -149,7 +149,7 @@ final class TicketLetters {
         text.paragraph(words.refunded(its.order())).paragraph(money).link(words.open(), page);
         return new LetterDraft(words.refundedSubject(its.eventName()), text, null, now);
       }
-      ended(order).forEach(this::tellEnd);
+      tellCancelledDates(text, evenings, found, words);
       text.paragraph(words.updated(its.order()));
       shows.forEach(show -> text.paragraph(facts(show, words.ofTickets()) + "\n" + places(show)));
       text.paragraph(money);
@@ -158,26 +158,6 @@ final class TicketLetters {
       text.paragraph(paper == null ? "" : words.attached());
       links(paper != null);
       return new LetterDraft(words.updatedSubject(its.eventName()), text, paper, now);
-    }
-
-    /** Shows that were called off, of which the order has nothing any more. */
-    private List<Evening> ended(OrderView order) {
-      List<Integer> left = order.lines().stream().map(OrderLine::event).toList();
-      List<Integer> ended =
-          order.corrections().returned().stream()
-              .map(OrderLine::event)
-              .filter(event -> !left.contains(event))
-              .toList();
-      return evenings.of(found.event(), ended).stream()
-          .filter(evening -> evening.calledOff() != null)
-          .toList();
-    }
-
-    private void tellEnd(Evening evening) {
-      CalledOff said = evening.calledOff();
-      text.paragraph(words.calledOffPart())
-          .paragraph(facts(evening, words.ofTickets()))
-          .paragraph(said == null ? "" : said.note());
     }
 
     private String places(Evening show) {

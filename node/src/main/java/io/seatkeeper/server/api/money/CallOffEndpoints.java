@@ -10,6 +10,7 @@ import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.KnownEvent;
+import io.seatkeeper.server.api.orders.OrderOperations;
 import io.seatkeeper.server.api.shows.CallOffBook;
 import io.seatkeeper.server.api.shows.CallOffDocuments.CallOff;
 import io.seatkeeper.server.api.shows.CallOffDocuments.CallOffProgress;
@@ -86,7 +87,7 @@ public final class CallOffEndpoints {
     }
 
     void add(OrderView order) {
-      if (CallOffKeeper.isLeft(order, event)) {
+      if (OrderOperations.hasPlaces(order, event)) {
         left++;
       } else if (order.refundDue() > 0) {
         refundDue++;

@@ -3,15 +3,9 @@ package io.seatkeeper.server.api.money;
 import io.seatkeeper.core.command.Command.SetSaleState;
 import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.command.OrderCommand;
-import io.seatkeeper.core.command.OrderCommand.CancelOrder;
-import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
-import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.SaleState;
-import io.seatkeeper.core.engine.Limits;
-import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.EventView;
-import io.seatkeeper.core.state.OrderLine;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
@@ -20,6 +14,7 @@ import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.orders.OrderOperations;
 import io.seatkeeper.server.api.shows.CallOffBook;
 import io.seatkeeper.server.api.shows.CallOffDocuments.CalledOff;
 import io.seatkeeper.server.payment.OrderName;
@@ -32,7 +27,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -123,7 +117,7 @@ public final class CallOffKeeper {
           number,
           event.sale().state() == SaleState.CLOSED,
           its.stream()
-              .map(order -> step(order, number))
+              .map(order -> OrderOperations.removal(order, number))
               .filter(Objects::nonNull)
               .limit(BATCH)
               .toList(),
@@ -134,40 +128,6 @@ public final class CallOffKeeper {
   /** A refund that came back would do so again: a person returns that money by other means. */
   private static boolean isReturnable(OrderView order) {
     return order.refundDue() > 0 && !MoneyMeters.hasFailed(order);
-  }
-
-  /** Whether an order still has places of a show. */
-  static boolean isLeft(OrderView order, int event) {
-    return (order.state() == OrderState.OPEN || order.state().isBooked())
-        && order.lines().stream().anyMatch(line -> line.event() == event);
-  }
-
-  /**
-   * What frees an order's places of a show: it keeps what it has paid for of others. Null when
-   * there is nothing to do, or its money has to come first.
-   */
-  private static @Nullable OrderCommand step(OrderView order, int event) {
-    if (!isLeft(order, event)) {
-      return null;
-    }
-    List<OrderLine> here = order.lines().stream().filter(line -> line.event() == event).toList();
-    if (order.state() == OrderState.OPEN || here.size() == order.lines().size()) {
-      return new CancelOrder(event, order.reference());
-    }
-    return order.state() == OrderState.CONFIRMED && !order.isFree()
-        ? null
-        : new CorrectOrder(
-            event,
-            order.reference(),
-            order.corrections().count(),
-            here.stream()
-                .limit(Limits.OBJECTS_PER_COMMAND)
-                .map(
-                    line -> new OrderItem(event, line.object(), line.quantity(), line.ticketType()))
-                .toList(),
-            List.of(),
-            0,
-            0);
   }
 
   private void refund(OrderName order) throws InterruptedException {

@@ -1,13 +1,11 @@
 package io.seatkeeper.server.api.money;
 
-import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
 import io.seatkeeper.core.outcome.OrderState;
-import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.orders.OrderBook;
+import io.seatkeeper.server.api.orders.OrderOperations;
 import io.seatkeeper.server.payment.HousePayment;
 import io.seatkeeper.server.payment.HousePayment.Way;
 import io.seatkeeper.server.payment.OrderName;
@@ -22,12 +20,12 @@ import java.time.Instant;
  * payment.
  */
 final class LaterPayments {
-  private final OrderBook book;
+  private final OrderOperations operations;
   private final PaymentWays ways;
   private final Payments payments;
 
-  LaterPayments(OrderBook book, PaymentWays ways, Payments payments) {
-    this.book = book;
+  LaterPayments(OrderOperations operations, PaymentWays ways, Payments payments) {
+    this.operations = operations;
     this.ways = ways;
     this.payments = payments;
   }
@@ -37,7 +35,9 @@ final class LaterPayments {
    *
    * @throws io.seatkeeper.server.problem.ProblemException when it cannot be paid that way
    */
-  void book(KnownEvent event, OrderView order, Way way) throws InterruptedException {
+  void book(OrderBook.Found found, Way way) throws InterruptedException {
+    KnownEvent event = found.event();
+    OrderView order = found.order();
     if (order.state() != OrderState.OPEN) {
       return;
     }
@@ -54,17 +54,9 @@ final class LaterPayments {
           .thrown();
     }
     String payment = HousePayment.until(way, until.toEpochMilli(), order.reference()).reference();
-    Outcome outcome =
-        book.ask(
-                event,
-                order.reference(),
-                null,
-                where -> new ConfirmOrder(where.number(), order.reference(), payment))
-            .outcome();
     // Another request for the order may have been quicker: how it was paid then counts.
-    if (outcome instanceof Refused refused && refused.rejection() != Rejection.PAYMENT_DIFFERS) {
-      throw Problem.of(refused).thrown();
-    }
+    OrderOperations.tolerating(
+        () -> operations.confirm(found, payment, null), Rejection.PAYMENT_DIFFERS);
     // The buyer may have begun with a card before.
     payments.lookAfter(new OrderName(event.key(), order.reference()));
   }

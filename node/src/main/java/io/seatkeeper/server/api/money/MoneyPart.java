@@ -30,7 +30,8 @@ public final class MoneyPart extends ApiPart {
     keeps(ways.folder());
     keeps(tills);
     answers(new CallOffEndpoints(ground.events(), shows.calledOff, ground.time()).routes());
-    answers(new PaymentEndpoints(orders, payments, money.providers(), ways).routes());
+    answers(
+        new PaymentEndpoints(orders, part.operations, payments, money.providers(), ways).routes());
     DisputeBook disputes =
         new DisputeBook(
             ground.shards(), ground.events(), ground.past(), ground.sender(), ground.time());
@@ -46,7 +47,7 @@ public final class MoneyPart extends ApiPart {
                         && !part.asked.of(event.workspace(), event.key()).record().mailOptional(),
                 ground.time())
             .routes());
-    answers(new TillEndpoints(orders, tills).routes());
+    answers(new TillEndpoints(orders, part.operations, tills).routes());
     LateNews news = new LateNews(orders, money, payments::lookAfter, disputes, ground.time());
     ends(news::close);
     Settler settler =

@@ -14,6 +14,7 @@ import io.seatkeeper.server.api.orders.OrderDocuments.Order;
 import io.seatkeeper.server.api.orders.OrderDocuments.PaymentLine;
 import io.seatkeeper.server.api.orders.OrderDocuments.Shown;
 import io.seatkeeper.server.api.orders.OrderEndpoints;
+import io.seatkeeper.server.api.orders.OrderOperations;
 import io.seatkeeper.server.api.orders.PaymentLines;
 import io.seatkeeper.server.api.terms.Sale;
 import io.seatkeeper.server.exchange.Access;
@@ -59,12 +60,16 @@ public final class PaymentEndpoints {
   private final PaymentLines lines;
 
   public PaymentEndpoints(
-      OrderBook book, Payments payments, Providers providers, PaymentWays ways) {
+      OrderBook book,
+      OrderOperations operations,
+      Payments payments,
+      Providers providers,
+      PaymentWays ways) {
     this.book = book;
     this.payments = payments;
     this.providers = providers;
     this.ways = ways;
-    this.later = new LaterPayments(book, ways, payments);
+    this.later = new LaterPayments(operations, ways, payments);
     this.lines = new PaymentLines(payments);
   }
 
@@ -84,7 +89,8 @@ public final class PaymentEndpoints {
   public List<Route> routes() {
     return List.of(
         Sale.route("/v1/events/{event}/orders/{order}/payment", Access.PUBLIC, this::pay)
-            .allowing(BOX_OFFICE),
+            .allowing(BOX_OFFICE)
+            .replaying(Route.Replay.BY_ENDPOINT),
         Sale.route(
                 "/v1/events/{event}/orders/{order}/refund",
                 Access.SECRET,
@@ -113,7 +119,7 @@ public final class PaymentEndpoints {
       PublicKeys.requireTestMode(exchange.credential());
     }
     if (body.way() != null && !owes) {
-      later.book(event, found.order(), Objects.requireNonNull(Way.named(body.way())));
+      later.book(found, Objects.requireNonNull(Way.named(body.way())));
       return done(event, reference);
     }
     if (!found.order().isFree()) {

@@ -1,15 +1,20 @@
 package io.seatkeeper.server.api.money;
 
+import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.ask.PaperFolder;
 import io.seatkeeper.server.api.money.WayRequests.BankTransfer;
 import io.seatkeeper.server.api.money.WayRequests.Counter;
+import io.seatkeeper.server.api.money.WayRequests.Instructions;
 import io.seatkeeper.server.api.money.WayRequests.OfferedWay;
 import io.seatkeeper.server.api.money.WayRequests.Ways;
+import io.seatkeeper.server.api.orders.OrderWords;
 import io.seatkeeper.server.api.shows.ShowBook;
 import io.seatkeeper.server.api.shows.ShowTimes;
+import io.seatkeeper.server.api.terms.PriceDocuments;
 import io.seatkeeper.server.auth.PageKey;
+import io.seatkeeper.server.payment.HousePayment;
 import io.seatkeeper.server.payment.HousePayment.Way;
 import io.seatkeeper.server.payment.PageSale;
 import java.time.Duration;
@@ -123,5 +128,27 @@ public final class PaymentWays {
         .atTime(LAST_MINUTE)
         .atZone(zone)
         .toInstant();
+  }
+
+  /** What the buyer of an order needs to pay it later. */
+  public Instructions instructions(KnownEvent event, OrderView order, HousePayment payment) {
+    Ways told = of(event);
+    // The organiser may have taken the way back since somebody chose it.
+    BankTransfer to = payment.way() == Way.TRANSFER ? told.transfer() : null;
+    String counter = told.counter() == null ? null : told.counter().text();
+    return new Instructions(
+        payment.way().word(),
+        OrderWords.time(payment.untilMillis()),
+        timeZone(event),
+        order.total(),
+        order.currency(),
+        PriceDocuments.digits(order.currency()),
+        order.reference(),
+        to == null ? null : to.holder(),
+        to == null || to.iban() == null ? null : Iban.grouped(to.iban()),
+        to == null ? null : to.bic(),
+        to == null ? null : to.account(),
+        to != null ? to.text() : payment.way() == Way.COUNTER ? counter : null,
+        to == null ? null : GiroCodes.of(to, order.currency(), order.total(), order.reference()));
   }
 }

@@ -3,9 +3,7 @@ package io.seatkeeper.server.api.money;
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
 
-import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
-import io.seatkeeper.core.command.OrderCommand.RecordPayment;
-import io.seatkeeper.core.command.OrderCommand.RecordRefund;
+import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderCorrections.FurtherPayment;
@@ -20,7 +18,9 @@ import io.seatkeeper.server.api.money.TillRequests.TillPayment;
 import io.seatkeeper.server.api.money.TillRequests.TillRefund;
 import io.seatkeeper.server.api.money.TillRequests.Tills;
 import io.seatkeeper.server.api.orders.OrderBook;
+import io.seatkeeper.server.api.orders.OrderBook.Found;
 import io.seatkeeper.server.api.orders.OrderDocuments.Order;
+import io.seatkeeper.server.api.orders.OrderOperations;
 import io.seatkeeper.server.api.terms.PriceDocuments;
 import io.seatkeeper.server.api.terms.Sale;
 import io.seatkeeper.server.auth.OrderKeys;
@@ -48,9 +48,11 @@ public final class TillEndpoints {
   private static final JsonBody<TillClosing> CLOSING = JsonBody.of(TillClosing.class);
 
   private final OrderBook book;
+  private final OrderOperations operations;
   private final TillBook tills;
 
-  public TillEndpoints(OrderBook book, TillBook tills) {
+  public TillEndpoints(OrderBook book, OrderOperations operations, TillBook tills) {
+    this.operations = operations;
     this.book = book;
     this.tills = tills;
   }
@@ -105,24 +107,36 @@ public final class TillEndpoints {
     String till = exchange.param("till");
     String reference = OrderKeys.reference(body.order());
     KnownEvent event = event(exchange, body.event(), reference);
-    OrderView order = book.findLatest(event, reference).order();
-    tills.requireOpen(event.workspace(), till, order.currency());
-    Way way = Objects.requireNonNull(Way.named(body.way()));
-    HousePayment wanted = new HousePayment(way, till, reference);
-    HousePayment its = HousePayment.of(order);
-    if (order.state() == OrderState.OPEN) {
-      sell(event, order, wanted);
-    } else if (order.state() == OrderState.CONFIRMED && HousePayment.later(order) != null) {
-      tills.collect(event.workspace(), TillCount.name(order), till, way);
-      record(event, order, order.payment());
-    } else if (order.owed() > 0 || isLastPaidAt(order, wanted)) {
-      takeDifference(event, order, wanted);
-    } else if (wanted.equals(its)) {
-      record(event, order, order.payment());
-    } else {
-      throw Problem.of(Rejection.ORDER_STEP_NOT_POSSIBLE, order.state().name()).thrown();
+    Found found = book.findLatest(event, reference);
+    RequestKey key = exchange.commandKey("");
+    if (!OrderOperations.wasApplied(found, key)) {
+      tills.requireOpen(event.workspace(), till, found.order().currency());
+      Way way = Objects.requireNonNull(Way.named(body.way()));
+      take(found, new HousePayment(way, till, reference), key);
     }
     return shown(exchange, event, till, reference);
+  }
+
+  private void take(Found found, HousePayment wanted, RequestKey key) throws InterruptedException {
+    OrderView order = found.order();
+    if (order.state() == OrderState.OPEN && order.isFree()) {
+      operations.confirm(found, "", key);
+    } else if (order.state() == OrderState.OPEN) {
+      // Unlike a shop, a clerk can still decline the money: an order that has ended is refused.
+      operations.confirm(found, wanted.reference(), null);
+      Found confirmed = book.find(found.event(), order.reference());
+      operations.capture(confirmed, wanted.reference(), 0, key);
+    } else if (order.state() == OrderState.CONFIRMED && HousePayment.later(order) != null) {
+      tills.collect(order.workspace(), TillCount.name(order), wanted.about(), wanted.way());
+      operations.capture(found, order.payment(), 0, key);
+    } else if (order.owed() > 0) {
+      String payment = wanted.reference() + "/" + (order.corrections().payments().size() + 1);
+      operations.capture(found, payment, order.owed(), key);
+    } else if (wanted.equals(HousePayment.of(order))) {
+      operations.capture(found, order.payment(), 0, key);
+    } else if (!isLastPaidAt(order, wanted)) {
+      throw Problem.of(Rejection.ORDER_STEP_NOT_POSSIBLE, order.state().name()).thrown();
+    }
   }
 
   /** Whoever asks again finds the difference paid. */
@@ -131,49 +145,13 @@ public final class TillEndpoints {
     return !further.isEmpty() && further.getLast().payment().startsWith(wanted.reference() + "/");
   }
 
-  /** What an order costs more since it was changed. */
-  private void takeDifference(KnownEvent event, OrderView order, HousePayment wanted)
-      throws InterruptedException {
-    String payment = wanted.reference() + "/" + (order.corrections().payments().size() + 1);
-    if (order.owed() > 0) {
-      book.take(
-          event,
-          order.reference(),
-          null,
-          where ->
-              new RecordPayment(where.number(), order.reference(), payment, true, order.owed()));
-    }
-  }
-
-  /** If the node dies in between, the settler has the log hear of the money. */
-  private void sell(KnownEvent event, OrderView order, HousePayment payment)
-      throws InterruptedException {
-    String name = order.isFree() ? "" : payment.reference();
-    book.take(
-        event,
-        order.reference(),
-        null,
-        where -> new ConfirmOrder(where.number(), order.reference(), name));
-    if (!order.isFree()) {
-      record(event, order, name);
-    }
-  }
-
-  private void record(KnownEvent event, OrderView order, String payment)
-      throws InterruptedException {
-    book.take(
-        event,
-        order.reference(),
-        null,
-        where -> new RecordPayment(where.number(), order.reference(), payment));
-  }
-
   private Answer refund(Exchange exchange) throws InterruptedException {
     TillRefund body = exchange.body(REFUND);
     String till = exchange.param("till");
     String reference = OrderKeys.reference(body.order());
     KnownEvent event = event(exchange, body.event(), reference);
-    OrderView order = book.findLatest(event, reference).order();
+    Found found = book.findLatest(event, reference);
+    OrderView order = found.order();
     tills.requireOpen(event.workspace(), till, order.currency());
     String start = body.way() + "/" + till + "/" + reference + "/";
     boolean done =
@@ -181,17 +159,10 @@ public final class TillEndpoints {
     if (order.refundDue() == 0 && !done) {
       throw Problem.of(Rejection.REFUND_NOT_DUE, reference).thrown();
     }
-    if (order.refundDue() > 0) {
-      int number = order.refunds().size();
-      for (String payment : order.paymentsDue()) {
-        String refund = start + ++number;
-        book.take(
-            event,
-            reference,
-            null,
-            where -> new RecordRefund(where.number(), reference, refund, payment, 0));
-      }
-    }
+    operations.refundAll(
+        found,
+        payment -> start + (order.refunds().size() + order.paymentsDue().indexOf(payment) + 1),
+        exchange::commandKey);
     return shown(exchange, event, till, reference);
   }
 
@@ -203,7 +174,7 @@ public final class TillEndpoints {
   private Answer shown(Exchange exchange, KnownEvent event, String till, String reference)
       throws InterruptedException {
     tills.settle(event.workspace(), till);
-    OrderBook.Found found = book.find(event, reference);
+    Found found = book.find(event, reference);
     return Sender.stamped(
         Answer.json(200, Json.type(Order.class), found.document(exchange, true)),
         found.event().shard().status().token());

@@ -16,9 +16,7 @@ import io.seatkeeper.server.api.money.WayRequests.KeptWays;
 import io.seatkeeper.server.api.money.WayRequests.Ways;
 import io.seatkeeper.server.api.orders.OrderBook;
 import io.seatkeeper.server.api.orders.OrderEndpoints;
-import io.seatkeeper.server.api.orders.OrderWords;
 import io.seatkeeper.server.api.receipts.SellerEndpoints;
-import io.seatkeeper.server.api.terms.PriceDocuments;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.exchange.Access;
 import io.seatkeeper.server.exchange.Answer;
@@ -27,7 +25,6 @@ import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.payment.HousePayment;
-import io.seatkeeper.server.payment.HousePayment.Way;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import java.util.ArrayList;
@@ -148,27 +145,7 @@ public final class WayEndpoints {
     if (payment == null) {
       throw Problem.of(Rejection.ORDER_STEP_NOT_POSSIBLE, order.state().name()).thrown();
     }
-    return Answer.json(200, Json.type(Instructions.class), instructions(event, order, payment));
-  }
-
-  private Instructions instructions(KnownEvent event, OrderView order, HousePayment payment) {
-    Ways told = ways.of(event);
-    // The organiser may have taken the way back since somebody chose it.
-    BankTransfer to = payment.way() == Way.TRANSFER ? told.transfer() : null;
-    String counter = told.counter() == null ? null : told.counter().text();
-    return new Instructions(
-        payment.way().word(),
-        OrderWords.time(payment.untilMillis()),
-        ways.timeZone(event),
-        order.total(),
-        order.currency(),
-        PriceDocuments.digits(order.currency()),
-        order.reference(),
-        to == null ? null : to.holder(),
-        to == null || to.iban() == null ? null : Iban.grouped(to.iban()),
-        to == null ? null : to.bic(),
-        to == null ? null : to.account(),
-        to != null ? to.text() : payment.way() == Way.COUNTER ? counter : null,
-        to == null ? null : GiroCodes.of(to, order.currency(), order.total(), order.reference()));
+    return Answer.json(
+        200, Json.type(Instructions.class), ways.instructions(event, order, payment));
   }
 }

@@ -1,13 +1,6 @@
 package io.seatkeeper.server.api.orders;
 
-import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
-import io.seatkeeper.core.command.OrderCommand.FailOrder;
-import io.seatkeeper.core.command.OrderCommand.VoidOrder;
 import io.seatkeeper.core.command.RequestKey;
-import io.seatkeeper.core.outcome.OrderState;
-import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.core.outcome.Outcome.Refused;
-import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
@@ -15,9 +8,6 @@ import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.ask.Scope;
 import io.seatkeeper.server.api.orders.OrderBook.Found;
 import io.seatkeeper.server.auth.OrderKeys;
-import io.seatkeeper.server.payment.OrderName;
-import io.seatkeeper.server.payment.OrderSteps;
-import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.Problems;
 import java.time.Duration;
 import java.util.Comparator;
@@ -124,52 +114,5 @@ final class BasketBook {
                     .map(OrderView::reference)
                     .findFirst())
         .orElse(null);
-  }
-
-  /**
-   * Books all orders. When one has ended, none stays booked: the others are voided, or fail so that
-   * the token keeps their places.
-   *
-   * @return why it is not booked; null when it is
-   */
-  @Nullable Refused book(List<Found> orders, String payment) throws InterruptedException {
-    if (orders.stream().anyMatch(each -> each.order().isTaken() && each.order().receipt() > 0)) {
-      // It was whole when its money came; what became of a part since is that part's own matter.
-      return null;
-    }
-    for (Found each : orders) {
-      String paid = each.order().isFree() ? "" : payment;
-      Outcome outcome = ask(each, (event, order) -> new ConfirmOrder(event, order, paid));
-      if (outcome instanceof Refused refused) {
-        if (refused.rejection() != Rejection.ORDER_ENDED) {
-          throw Problem.of(refused).thrown();
-        }
-        undo(orders);
-        return refused;
-      }
-    }
-    return null;
-  }
-
-  /** Ends the orders that are open or confirmed. */
-  void undo(List<Found> orders) throws InterruptedException {
-    for (Found each : orders) {
-      OrderState now = book.findLatest(each.event(), each.order().reference()).order().state();
-      if (now == OrderState.OPEN || now == OrderState.CONFIRMED) {
-        take(each, now == OrderState.OPEN ? FailOrder::new : VoidOrder::new);
-      }
-    }
-  }
-
-  private Outcome ask(Found order, OrderSteps.Step step) throws InterruptedException {
-    return book.take(new OrderName(order.event().key(), order.order().reference()), step);
-  }
-
-  /** Takes a step that repeats harmlessly. An order whose time has just ended needs none. */
-  void take(Found order, OrderSteps.Step step) throws InterruptedException {
-    if (ask(order, step) instanceof Refused refused
-        && refused.rejection() != Rejection.ORDER_ENDED) {
-      throw Problem.of(refused).thrown();
-    }
   }
 }

@@ -3,13 +3,9 @@ package io.seatkeeper.server.api.orders;
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
 
-import io.seatkeeper.core.command.OrderCommand.CancelOrder;
-import io.seatkeeper.core.command.OrderCommand.RecordPayment;
-import io.seatkeeper.core.command.OrderCommand.RecordRefund;
 import io.seatkeeper.core.command.OrderCommand.ShopNote;
 import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.outcome.OrderState;
-import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.ask.EventDirectory;
@@ -53,9 +49,12 @@ final class BasketEndpoints {
   private final ShardRouter shards;
   private final EventDirectory events;
   private final BasketBook baskets;
+  private final BasketOperations operations;
   private final OrderOpener opener;
 
-  BasketEndpoints(Ground ground, BasketBook baskets, OrderOpener opener) {
+  BasketEndpoints(
+      Ground ground, BasketBook baskets, BasketOperations operations, OrderOpener opener) {
+    this.operations = operations;
     this.shards = ground.shards();
     this.events = ground.events();
     this.baskets = baskets;
@@ -64,7 +63,7 @@ final class BasketEndpoints {
 
   @FunctionalInterface
   private interface Step<T> {
-    void take(List<Found> orders, T body) throws InterruptedException;
+    void take(List<Found> orders, T body, Exchange exchange) throws InterruptedException;
   }
 
   /** What is ordered in one placement group. */
@@ -73,18 +72,29 @@ final class BasketEndpoints {
   List<Route> routes() {
     return List.of(
         Sale.route("/v1/baskets", Access.SECRET, Endpoint.blocking(this::open))
-            .allowing(BOX_OFFICE),
+            .allowing(BOX_OFFICE)
+            .replaying(Route.Replay.BY_ENDPOINT),
         Route.get(
                 ONE,
                 Access.SECRET,
                 Endpoint.blocking(
                     exchange -> shown(exchange, 200, exchange.param("basket"), find(exchange))))
             .allowing(READER, BOX_OFFICE),
-        step("confirmation", BasketPayment.class, this::confirm),
-        step("payments", BasketPayment.class, this::pay),
-        step("failure", BasketStep.class, (orders, _) -> baskets.undo(orders)),
-        step("cancellation", BasketStep.class, (orders, _) -> cancel(orders)),
-        step("refunds", BasketRefund.class, this::refund));
+        step(
+            "confirmation",
+            BasketPayment.class,
+            (orders, body, _) -> operations.confirm(orders, body.payment())),
+        step(
+            "payments",
+            BasketPayment.class,
+            (orders, body, _) -> operations.capture(orders, body.payment())),
+        step("failure", BasketStep.class, (orders, _, _) -> operations.undo(orders)),
+        step("cancellation", BasketStep.class, (orders, _, _) -> operations.cancel(orders)),
+        step(
+            "refunds",
+            BasketRefund.class,
+            (orders, body, exchange) ->
+                operations.refund(orders, body.refund(), exchange::commandKey)));
   }
 
   private <T extends Record> Route step(String name, Class<T> type, Step<T> step) {
@@ -95,7 +105,7 @@ final class BasketEndpoints {
             Endpoint.blocking(
                 exchange -> {
                   T asked = exchange.body(body);
-                  step.take(find(exchange), asked);
+                  step.take(find(exchange), asked, exchange);
                   String basket = exchange.param("basket");
                   return shown(
                       exchange,
@@ -140,7 +150,7 @@ final class BasketEndpoints {
       // basket must not end it.
       if (refused.problem().status() < 500
           && (fresh || !refused.problem().is(Rejection.REQUEST_KEY_REUSED))) {
-        baskets.undo(
+        operations.undo(
             baskets.orders(workspace, basket).stream()
                 .filter(each -> each.order().state() == OrderState.OPEN)
                 .toList());
@@ -184,45 +194,6 @@ final class BasketEndpoints {
       }
     }
     return orders;
-  }
-
-  private void confirm(List<Found> orders, BasketPayment body) throws InterruptedException {
-    Refused refused = baskets.book(orders, body.payment());
-    if (refused != null) {
-      throw Problem.of(refused).thrown();
-    }
-  }
-
-  /** Money for a basket that could not be booked is due again, all of it. */
-  private void pay(List<Found> orders, BasketPayment body) throws InterruptedException {
-    baskets.book(orders, body.payment());
-    for (Found each : orders) {
-      if (!each.order().isFree()) {
-        baskets.take(each, (event, order) -> new RecordPayment(event, order, body.payment(), true));
-      }
-    }
-  }
-
-  private void cancel(List<Found> orders) throws InterruptedException {
-    for (Found each : orders) {
-      if (each.order().state() == OrderState.OPEN || each.order().state().isBooked()) {
-        baskets.take(each, CancelOrder::new);
-      }
-    }
-  }
-
-  private void refund(List<Found> orders, BasketRefund body) throws InterruptedException {
-    boolean known =
-        orders.stream()
-            .flatMap(each -> each.order().refunds().stream())
-            .anyMatch(each -> each.refund().equals(body.refund()));
-    List<Found> due = orders.stream().filter(each -> each.order().refundDue() > 0).toList();
-    if (due.isEmpty() && !known) {
-      throw Problem.of(Rejection.REFUND_NOT_DUE, orders.getFirst().order().reference()).thrown();
-    }
-    for (Found each : due) {
-      baskets.take(each, (event, order) -> new RecordRefund(event, order, body.refund()));
-    }
   }
 
   private static Answer shown(Exchange exchange, int status, String name, List<Found> found) {

@@ -2,7 +2,6 @@ package io.seatkeeper.server.api.orders;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 
-import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
 import io.seatkeeper.core.command.OrderCommand.NewPlace;
 import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.outcome.Rejection;
@@ -34,16 +33,18 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Lets the organiser change a part of a paid order. */
+/** Lets the organiser change a part of an order that is paid, or is to be paid later. */
 public final class CorrectionEndpoints {
   private static final JsonBody<Correction> CORRECTION = JsonBody.of(Correction.class);
 
   private static final Logger LOG = LoggerFactory.getLogger(CorrectionEndpoints.class);
 
   private final OrderBook book;
+  private final OrderOperations operations;
   private final BuyerTimes buyers;
 
-  public CorrectionEndpoints(OrderBook book, BuyerTimes buyers) {
+  CorrectionEndpoints(OrderBook book, OrderOperations operations, BuyerTimes buyers) {
+    this.operations = operations;
     this.book = book;
     this.buyers = buyers;
   }
@@ -74,23 +75,15 @@ public final class CorrectionEndpoints {
               Objects.requireNonNullElse(place.price(), NewPlace.CURRENT)));
     }
     labels.check();
-    Integer known = body.corrections();
-    int corrections =
-        known == null ? book.findLatest(event, reference).order().corrections().count() : known;
-    Reply reply =
-        book.take(
-            event,
-            reference,
-            exchange.requestKey(event.group(), null),
-            where ->
-                new CorrectOrder(
-                    where.number(),
-                    reference,
-                    corrections,
-                    returned,
-                    taken,
-                    Objects.requireNonNullElse(body.kept(), 0L),
-                    Objects.requireNonNullElse(body.allowance(), 0L)));
+    Found before = book.findLatest(event, reference);
+    OrderOperations.Change change =
+        new OrderOperations.Change(
+            Objects.requireNonNullElse(body.corrections(), before.order().corrections().count()),
+            returned,
+            taken,
+            Objects.requireNonNullElse(body.kept(), 0L),
+            Objects.requireNonNullElse(body.allowance(), 0L));
+    Reply reply = operations.correct(before, change, exchange.requestKey(event.group(), null));
     Found found = book.find(event, reference);
     if (!taken.isEmpty()) {
       follow(found);

@@ -6,7 +6,6 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
@@ -353,26 +352,11 @@ public final class OrderBook implements OrderSteps {
   }
 
   /**
-   * Takes a step of an order.
+   * Sends a command of an order; the reply may be a refusal.
    *
    * @param key under which it is remembered; null for a step that repeats harmlessly
-   * @throws io.seatkeeper.server.problem.ProblemException when it is refused
    */
-  public Reply take(
-      KnownEvent event,
-      String reference,
-      @Nullable RequestKey key,
-      Function<KnownEvent, OrderCommand> step)
-      throws InterruptedException {
-    Reply reply = ask(event, reference, key, step);
-    if (reply.outcome() instanceof Refused refused) {
-      throw Problem.of(refused).thrown();
-    }
-    return reply;
-  }
-
-  /** The same, where a refusal is an answer like others. */
-  public Reply ask(
+  Reply ask(
       KnownEvent event,
       String reference,
       @Nullable RequestKey key,

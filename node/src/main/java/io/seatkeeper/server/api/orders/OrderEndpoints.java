@@ -3,7 +3,6 @@ package io.seatkeeper.server.api.orders;
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
 
-import io.seatkeeper.core.command.OrderCommand.CancelOrder;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome.OrderOpened;
@@ -35,9 +34,12 @@ public final class OrderEndpoints {
 
   private final OrderBook book;
   private final OrderOpener opener;
+  private final OrderOperations operations;
   private final PaymentLines lines;
 
-  OrderEndpoints(OrderBook book, OrderOpener opener, PaymentLines lines) {
+  OrderEndpoints(
+      OrderBook book, OrderOpener opener, OrderOperations operations, PaymentLines lines) {
+    this.operations = operations;
     this.book = book;
     this.opener = opener;
     this.lines = lines;
@@ -46,7 +48,8 @@ public final class OrderEndpoints {
   public List<Route> routes() {
     return List.of(
         Sale.route("/v1/events/{event}/orders", Access.PUBLIC, Endpoint.blocking(this::open))
-            .allowing(BOX_OFFICE),
+            .allowing(BOX_OFFICE)
+            .replaying(Route.Replay.BY_ENDPOINT),
         Route.read(
                 "/v1/events/{event}/orders/{order}", Access.OPTIONAL, Endpoint.blocking(this::read))
             .allowing(READER, BOX_OFFICE)
@@ -110,8 +113,7 @@ public final class OrderEndpoints {
     }
     // Browsers share a public key, and the step repeats harmlessly without one of its own.
     RequestKey key = secret ? exchange.requestKey(event.group(), null) : null;
-    Reply reply =
-        book.take(event, reference, key, where -> new CancelOrder(where.number(), reference));
+    Reply reply = operations.cancel(book.find(event, reference), key);
     return shown(exchange, 200, event, reference, reply);
   }
 

@@ -69,6 +69,19 @@ public final class OrderWords {
     }
   }
 
+  /** The same words, with an event's places named as another version of its chart has them. */
+  public OrderWords withVenue(int event, Venue venue) {
+    OrderWords other = new OrderWords(past, home);
+    other.events.put(
+        event,
+        Optional.ofNullable(facts(event))
+            .map(
+                now ->
+                    new Facts(
+                        now.key, now.name, venue, new RowNames(venue), now.prices, now.deleted)));
+    return other;
+  }
+
   private @Nullable Facts facts(int event) {
     return events.computeIfAbsent(event, this::find).orElse(null);
   }

@@ -13,6 +13,7 @@ import io.seatkeeper.server.people.PeopleRequests.AskedOfBuyers;
 public final class OrdersPart extends ApiPart {
   public final OrderBook orders;
   public final Payments payments;
+  public final OrderOperations operations;
   public final BuyerTimes times;
   public final PaperFolder<AskedOfBuyers> asked;
 
@@ -24,16 +25,23 @@ public final class OrdersPart extends ApiPart {
     ground.money().providers().follow(lookout);
     payments = new Payments(orders, ground.money(), ground.time());
     ends(payments::close);
+    operations = new OrderOperations(orders, payments);
     times = new BuyerTimes(ground.people(), shows.book, ground.time());
     asked = ground.papers("asked/", AskedOfBuyers.class, AskedOfBuyers.USUAL);
     keeps(asked);
     OrderOpener opener = new OrderOpener(orders, terms.codeDesk);
-    answers(new OrderEndpoints(orders, opener, new PaymentLines(payments)).routes());
-    answers(new BasketEndpoints(ground, new BasketBook(ground.shards(), orders), opener).routes());
+    answers(new OrderEndpoints(orders, opener, operations, new PaymentLines(payments)).routes());
+    answers(
+        new BasketEndpoints(
+                ground,
+                new BasketBook(ground.shards(), orders),
+                new BasketOperations(orders, operations),
+                opener)
+            .routes());
     answers(new OrderSearch(ground, orders).route());
     answers(new OrderLists(orders, ground, shows.book).routes());
-    answers(new CorrectionEndpoints(orders, times).route());
-    answers(new OrderStepEndpoints(orders, payments).routes());
+    answers(new CorrectionEndpoints(orders, operations, times).route());
+    answers(new OrderStepEndpoints(orders, operations).routes());
     answers(new AwaitedOrders(orders, ground.past(), ground.shards()).route());
   }
 }

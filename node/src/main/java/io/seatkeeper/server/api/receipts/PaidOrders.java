@@ -17,8 +17,6 @@ import io.seatkeeper.server.api.receipts.ReceiptRows.Source;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.receipt.PaidTurn;
 import io.seatkeeper.server.receipt.Statement;
-import java.time.Instant;
-import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -31,7 +29,6 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The orders that bookkeepers ask about, also those of deleted events. Not for event loops. */
@@ -67,13 +64,7 @@ public final class PaidOrders {
       OrderView order,
       List<Statement> changes,
       IntFunction<ShowFacts> shows,
-      Function<OrderLine, Line> lines) {
-    /** The day of a change, as its receipt has it. */
-    public LocalDate dayOf(Statement change) {
-      return LocalDate.ofInstant(
-          Instant.ofEpochMilli(change.wallMillis()), shows.apply(order.event()).zone);
-    }
-  }
+      Function<OrderLine, Line> lines) {}
 
   /**
    * Tells of each order that has or had tickets of an event.
@@ -100,7 +91,7 @@ public final class PaidOrders {
             .get()
             .filter(wanted.and(PaidOrders::mayHaveCounted))
             .collect(Collectors.partitioningBy(OrderView::isFree));
-    ReceiptBook.Maker maker = book.maker(workspace, source.home());
+    ReceiptMaker maker = book.maker(workspace, source.home());
     OrderWords words = new OrderWords(past, source.home());
     IntFunction<ShowFacts> shows = maker::facts;
     byPrice.forEach(
@@ -132,8 +123,10 @@ public final class PaidOrders {
         key,
         asking,
         (event, orders) -> {
-          Stream<OrderView> its = orders.get();
-          return List.of(new Source(event.event(), home, () -> its));
+          List<OrderView> its = orders.get().toList();
+          Set<Integer> dates = new HashSet<>();
+          its.stream().filter(OrderView::isTaken).forEach(order -> dates.addAll(order.events()));
+          return List.of(new Source(event.event(), home, dates, its::stream));
         });
   }
 
@@ -142,12 +135,16 @@ public final class PaidOrders {
     Set<Integer> listed = new HashSet<>();
     for (PastEvents.Past event : past.of(workspace)) {
       listed.add(event.name().number());
-      all.add(new Source(event.name().number(), null, () -> event.orders().map(past::latest)));
+      all.add(
+          new Source(
+              event.name().number(), null, Set.of(), () -> event.orders().map(past::latest)));
     }
     for (Shard shard : shards.ofEvents()) {
       for (int event : AwaitedOrders.events(shard, workspace)) {
         if (listed.add(event)) {
-          all.add(new Source(event, shard, () -> shard.read(view -> view.orders(event)).stream()));
+          all.add(
+              new Source(
+                  event, shard, Set.of(), () -> shard.read(view -> view.orders(event)).stream()));
         }
       }
     }

@@ -138,7 +138,9 @@ public record PaidTrail(Trail trail, Set<OrderState> booked) {
           taken.add(new Taken(object.event(), object.object(), object.quantity()));
         }
       } else if (record.change() instanceof OrderChanged turned) {
-        boolean has = booked.contains(turned.state());
+        // A reservation that lost all that cost something counts from when it became free.
+        boolean unpaid = turned.state() == OrderState.CONFIRMED && turned.total() > 0;
+        boolean has = booked.contains(turned.state()) && !unpaid;
         if (has || !turns.isEmpty()) {
           turns.add(new PaidTurn(record.wallMillis(), has, turned.total(), returned, taken));
         }

@@ -1,7 +1,11 @@
 package io.seatkeeper.server.api.receipts;
 
+import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.server.api.ask.Ground;
+import io.seatkeeper.server.api.ask.PaperFolder;
 import io.seatkeeper.server.api.ask.PastEvents;
+import io.seatkeeper.server.problem.ProblemException;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -14,10 +18,16 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class ReceiptNumbers {
   private final PastEvents past;
+  private final PaperFolder<Series> pinned;
   private final Map<Integer, String> beginnings = new ConcurrentHashMap<>();
 
-  ReceiptNumbers(PastEvents past) {
-    this.past = past;
+  /** Which of the events with one key an event is, from 1. */
+  @io.avaje.jsonb.Json
+  record Series(int series) {}
+
+  ReceiptNumbers(Ground ground) {
+    this.past = ground.past();
+    this.pinned = ground.papers("series/", Series.class, new Series(0));
   }
 
   /**
@@ -26,17 +36,54 @@ final class ReceiptNumbers {
    * @param event the key of its first event
    */
   String of(OrderView order, String event) {
-    String beginning =
-        beginnings.computeIfAbsent(order.event(), number -> beginning(number, event));
+    String beginning = beginnings.get(order.event());
+    if (beginning == null) {
+      int series = series(order.workspace(), order.event(), event);
+      beginning = event.toUpperCase(Locale.ROOT) + (series == 1 ? "" : "/" + series);
+      beginnings.put(order.event(), beginning);
+    }
     return beginning
         + "-"
         + (order.receipt() == 0 ? order.reference() : "%06d".formatted(order.receipt()));
   }
 
-  private String beginning(int number, String key) {
-    long before =
-        past.named(key).stream().filter(deleted -> deleted.name().number() < number).count();
-    return key.toUpperCase(Locale.ROOT) + (before == 0 ? "" : "/" + (before + 1));
+  /**
+   * Deleted events that sold nothing are forgotten without a trace, so counting them again would
+   * give another number. It is stored before a receipt first shows it.
+   */
+  private int series(String workspace, int number, String key) {
+    int series = stored(workspace, number);
+    if (series > 0) {
+      return series;
+    }
+    series = 1;
+    for (PastEvents.Past earlier : past.named(key).reversed()) {
+      if (earlier.name().number() < number) {
+        series = Math.max(series, stored(earlier.name().workspace(), earlier.name().number())) + 1;
+      }
+    }
+    return series == 1 ? 1 : pin(workspace, number, new Series(series));
+  }
+
+  private int stored(String workspace, int number) {
+    return pinned.of(workspace, Integer.toString(number)).record().series;
+  }
+
+  private int pin(String workspace, int number, Series series) {
+    try {
+      return pinned
+          .change(workspace, Integer.toString(number), was -> was.series > 0 ? was : series)
+          .record()
+          .series;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("interrupted while storing a receipt series", e);
+    } catch (ProblemException e) {
+      if (!e.problem().is(Rejection.BEHAVIOUR_TOO_OLD)) {
+        throw e;
+      }
+      return series.series;
+    }
   }
 
   /** The number of a correction. */

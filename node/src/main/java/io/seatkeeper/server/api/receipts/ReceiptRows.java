@@ -3,7 +3,6 @@ package io.seatkeeper.server.api.receipts;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.orders.PaidBy;
-import io.seatkeeper.server.api.receipts.ReceiptBook.Maker;
 import io.seatkeeper.server.api.table.Table;
 import io.seatkeeper.server.api.table.TableRows;
 import io.seatkeeper.server.api.terms.PriceDocuments;
@@ -17,6 +16,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -40,7 +40,7 @@ final class ReceiptRows implements TableRows {
   private final String month;
   private final SortedSet<BigDecimal> rates;
   private final Table table;
-  private @Nullable Maker maker;
+  private @Nullable ReceiptMaker maker;
   private Iterator<OrderView> orders = Collections.emptyIterator();
   private Map<String, List<PaidTurn>> turns = Map.of();
   private boolean finished;
@@ -49,8 +49,13 @@ final class ReceiptRows implements TableRows {
    * An event whose receipts are wanted.
    *
    * @param home where it is; null when it was deleted
+   * @param otherDates further events whose tax rates its orders can have
    */
-  record Source(int event, @Nullable Shard home, Supplier<Stream<OrderView>> orders) {}
+  record Source(
+      int event,
+      @Nullable Shard home,
+      Set<Integer> otherDates,
+      Supplier<Stream<OrderView>> orders) {}
 
   /**
    * A table to be filled.
@@ -63,7 +68,11 @@ final class ReceiptRows implements TableRows {
     this.book = book;
     this.month = month;
     this.rates = new TreeSet<>(Comparator.reverseOrder());
-    sources.forEach(source -> rates.addAll(book.rates(workspace, source.event)));
+
+    Set<Integer> events = new TreeSet<>();
+    sources.forEach(source -> events.add(source.event));
+    sources.forEach(source -> events.addAll(source.otherDates));
+    events.forEach(event -> rates.addAll(book.rates(workspace, event)));
     Stream<String> first =
         Stream.of(
             "number", "corrects", "date", "order", "event", "currency", "net", "tax", "total");
@@ -117,7 +126,7 @@ final class ReceiptRows implements TableRows {
   }
 
   private void add(OrderView order) {
-    Maker its = Objects.requireNonNull(maker);
+    ReceiptMaker its = Objects.requireNonNull(maker);
     List<PaidTurn> past = turns.getOrDefault(order.reference(), List.of());
     for (Receipt receipt : its.receipts(order, past)) {
       if (receipt.date().startsWith(month)) {

@@ -17,15 +17,10 @@ public final class ReceiptsPart extends ApiPart {
 
   public ReceiptsPart(Ground ground, ShowsPart shows, TextsPart texts, OrdersPart orders) {
     taxes = new TaxBook(ground.papers("taxes/", TaxHistory.class, TaxHistory.NONE), ground.time());
-    sellers = new SellerEndpoints(ground.papers("seller/", Seller.class, Seller.NONE));
-    receipts =
-        new ReceiptBook(
-            ground.past(),
-            new PaidTrail(ground.trail()),
-            shows.book,
-            taxes,
-            sellers,
-            ground.people());
+    sellers = new SellerEndpoints(ground.papers(SellerEndpoints.FOLDER, Seller.class, Seller.NONE));
+    ReceiptWordings wordings = new ReceiptWordings(ground, shows.book, sellers);
+    ground.sender().listen(wordings);
+    receipts = new ReceiptBook(ground, wordings, taxes);
     keeps(taxes);
     answers(new TaxEndpoints(ground.events(), taxes).routes());
     answers(sellers.routes());

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Who sells, for all events of a workspace. */
 public final class SellerEndpoints {
+  static final String FOLDER = "seller/";
   private static final String PATH = "/v1/seller";
   private static final String NAME = "workspace";
   private static final JsonBody<Seller> BODY = JsonBody.of(Seller.class);

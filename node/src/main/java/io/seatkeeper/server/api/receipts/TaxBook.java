@@ -10,6 +10,7 @@ import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.receipt.TaxHistory;
 import io.seatkeeper.server.receipt.TaxHistory.TaxVersion;
 import io.seatkeeper.server.receipt.TaxRequests.Taxes;
+import java.util.List;
 
 /**
  * The taxes of events. What was told is never changed, only followed: so each order keeps the rates
@@ -36,7 +37,16 @@ public final class TaxBook implements EventPapers {
    *
    * @throws io.seatkeeper.server.problem.ProblemException when it is refused
    */
-  void tell(String workspace, int event, Taxes taxes) throws InterruptedException {
+  void tell(KnownEvent event, Taxes taxes) throws InterruptedException {
+    tell(
+        event.workspace(),
+        event.number(),
+        taxes,
+        ReceiptWordings.lastIssued(event.shard(), event.number()));
+  }
+
+  private void tell(String workspace, int event, Taxes taxes, long lastIssuedWallMillis)
+      throws InterruptedException {
     String name = Integer.toString(event);
     Kept<TaxHistory> kept = folder.of(workspace, name);
     TaxVersion latest = kept.record().latest();
@@ -49,7 +59,9 @@ public final class TaxBook implements EventPapers {
               "The taxes of this event were changed " + MOST_VERSIONS + " times: that is the most.")
           .thrown();
     }
-    TaxHistory longer = kept.record().with(time.millis(), taxes);
+    TaxHistory before =
+        latest == null ? new TaxHistory(List.of(), lastIssuedWallMillis) : kept.record();
+    TaxHistory longer = before.with(time.millis(), taxes);
     folder.store(workspace, name, kept.revision(), longer);
   }
 
@@ -63,7 +75,7 @@ public final class TaxBook implements EventPapers {
       throws InterruptedException {
     TaxVersion latest = of(workspace, event).latest();
     if (latest != null && of(toWorkspace, toEvent).latest() == null) {
-      tell(toWorkspace, toEvent, latest.taxes());
+      tell(toWorkspace, toEvent, latest.taxes(), 0);
     }
   }
 

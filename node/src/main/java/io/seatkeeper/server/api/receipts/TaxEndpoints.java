@@ -50,7 +50,7 @@ public final class TaxEndpoints {
     Taxes taxes = exchange.body(BODY);
     KnownEvent event = events.find(exchange);
     check(taxes);
-    book.tell(event.workspace(), event.number(), taxes);
+    book.tell(event, taxes);
     return shown(event);
   }
 

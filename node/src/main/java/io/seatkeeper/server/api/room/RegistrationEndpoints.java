@@ -2,10 +2,12 @@ package io.seatkeeper.server.api.room;
 
 import static java.util.Objects.requireNonNullElse;
 
+import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.server.api.ask.Ground;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.ask.PaperFolder;
 import io.seatkeeper.server.api.ask.Sender;
+import io.seatkeeper.server.api.shows.CallOffBook;
 import io.seatkeeper.server.auth.ListCodes;
 import io.seatkeeper.server.auth.LoginTries;
 import io.seatkeeper.server.exchange.Access;
@@ -51,6 +53,7 @@ public final class RegistrationEndpoints {
   static final int MOST_TRIES = 60;
 
   private final Ground ground;
+  private final CallOffBook cancelled;
   private final LineBook book;
   private final LineKeys keys;
   private final LinkSender links;
@@ -58,8 +61,14 @@ public final class RegistrationEndpoints {
   private final LoginTries tries = new LoginTries(MOST_TRIES);
 
   RegistrationEndpoints(
-      Ground ground, LineBook book, LineKeys keys, LinkSender links, Destinations destinations) {
+      Ground ground,
+      CallOffBook cancelled,
+      LineBook book,
+      LineKeys keys,
+      LinkSender links,
+      Destinations destinations) {
     this.ground = ground;
+    this.cancelled = cancelled;
     this.book = book;
     this.keys = keys;
     this.links = links;
@@ -69,7 +78,8 @@ public final class RegistrationEndpoints {
   List<Route> routes() {
     return List.of(
         Route.put(ROOM + "/registration", Access.SECRET, Endpoint.blocking(this::set)),
-        Route.ask(ROOM + "/codes", Access.SECRET, Endpoint.blocking(this::makeCodes)),
+        Route.ask(ROOM + "/codes", Access.SECRET, Endpoint.blocking(this::makeCodes))
+            .replaying(Route.Replay.CACHED),
         Route.ask(
             "/v1/events/{event}/line/registrations",
             Access.OPEN,
@@ -200,6 +210,9 @@ public final class RegistrationEndpoints {
           .thrown();
     }
     KnownEvent event = ground.events().find(exchange);
+    if (cancelled.of(event.workspace(), event.key()) != null) {
+      throw Problem.of(Rejection.SALE_CLOSED, event.key()).thrown();
+    }
     LineNotes notes = book.of(event);
     String way = person.mail() != null ? "mail" : person.phone() != null ? "phone" : "code";
     if (!notes.ways().contains(way)) {

@@ -102,6 +102,7 @@ public final class RoomEndpoints {
         Route.change(
             HttpMethod.POST, PATH + "/calls", Access.SECRET, Endpoint.blocking(this::callMore)),
         Route.ask(PATH + "/guests", Access.SECRET, Endpoint.blocking(this::letIn))
+            .replaying(Route.Replay.CACHED)
             .allowing(BOX_OFFICE));
   }
 

@@ -72,7 +72,9 @@ public final class WaitingPart extends ApiPart {
                 destinations,
                 ground.time())
             .routes());
-    answers(new RegistrationEndpoints(ground, book, keys, links, destinations).routes());
+    answers(
+        new RegistrationEndpoints(ground, shows.calledOff, book, keys, links, destinations)
+            .routes());
     answers(new DrawEndpoints(ground.events(), keys, ground.time()).routes());
 
     RoomKeeper rooms =

@@ -38,8 +38,12 @@ public final class BookingEndpoints {
 
   public List<Route> routes() {
     return List.of(
-        Sale.route("/v1/events/{event}/bookings", Access.PUBLIC, this::book).allowing(BOX_OFFICE),
-        Sale.route("/v1/bookings", Access.PUBLIC, this::bookAcross).allowing(BOX_OFFICE));
+        Sale.route("/v1/events/{event}/bookings", Access.PUBLIC, this::book)
+            .replaying(Route.Replay.BY_ENDPOINT)
+            .allowing(BOX_OFFICE),
+        Sale.route("/v1/bookings", Access.PUBLIC, this::bookAcross)
+            .replaying(Route.Replay.BY_ENDPOINT)
+            .allowing(BOX_OFFICE));
   }
 
   private void book(Exchange exchange) {

@@ -51,6 +51,7 @@ public final class ExtensionEndpoint {
                 "/v1/hold-tokens/{holdToken}/extensions",
                 Access.PUBLIC,
                 Endpoint.blocking(this::extend))
+            .replaying(Route.Replay.BY_ENDPOINT)
             .allowing(BOX_OFFICE));
   }
 

@@ -46,9 +46,11 @@ public final class HoldEndpoints {
   public List<Route> routes() {
     return List.of(
         Sale.route("/v1/events/{event}/holds", Access.PUBLIC, this::hold)
+            .replaying(Route.Replay.BY_ENDPOINT)
             .allowing(BOX_OFFICE)
             .as(Step.BEGINS),
         Sale.route("/v1/holds", Access.PUBLIC, this::holdAcross)
+            .replaying(Route.Replay.BY_ENDPOINT)
             .allowing(BOX_OFFICE)
             .as(Step.BEGINS));
   }

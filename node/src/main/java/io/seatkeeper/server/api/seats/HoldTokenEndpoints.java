@@ -59,6 +59,7 @@ public final class HoldTokenEndpoints {
         Route.read("/v1/hold-tokens/{holdToken}", Access.PUBLIC, Endpoint.blocking(this::look))
             .allowing(READER, BOX_OFFICE),
         Route.delete("/v1/hold-tokens/{holdToken}", Access.PUBLIC, Endpoint.blocking(this::end))
+            .replaying(Route.Replay.BY_ENDPOINT)
             .allowing(BOX_OFFICE));
   }
 

@@ -36,8 +36,11 @@ public final class ReleaseEndpoints {
   public List<Route> routes() {
     return List.of(
         Sale.route("/v1/events/{event}/releases", Access.PUBLIC, this::release)
+            .replaying(Route.Replay.BY_ENDPOINT)
             .allowing(BOX_OFFICE),
-        Sale.route("/v1/releases", Access.PUBLIC, this::releaseAcross).allowing(BOX_OFFICE));
+        Sale.route("/v1/releases", Access.PUBLIC, this::releaseAcross)
+            .replaying(Route.Replay.BY_ENDPOINT)
+            .allowing(BOX_OFFICE));
   }
 
   private void release(Exchange exchange) {

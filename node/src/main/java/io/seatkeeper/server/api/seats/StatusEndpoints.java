@@ -33,8 +33,10 @@ public final class StatusEndpoints {
   public List<Route> routes() {
     return List.of(
         Sale.route("/v1/events/{event}/status-changes", Access.SECRET, this::changeStatus)
+            .replaying(Route.Replay.BY_ENDPOINT)
             .allowing(BOX_OFFICE),
         Sale.route("/v1/status-changes", Access.SECRET, this::changeStatusAcross)
+            .replaying(Route.Replay.BY_ENDPOINT)
             .allowing(BOX_OFFICE));
   }
 

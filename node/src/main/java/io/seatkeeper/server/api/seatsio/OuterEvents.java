@@ -115,8 +115,23 @@ final class OuterEvents {
   }
 
   @Nullable KnownEvent known(String workspace, String outer) {
-    return Stream.of(inner(workspace, outer), outer, inner(workspace, decodedOnceMore(outer)))
-        .filter(key -> shards.having(key) != null)
+    KnownEvent found =
+        first(
+            workspace,
+            Stream.of(inner(workspace, outer), outer, inner(workspace, decodedOnceMore(outer))));
+    if (found != null) {
+      return found;
+    }
+    // Events that came from the trial keep its name in their keys.
+    return first(
+        workspace,
+        shards.catalogue().read(ShardView::workspaces).stream()
+            .map(other -> inner(other.workspace(), outer))
+            .filter(key -> papers.of(workspace, key).record().key.equals(outer)));
+  }
+
+  private @Nullable KnownEvent first(String workspace, Stream<String> keys) {
+    return keys.filter(key -> shards.having(key) != null)
         .map(key -> events.find(Scope.any(), key))
         .filter(event -> event.workspace().equals(workspace))
         .findFirst()

@@ -5,6 +5,7 @@ import io.seatkeeper.server.api.seatsio.OuterChange.Target;
 import io.seatkeeper.server.exchange.Answer;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.seatsio.SeatsioWire;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -123,7 +124,7 @@ final class OuterStatusEndpoints {
             : Answer.empty(204);
     return exchange.header("idempotency-key") == null
         ? answer
-        : answer.with("idempotency-key-status", repeated ? "replayed" : "executed");
+        : answer.with(SeatsioWire.KEY_STATUS, repeated ? "replayed" : "executed");
   }
 
   private Answer changeOne(Exchange exchange, String status)

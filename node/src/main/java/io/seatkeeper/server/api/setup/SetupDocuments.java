@@ -4,6 +4,7 @@ import io.avaje.jsonb.Json;
 import io.seatkeeper.server.json.Answered;
 import io.seatkeeper.server.json.Bounds;
 import io.seatkeeper.server.json.Says;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What the owner sets, and what is told of it: never a secret. */
@@ -174,7 +175,12 @@ public final class SetupDocuments {
       @Says("Its name.") String workspace,
       @Says("Told only now, and to who asks again under the same Idempotency-Key.")
           String secretKey,
-      @Says("For browsers.") String publicKey) {
+      @Says("For browsers.") String publicKey,
+      @Says(
+              value = "What was not carried over. Webhooks were, paused and with new secrets.",
+              each =
+                  "`sales`, `schedules`, `tills`, `door`, `keys`, `card-keys` or `ended-events`.")
+          List<String> staysBehind) {
     /** Keeps the keys out of logs. */
     @Override
     public String toString() {

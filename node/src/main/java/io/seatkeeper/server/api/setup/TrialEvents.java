@@ -3,8 +3,6 @@ package io.seatkeeper.server.api.setup;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.DeleteEvent;
 import io.seatkeeper.core.command.GroupState;
-import io.seatkeeper.core.command.OrderCommand.CancelOrder;
-import io.seatkeeper.core.command.OrderCommand.RecordRefund;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.EventView;
@@ -16,6 +14,7 @@ import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.ask.Scope;
 import io.seatkeeper.server.api.events.EventDeleter;
 import io.seatkeeper.server.api.events.EventsPart;
+import io.seatkeeper.server.api.orders.OrdersPart;
 import io.seatkeeper.server.api.receipts.TaxBook;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.problem.Problems;
@@ -30,9 +29,11 @@ final class TrialEvents {
 
   private final Ground ground;
   private final EventsPart events;
+  private final OrdersPart orders;
   private final TaxBook taxes;
 
-  TrialEvents(Ground ground, EventsPart events, TaxBook taxes) {
+  TrialEvents(Ground ground, EventsPart events, OrdersPart orders, TaxBook taxes) {
+    this.orders = orders;
     this.ground = ground;
     this.events = events;
     this.taxes = taxes;
@@ -94,14 +95,14 @@ final class TrialEvents {
     new EventDeleter(ground.sender()).pause(event);
     for (OrderView order : unsettled(event)) {
       if (order.state() == OrderState.OPEN || order.state().isBooked()) {
-        send(event, new CancelOrder(event.number(), order.reference()));
+        orders.operations.cancel(orders.orders.find(event, order.reference()), null);
       }
     }
     for (OrderView order : unsettled(event)) {
-      for (String payment : order.paymentsDue()) {
-        String refund = "trial/" + WorkspaceKeys.hash(payment).substring(0, 16);
-        send(event, new RecordRefund(event.number(), order.reference(), refund, payment, 0));
-      }
+      orders.operations.refundAll(
+          orders.orders.find(event, order.reference()),
+          payment -> "trial/" + WorkspaceKeys.hash(payment).substring(0, 16),
+          _ -> null);
     }
     send(event, new DeleteEvent(event.number(), true));
     events.deleted.leave(event);

@@ -14,6 +14,8 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.WorkspaceView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.people.PeopleChange;
+import io.seatkeeper.replication.people.PeopleRecord;
 import io.seatkeeper.server.api.ask.Ground;
 import io.seatkeeper.server.api.ask.PaperFolder;
 import io.seatkeeper.server.api.ask.PaperFolder.Kept;
@@ -52,7 +54,7 @@ final class TrialMove {
   private final Ground ground;
   private final KeyRing keys;
   private final TrialEvents events;
-  private final List<String> folders;
+  private final SetupPart.CarryOver webhooks;
   private final PaperFolder<Progress> progress;
 
   /** One at a time on a node. */
@@ -70,20 +72,18 @@ final class TrialMove {
     static final Progress NONE = new Progress("", false, List.of());
   }
 
-  /**
-   * @param folders what the names of the papers begin with that move as they are
-   */
-  TrialMove(Ground ground, KeyRing keys, TrialEvents events, List<String> folders) {
+  TrialMove(Ground ground, KeyRing keys, TrialEvents events, SetupPart.CarryOver webhooks) {
     this.ground = ground;
     this.keys = keys;
     this.events = events;
-    this.folders = folders;
+    this.webhooks = webhooks;
     this.progress = ground.papers("trial/", Progress.class, Progress.NONE);
   }
 
   Route route() {
     return Route.change(
-        HttpMethod.POST, "/v1/real-workspace", Access.SECRET, Endpoint.blocking(this::start));
+            HttpMethod.POST, "/v1/real-workspace", Access.SECRET, Endpoint.blocking(this::start))
+        .replaying(Route.Replay.BY_ENDPOINT);
   }
 
   boolean isUnderWay(String trial) {
@@ -107,7 +107,8 @@ final class TrialMove {
       WorkspaceKeys real = move(exchange.credential().workspace(), asked);
       keys.refresh();
       RealWorkspace answer =
-          new RealWorkspace(real.workspace(), real.secretKey(), real.publicKey());
+          new RealWorkspace(
+              real.workspace(), real.secretKey(), real.publicKey(), TrialData.staysBehind());
       return Sender.stamped(
               Answer.json(201, Json.type(RealWorkspace.class), answer),
               ground.catalogue().status().token())
@@ -185,13 +186,27 @@ final class TrialMove {
         copies.chart(catalogue, real, version);
       }
     }
-    for (String folder : folders) {
-      for (PaperView paper : catalogue.read(view -> view.papers(trial, folder))) {
+    for (PaperView paper : catalogue.read(view -> view.papers(trial, ""))) {
+      if (TrialData.isCopied(paper)) {
         ask(
             catalogue,
             new StorePaper(real, paper.name(), PaperCommand.ANY_REVISION, paper.bytes()));
       }
     }
+    for (PeopleRecord record : ground.people().all(trial)) {
+      if (TrialData.isCopied(record)) {
+        ground
+            .people()
+            .store(
+                real,
+                record.kind(),
+                record.key(),
+                PeopleChange.ANY_REVISION,
+                record.endsWallMillis(),
+                record.bytes().toArray());
+      }
+    }
+    webhooks.carry(trial, real);
   }
 
   private Reply ask(Shard shard, Command command) throws InterruptedException {

@@ -10,6 +10,9 @@ import java.util.Map;
 
 /** What is told of the shows, kept in the catalogue: it does not move with its event. */
 public final class ShowBook implements EventPapers {
+  /** What the names of its papers begin with. */
+  public static final String FOLDER = "show/";
+
   private final PaperFolder<Show> papers;
 
   ShowBook(PaperFolder<Show> papers) {

@@ -15,7 +15,7 @@ public final class ShowsPart extends ApiPart {
   public final ShowBoard board;
 
   public ShowsPart(Ground ground, TermsPart terms) {
-    book = new ShowBook(ground.papers("show/", Show.class, Show.NONE));
+    book = new ShowBook(ground.papers(ShowBook.FOLDER, Show.class, Show.NONE));
     calledOff = new CallOffBook(ground);
     pictures = new PictureBook(ground.shards(), ground.sender());
     profiles = new ProfileBook(ground.papers("profile/", Profile.class, Profile.NONE), pictures);

@@ -9,6 +9,8 @@ import io.seatkeeper.server.webhook.Courier.Receipt;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -27,12 +29,16 @@ class ProgressTest {
 
   /** So many that no more are taken, each with its next attempt an hour away. */
   private static Progress full() {
+    return full(AWAY);
+  }
+
+  private static Progress full(Receipt receipt) {
     List<Parcel> tried =
         IntStream.range(0, Progress.MOST_WAITING).mapToObj(ProgressTest::parcel).toList();
     for (int round = 0; round < 12; round++) {
-      tried = tried.stream().map(each -> each.tried(AWAY, START)).toList();
+      tried = tried.stream().map(each -> each.tried(receipt, START)).toList();
     }
-    return Progress.NONE.after(tried, "c");
+    return Progress.NONE.after(tried, "c", Map.of());
   }
 
   @Test
@@ -52,7 +58,7 @@ class ProgressTest {
   void shouldLeaveChangesInTheirTrailsAndAskWithOneWhileManyWait() {
     Progress full = full();
 
-    assertThat(full.room(0)).isZero();
+    assertThat(full.room(Set.copyOf(ChangeTypes.ALL))).isZero();
     assertThat(full.due(START + 29_000)).isEmpty();
     assertThat(full.due(START + 30_000)).hasSize(1);
   }
@@ -63,7 +69,32 @@ class ProgressTest {
     Parcel arrived =
         full.due(START + 30_000).getFirst().tried(new Receipt(204, ""), START + 30_000);
 
-    assertThat(full.after(List.of(arrived), "c").due(START + 30_001))
+    assertThat(full.after(List.of(arrived), "c", Map.of()).due(START + 30_001))
         .hasSize(Progress.MOST_WAITING - 1);
+  }
+
+  private static Interest interest(String... types) {
+    return new Interest("main", Set.of(), new ChangeTypes(Set.of(types)));
+  }
+
+  @Test
+  void shouldMakeRoomForOtherTypesWhenOneIsRejected() {
+    Progress unblocked = full(new Receipt(400, "")).unblocked(interest("order.paid", "scan.in"));
+
+    assertThat(unblocked.deferred()).isEqualTo(Map.of("order.paid", "c"));
+    assertThat(unblocked.waiting()).hasSize(Progress.MOST_WAITING);
+    assertThat(unblocked.room(Set.of("scan.in"))).isEqualTo(Progress.MOST_WAITING);
+  }
+
+  @Test
+  void shouldKeepTheOrderOfAllTypesThroughAnOutage() {
+    for (Progress full : List.of(full(), full(new Receipt(503, "")))) {
+      assertThat(full.unblocked(interest("order.paid", "scan.in"))).isEqualTo(full);
+    }
+  }
+
+  @Test
+  void shouldGiveUpWhatIsNotWantedAnyMore() {
+    assertThat(full().unblocked(interest("scan.in")).waiting()).isEmpty();
   }
 }

@@ -1,0 +1,251 @@
+package io.seatkeeper.server.api;
+
+import io.seatkeeper.core.command.Behaviour;
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.command.Command.RemovePaper;
+import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.state.PaperView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.server.api.ask.Ground;
+import io.seatkeeper.server.api.ask.Sender;
+import io.seatkeeper.server.auth.Credential;
+import io.seatkeeper.server.auth.RequestFingerprint;
+import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.exchange.Endpoint;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.Route.Replay;
+import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.seatsio.SeatsioWire;
+import io.seatkeeper.server.work.Upkeep;
+import io.vertx.core.http.HttpMethod;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.function.BiConsumer;
+import java.util.stream.Gatherers;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Answers a request that is repeated with its idempotency key with its first response, on any node
+ * and without running the endpoint again. Responses are papers in the catalogue (ADR 0056).
+ */
+final class IdempotencyCache {
+  private static final Logger LOG = LoggerFactory.getLogger(IdempotencyCache.class);
+  private static final String FOLDER = "response/";
+  private static final Duration CATCH_UP = Duration.ofSeconds(2);
+  private static final long EVICT_EVERY_MILLIS = 10_000;
+  private static final int EVICTED_AT_ONCE = 200;
+
+  /** A fifth of the papers that the catalogue holds, and an eighth of their bytes. */
+  static final Bounds BOUNDS = new Bounds(20_000, 32 << 20);
+
+  record Bounds(int responses, long bytes) {}
+
+  private final Ground ground;
+  private final Shard catalogue;
+
+  IdempotencyCache(Ground ground) {
+    this.ground = ground;
+    this.catalogue = ground.catalogue();
+  }
+
+  /**
+   * Where a request's response is stored.
+   *
+   * @param secret encrypts it
+   */
+  private record Slot(String workspace, String name, Bytes secret) {}
+
+  /**
+   * What the cache knows of a request.
+   *
+   * @param first null when the request is new
+   * @param slot null when its response cannot be stored
+   */
+  private record Lookup(@Nullable Answer first, @Nullable Slot slot) {
+    static final Lookup BYPASS = new Lookup(null, null);
+  }
+
+  /** The routes with the cache in front of those that use it. */
+  List<Route> around(List<Route> routes) {
+    return routes.stream()
+        .map(
+            route ->
+                switch (route.replay()) {
+                  case BY_ENDPOINT -> route;
+                  case CACHED ->
+                      cached(route, (exchange, first) -> exchange.answer(repeated(first)));
+                  case CURRENT_STATE -> {
+                    Endpoint read = readOf(route, routes);
+                    yield cached(route, (exchange, _) -> reread(exchange, read));
+                  }
+                })
+        .toList();
+  }
+
+  private static Endpoint readOf(Route change, List<Route> routes) {
+    return routes.stream()
+        .filter(
+            each ->
+                each.method().equals(HttpMethod.GET) && each.template().equals(change.template()))
+        .findFirst()
+        .orElseThrow()
+        .endpoint();
+  }
+
+  private static void reread(Exchange exchange, Endpoint read) {
+    exchange.beforeAnswer(answer -> exchange.answer(repeated(answer)));
+    read.handle(exchange);
+  }
+
+  private Route cached(Route route, BiConsumer<Exchange, Answer> replay) {
+    return route.answeredBy(
+        exchange -> {
+          Credential caller = exchange.credentialOrNull();
+          // Browsers share one public key, so their idempotency keys are no names of requests.
+          if (caller == null || !caller.secret() || exchange.header("idempotency-key") == null) {
+            route.endpoint().handle(exchange);
+            return;
+          }
+          exchange.offload(
+              // A body that cannot be digested is for the endpoint to refuse.
+              () ->
+                  exchange.body().isReadable(route.bodyBytes())
+                      ? look(exchange, caller)
+                      : Lookup.BYPASS,
+              lookup -> {
+                if (lookup.first != null) {
+                  replay.accept(exchange, lookup.first);
+                  return;
+                }
+                Slot slot = lookup.slot;
+                if (slot != null) {
+                  exchange.beforeAnswer(
+                      answer ->
+                          exchange.finish(() -> store(slot, route, answer), exchange::answer));
+                }
+                route.endpoint().handle(exchange);
+              });
+        });
+  }
+
+  private Lookup look(Exchange exchange, Credential caller)
+      throws IOException, GeneralSecurityException, InterruptedException {
+    boolean current = catchUp();
+    // A role sees only its own responses, and a restored cluster none of the lost history.
+    String context =
+        caller.retryHash() + " " + caller.role() + " " + catalogue.status().incarnation();
+    RequestFingerprint keys = exchange.fingerprint();
+    Slot slot =
+        new Slot(
+            caller.workspace(),
+            FOLDER + HexFormat.of().formatHex(keys.derive(context + " name"), 0, 16),
+            Bytes.copyOf(keys.derive(context + " secret")));
+    PaperView stored = catalogue.read(view -> view.paper(slot.workspace, slot.name));
+    Answer first =
+        stored == null || stored.storedWallMillis() < oldestWallMillis()
+            ? null
+            : SealedResponse.open(stored.bytes().toArray(), slot.secret.toArray());
+    boolean writable =
+        current && Behaviour.PAPERS.isIn(catalogue.read(ShardView::behaviourVersion));
+    return new Lookup(first, writable ? slot : null);
+  }
+
+  /** Events on other shards go on selling while the catalogue has no leader. */
+  private boolean catchUp() throws InterruptedException {
+    try {
+      catalogue.awaitLatest(CATCH_UP).get();
+      return true;
+    } catch (ExecutionException _) {
+      return false;
+    }
+  }
+
+  private long oldestWallMillis() {
+    return ground.time().millis() - catalogue.read(ShardView::requestWindowMillis);
+  }
+
+  /** The request has had its effect, so its caller gets the answer whatever becomes of this. */
+  private Answer store(Slot slot, Route route, Answer answer)
+      throws IOException, GeneralSecurityException, InterruptedException {
+    Answer kept = route.replay() == Replay.CACHED ? answer : Answer.empty(answer.status());
+    Bytes sealed = Bytes.copyOf(SealedResponse.seal(kept, slot.secret.toArray()));
+    try {
+      ground
+          .sender()
+          .sendAndWait(
+              catalogue,
+              null,
+              Request.unkeyed(
+                  new StorePaper(slot.workspace, slot.name, PaperCommand.ANY_REVISION, sealed)));
+    } catch (ProblemException e) {
+      LOG.warn("The response of {} was not cached: {}", route.template(), e.problem().code());
+    }
+    return answer;
+  }
+
+  private static Answer repeated(Answer first) {
+    Answer answer = first.replacing(Sender.REPEATED_HEADER, "true");
+    return first.headers().contains(SeatsioWire.KEY_STATUS)
+        ? answer.replacing(SeatsioWire.KEY_STATUS, "replayed")
+        : answer;
+  }
+
+  ScheduledTask start(Scheduler scheduler) {
+    return Upkeep.every(scheduler, EVICT_EVERY_MILLIS, "idempotency-cache", this::evict);
+  }
+
+  private void evict() {
+    if (!catalogue.isLedHere()) {
+      return;
+    }
+    List<PaperView> all =
+        catalogue.read(
+            view ->
+                view.workspaces().stream()
+                    .flatMap(each -> view.papers(each.workspace(), FOLDER).stream())
+                    .toList());
+    for (List<PaperView> some :
+        evicted(all, oldestWallMillis(), BOUNDS).stream()
+            .gather(Gatherers.windowFixed(EVICTED_AT_ONCE))
+            .toList()) {
+      // What fails is still there in the next round.
+      some.stream()
+          .map(paper -> new RemovePaper(paper.workspace(), paper.name(), paper.revision()))
+          .map(remove -> catalogue.submit(Request.unkeyed(remove)).handle((_, _) -> true))
+          .toList()
+          .forEach(CompletableFuture::join);
+    }
+  }
+
+  /** The responses that have expired, and the oldest of those that exceed the bounds. */
+  static List<PaperView> evicted(List<PaperView> all, long oldestWallMillis, Bounds bounds) {
+    List<PaperView> newestFirst =
+        all.stream().sorted(Comparator.comparingLong(PaperView::revision).reversed()).toList();
+    int kept = 0;
+    long bytes = 0;
+    for (PaperView paper : newestFirst) {
+      bytes += paper.bytes().length();
+      if (kept == bounds.responses
+          || bytes > bounds.bytes
+          || paper.storedWallMillis() < oldestWallMillis) {
+        break;
+      }
+      kept++;
+    }
+    return newestFirst.subList(kept, newestFirst.size());
+  }
+}

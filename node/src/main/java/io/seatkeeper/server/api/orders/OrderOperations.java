@@ -1,0 +1,231 @@
+package io.seatkeeper.server.api.orders;
+
+import io.seatkeeper.core.command.OrderCommand;
+import io.seatkeeper.core.command.OrderCommand.CancelOrder;
+import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
+import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
+import io.seatkeeper.core.command.OrderCommand.FailOrder;
+import io.seatkeeper.core.command.OrderCommand.NewPlace;
+import io.seatkeeper.core.command.OrderCommand.RecordPayment;
+import io.seatkeeper.core.command.OrderCommand.RecordRefund;
+import io.seatkeeper.core.command.OrderCommand.VoidOrder;
+import io.seatkeeper.core.command.OrderItem;
+import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.engine.Limits;
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.outcome.Outcome.PaymentRecorded;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.server.api.ask.Sender;
+import io.seatkeeper.server.api.orders.OrderBook.Found;
+import io.seatkeeper.server.payment.HousePayment;
+import io.seatkeeper.server.payment.OrderName;
+import io.seatkeeper.server.payment.OrderSteps;
+import io.seatkeeper.server.payment.Payments;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemException;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What can be done to an order, whichever entry point asks: its own routes, a basket, a till, a
+ * guest list, a cancelled event. Not for event loops.
+ *
+ * <p>Each operation throws a {@link ProblemException} when it is refused. Its {@code key} lets the
+ * engine deduplicate a retry; null is for steps that repeat harmlessly.
+ */
+public final class OrderOperations {
+  private final OrderBook book;
+  private final Payments payments;
+
+  OrderOperations(OrderBook book, Payments payments) {
+    this.book = book;
+    this.payments = payments;
+  }
+
+  /**
+   * Books an open order.
+   *
+   * @param payment the reference of its authorisation; empty for a free order
+   */
+  public Reply confirm(Found order, String payment, @Nullable RequestKey key)
+      throws InterruptedException {
+    return take(order, key, (event, reference) -> new ConfirmOrder(event, reference, payment));
+  }
+
+  /**
+   * Records money that was taken, whatever the order's state, and books an open order. What came
+   * too late or twice is due for a refund.
+   *
+   * @param amount in minor units; 0 for the order's price
+   */
+  public Reply capture(Found order, String payment, long amount, @Nullable RequestKey key)
+      throws InterruptedException {
+    OrderView seen = order.order();
+    if (seen.state() == OrderState.OPEN
+        && !seen.isFree()
+        && (amount == 0 || amount == seen.total())) {
+      // If it has ended or was confirmed meanwhile, the payment is recorded for that state.
+      tolerating(
+          () -> confirm(order, payment, null), Rejection.ORDER_ENDED, Rejection.PAYMENT_DIFFERS);
+    }
+    Reply reply =
+        take(
+            order,
+            key,
+            (event, reference) -> new RecordPayment(event, reference, payment, true, amount));
+    if (reply.outcome() instanceof PaymentRecorded recorded
+        && recorded.state() == OrderState.CAPTURED) {
+      // The buyer may have begun a card payment too, and nobody polls captured orders.
+      payments.lookAfter(new OrderName(order.event().key(), seen.reference()));
+    }
+    return reply;
+  }
+
+  /** Ends an open order; its hold token keeps the places. */
+  public Reply fail(Found order, @Nullable RequestKey key) throws InterruptedException {
+    return take(order, key, FailOrder::new);
+  }
+
+  /** Ends a confirmed order whose authorisation was given up. */
+  public Reply voidPayment(Found order, @Nullable RequestKey key) throws InterruptedException {
+    return take(order, key, VoidOrder::new);
+  }
+
+  /** Ends an order; money that was taken becomes due. */
+  public Reply cancel(Found order, @Nullable RequestKey key) throws InterruptedException {
+    return take(order, key, CancelOrder::new);
+  }
+
+  /**
+   * Records a refund.
+   *
+   * @param payment empty for the first payment of which something is due
+   * @param amount in minor units; 0 for all that is due of the payment
+   */
+  public Reply refund(
+      Found order, String refund, String payment, long amount, @Nullable RequestKey key)
+      throws InterruptedException {
+    return take(
+        order,
+        key,
+        (event, reference) -> new RecordRefund(event, reference, refund, payment, amount));
+  }
+
+  /**
+   * Records the refund of all that is due, of each of the order's payments.
+   *
+   * @param refunds gives the refund's reference for a payment
+   * @param keys gives the key for a payment
+   */
+  public void refundAll(
+      Found order, UnaryOperator<String> refunds, Function<String, @Nullable RequestKey> keys)
+      throws InterruptedException {
+    for (String payment : order.order().paymentsDue()) {
+      refund(order, refunds.apply(payment), payment, 0, keys.apply(payment));
+    }
+  }
+
+  /** Whether the engine has applied a command with this key. */
+  public static boolean wasApplied(Found order, RequestKey key) {
+    return order.event().shard().read(view -> view.outcomeOf(key) != null);
+  }
+
+  /**
+   * What a correction asks for.
+   *
+   * @param seen how many corrections the caller knows of
+   */
+  record Change(
+      int seen, List<OrderItem> returned, List<NewPlace> taken, long kept, long allowance) {}
+
+  /** Removes or exchanges places, or lowers the price. */
+  Reply correct(Found order, Change change, RequestKey key) throws InterruptedException {
+    OrderView seen = order.order();
+    if (hasFixedAmount(seen)) {
+      throw (seen.state() == OrderState.OPEN
+              ? Problem.of(Rejection.ORDER_NOT_CONFIRMED, seen.reference())
+              : Problem.of(Rejection.ORDER_STEP_NOT_POSSIBLE, seen.state().name()))
+          .thrown();
+    }
+    return take(order, key, (event, reference) -> command(event, reference, change));
+  }
+
+  private static CorrectOrder command(int event, String reference, Change change) {
+    return new CorrectOrder(
+        event,
+        reference,
+        change.seen,
+        change.returned,
+        change.taken,
+        change.kept,
+        change.allowance);
+  }
+
+  /** A provider or a shop is about to take the total that it knows. */
+  private static boolean hasFixedAmount(OrderView order) {
+    return order.state() == OrderState.OPEN
+        || (order.awaitsPayment() && HousePayment.later(order) == null);
+  }
+
+  /** Whether an order still has places of an event. */
+  public static boolean hasPlaces(OrderView order, int event) {
+    return (order.state() == OrderState.OPEN || order.state().isBooked())
+        && order.lines().stream().anyMatch(line -> line.event() == event);
+  }
+
+  /**
+   * The command that removes an event's places from an order, which keeps those of other events.
+   * Null when it has none, or an authorised payment must be captured first.
+   */
+  public static @Nullable OrderCommand removal(OrderView order, int event) {
+    if (!hasPlaces(order, event)) {
+      return null;
+    }
+    List<OrderItem> items =
+        order.lines().stream()
+            .filter(line -> line.event() == event)
+            .limit(Limits.OBJECTS_PER_COMMAND)
+            .map(line -> new OrderItem(event, line.object(), line.quantity(), line.ticketType()))
+            .toList();
+    if (order.state() == OrderState.OPEN || items.size() == order.lines().size()) {
+      return new CancelOrder(event, order.reference());
+    }
+    return hasFixedAmount(order)
+        ? null
+        : command(
+            event,
+            order.reference(),
+            new Change(order.corrections().count(), items, List.of(), 0, 0));
+  }
+
+  /** Runs an operation; false when it is refused for one of some reasons. */
+  public static boolean tolerating(Sender.Attempt<?> operation, Rejection... tolerated)
+      throws InterruptedException {
+    try {
+      operation.make();
+      return true;
+    } catch (ProblemException refused) {
+      if (Stream.of(tolerated).noneMatch(refused.problem()::is)) {
+        throw refused;
+      }
+      return false;
+    }
+  }
+
+  private Reply take(Found order, @Nullable RequestKey key, OrderSteps.Step step)
+      throws InterruptedException {
+    String reference = order.order().reference();
+    Reply reply =
+        book.ask(order.event(), reference, key, where -> step.of(where.number(), reference));
+    if (reply.outcome() instanceof Refused refused) {
+      throw Problem.of(refused).thrown();
+    }
+    return reply;
+  }
+}
