@@ -1,0 +1,131 @@
+package io.seatkeeper.server.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.server.exchange.Route;
+import io.vertx.core.http.HttpMethod;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Plays seeded scenarios against a real node and holds it to an independent ledger. {@code
+ * -Dseatkeeper.seed} names the first seed, {@code -Dseatkeeper.model.seeds} how many.
+ */
+class ApiModelTest {
+  private static final int RUNS_PER_NODE = 40;
+  private static final int MOST_COVERAGE_SEEDS = 60;
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration SHRINKING_PATIENCE = Duration.ofSeconds(2);
+  private static final Duration SHRINKING = Duration.ofSeconds(90);
+
+  @TempDir private Path directory;
+  private @Nullable ModelNode node;
+  private int nodes;
+
+  @AfterEach
+  void stop() {
+    if (node != null) {
+      node.close();
+    }
+  }
+
+  @Test
+  void shouldAgreeWithTheLedger() {
+    long first = Long.getLong("seatkeeper.seed", new Random().nextInt(1_000_000_000));
+    int seeds = Integer.getInteger("seatkeeper.model.seeds", 6);
+    Map<String, String> broken = new LinkedHashMap<>();
+
+    for (long seed = first; seed < first + seeds; seed++) {
+      for (Fault fault : Scenario.of(seed).play(newRun(PATIENCE))) {
+        if (!broken.containsKey(fault.rule())) {
+          broken.put(fault.rule(), report(seed, fault));
+        }
+      }
+    }
+
+    assertThat(broken.values()).as("seeds from %d", first).isEmpty();
+  }
+
+  @Test
+  void shouldDriveEveryMutatingRouteThatIsNotExempt() {
+    Set<String> all = new TreeSet<>();
+    for (Route route : node().server().allRoutes()) {
+      if (!route.method().equals(HttpMethod.GET)) {
+        all.add(route.method() + " " + route.template());
+      }
+    }
+    assertThat(all).containsAll(ExemptRoutes.ALL);
+    Set<String> left = new TreeSet<>(all);
+    left.removeAll(ExemptRoutes.ALL);
+
+    for (long seed = 1; seed <= MOST_COVERAGE_SEEDS && !left.isEmpty(); seed++) {
+      Run run = newRun(PATIENCE);
+      assertThat(Scenario.of(seed).play(run)).as("seed %d", seed).isEmpty();
+      assertThat(run.routes).doesNotContainAnyElementsOf(ExemptRoutes.ALL);
+      run.routes.forEach(route -> left.remove(route.split("\\?", 2)[0]));
+    }
+
+    assertThat(left)
+        .as("routes that no operation drives, and ExemptRoutes does not list")
+        .isEmpty();
+  }
+
+  /** The fault with the requests of the shortest scenario that breaks the same rule. */
+  private String report(long seed, Fault fault) {
+    long deadline = System.nanoTime() + SHRINKING.toNanos();
+    List<String> shortest = new ArrayList<>();
+    var _ =
+        Scenario.of(seed)
+            .shrunk(
+                scenario -> {
+                  if (System.nanoTime() - deadline > 0) {
+                    return false;
+                  }
+                  Run run = newRun(SHRINKING_PATIENCE);
+                  Optional<Fault> same =
+                      scenario.play(run).stream()
+                          .filter(each -> each.rule().equals(fault.rule()))
+                          .findFirst();
+                  if (same.isPresent()) {
+                    shortest.clear();
+                    shortest.addAll(run.log);
+                    shortest.add(String.valueOf(same.get().getMessage()));
+                  }
+                  return same.isPresent();
+                });
+    return "%nSeed %d: %s%n%s".formatted(seed, fault.getMessage(), String.join("\n", shortest));
+  }
+
+  private Run newRun(Duration patience) {
+    if (node != null && node.runs() == RUNS_PER_NODE) {
+      node.close();
+      node = null;
+    }
+    return new Run(node(), patience);
+  }
+
+  private ModelNode node() {
+    try {
+      if (node == null) {
+        node = new ModelNode(directory.resolve("node-" + ++nodes));
+      }
+      return node;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,96 @@
+package io.seatkeeper.server.model;
+
+import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.model.Ledger.Event;
+import io.seatkeeper.server.model.Ledger.Order;
+import io.seatkeeper.server.model.Ledger.Stage;
+import io.seatkeeper.server.model.Run.Sent;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** What happens to a sale from outside: retries, restarts, strangers, and time. */
+final class Disturbances {
+  /** Steps of a purchase: their replay shows the order or the hold as it is now. */
+  private static final Pattern SHOWS_CURRENT_STATE =
+      Pattern.compile(
+          "POST /v1/(baskets|events(/\\{event}/(holds|orders"
+              + "(/\\{order}/(confirmation|failure|voiding|payments?))?))?)|PUT .*/buyer");
+
+  private Disturbances() {}
+
+  /** Sends earlier requests again, with their idempotency keys. */
+  static void replay(Run run) {
+    for (int count = 0; count < 4 && !run.history.isEmpty(); count++) {
+      int recent = count % 2 == 0 ? run.history.size() : Math.min(6, run.history.size());
+      Sent sent = run.history.get(run.history.size() - 1 - run.random.nextInt(recent));
+      Response again =
+          run.send(sent.method(), sent.path(), sent.key(), sent.body(), sent.headers());
+      String rule = "a replay of " + sent.route() + " gets the first response";
+      Fault.requireEqual(rule, again.status(), sent.response().status());
+      if (!SHOWS_CURRENT_STATE.matcher(sent.route()).matches()) {
+        Fault.requireEqual(rule, again.body(), sent.response().body());
+      }
+    }
+  }
+
+  static void restart(Run run) {
+    // A mail whose sender stops may be sent twice with different texts, so none is under way.
+    run.eventually(() -> MailChecks.all(run));
+    run.node.restart();
+  }
+
+  /** Another workspace and the roles that may not sell try an earlier change, and read an order. */
+  static void intrude(Run run) {
+    Event event = run.pick(run.ledger.events);
+    Workspace stranger =
+        run.pick(run.node.workspaces, each -> !each.equals(event.workspace)).orElseThrow();
+    run.pick(run.history, sent -> sent.path().contains(event.key))
+        .ifPresent(
+            sent -> {
+              for (String key :
+                  List.of(stranger.owner(), event.workspace.reader(), event.workspace.door())) {
+                Response response =
+                    run.send(sent.method(), sent.path(), key, sent.body(), sent.headers());
+                Fault.require(
+                    "a change needs its role and workspace",
+                    response.status() / 100 == 4,
+                    response);
+              }
+            });
+    run.order(order -> order.event == event)
+        .ifPresent(
+            order -> {
+              for (String rest : List.of("", "/buyer", "/receipt", "/tickets")) {
+                Response response =
+                    run.send("GET", Run.path(order) + rest, stranger.owner(), null, Map.of());
+                Fault.require(
+                    "no workspace reads another's order", response.status() / 100 == 4, response);
+              }
+            });
+  }
+
+  /** The time to pay for open orders runs out. */
+  static void expire(Run run) {
+    pass(run, Duration.ofMinutes(16), Stage.OPEN);
+  }
+
+  /**
+   * Reservations lapse. Idempotency keys expire, and so do the names of those who bought nothing.
+   */
+  static void lapse(Run run) {
+    run.eventually(() -> MailChecks.all(run));
+    run.ledger.orders.stream()
+        .filter(order -> MailChecks.received(run, order).isEmpty())
+        .forEach(order -> order.mail = "");
+    run.history.clear();
+    pass(run, Duration.ofDays(3), Stage.OPEN, Stage.RESERVED);
+  }
+
+  private static void pass(Run run, Duration time, Stage... ending) {
+    run.node.server().advance(time);
+    run.ledger.orders.stream().filter(order -> order.is(ending)).forEach(Order::end);
+    run.eventually(() -> OrderChecks.orders(run));
+  }
+}

@@ -1,0 +1,227 @@
+package io.seatkeeper.server.model;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** What the node must say after a run, worked out from the requests alone. */
+final class Ledger {
+  static final int SEATS = 40;
+  static final long TICKET_FEE = 150;
+  static final long ORDER_FEE = 100;
+
+  final List<Event> events = new ArrayList<>();
+  final List<Order> orders = new ArrayList<>();
+  final List<Basket> baskets = new ArrayList<>();
+  final Map<Workspace, Till> openTills = new HashMap<>();
+
+  static final class Event {
+    final Workspace workspace;
+    final String key;
+
+    /** Labels that are booked without an order. */
+    final Set<String> bookings = new TreeSet<>();
+
+    long price;
+    boolean cancelled;
+
+    Event(Workspace workspace, String key, long price) {
+      this.workspace = workspace;
+      this.key = key;
+      this.price = price;
+    }
+
+    String group() {
+      return key.substring(0, key.indexOf('.'));
+    }
+  }
+
+  record Seat(Event event, String label, long amount) {}
+
+  record Basket(String name, List<Order> orders) {}
+
+  static final class Till {
+    final String id;
+    long cash;
+
+    Till(String id) {
+      this.id = id;
+    }
+  }
+
+  enum Stage {
+    OPEN,
+    AUTHORISED,
+    RESERVED,
+    BOOKED,
+    ENDED
+  }
+
+  static final class Order {
+    final Event event;
+    final String reference;
+    final String key;
+    final String token;
+    final List<Seat> seats;
+    final Set<Event> events = new LinkedHashSet<>();
+    final boolean free;
+    final long fee;
+    Stage stage = Stage.OPEN;
+
+    /** Where its buyer gets mail; empty when no mail is expected. */
+    String mail = "";
+
+    /** How it was to be paid later; empty if it never was. */
+    String way = "";
+
+    String payment = "";
+    boolean byCard;
+
+    /** What the first payment took; 0 before that. */
+    long charged;
+
+    long taken;
+    long refunded;
+
+    /** What is left of the payments that count towards its price. */
+    long balance;
+
+    long duplicatesDue;
+
+    /** What had been refunded when it ended. */
+    long refundedBeforeEnd;
+
+    Order(String reference, String key, String token, List<Seat> seats) {
+      this.event = seats.getFirst().event();
+      this.reference = reference;
+      this.key = key;
+      this.token = token;
+      this.seats = new ArrayList<>(seats);
+      this.free = seats.stream().allMatch(seat -> seat.amount() == 0);
+      this.fee = free ? 0 : ORDER_FEE;
+      seats.forEach(seat -> events.add(seat.event()));
+    }
+
+    boolean is(Stage... stages) {
+      return List.of(stages).contains(stage);
+    }
+
+    long total() {
+      return fee + seats.stream().mapToLong(Seat::amount).sum();
+    }
+
+    /** What the organiser may keep. */
+    long worth() {
+      return stage == Stage.BOOKED ? total() : 0;
+    }
+
+    long due() {
+      return Math.max(0, balance - worth()) + duplicatesDue;
+    }
+
+    long owed() {
+      return Math.max(0, worth() - balance);
+    }
+
+    void authorise(String reference) {
+      stage = free ? Stage.BOOKED : Stage.AUTHORISED;
+      payment = reference;
+    }
+
+    /** The price is paid: for the first time, too late, or once more by mistake. */
+    void pay(String reference) {
+      if (charged > 0) {
+        duplicatesDue += charged;
+        taken += charged;
+        return;
+      }
+      payment = reference;
+      charged = total();
+      payMore(charged);
+      stage = stage == Stage.ENDED ? Stage.ENDED : Stage.BOOKED;
+    }
+
+    void payMore(long amount) {
+      taken += amount;
+      balance += amount;
+    }
+
+    /** Refunds all that is due, and returns the amount. */
+    long refund() {
+      long due = due();
+      refunded += due;
+      balance = Math.min(balance, worth());
+      duplicatesDue = 0;
+      return due;
+    }
+
+    void remove(List<Seat> returned) {
+      if (returned.size() == seats.size()) {
+        end();
+      } else {
+        seats.removeAll(returned);
+      }
+    }
+
+    void end() {
+      stage = Stage.ENDED;
+      refundedBeforeEnd = refunded;
+    }
+
+    /** The states in which the API may show it. */
+    List<String> states() {
+      return switch (stage) {
+        case OPEN -> List.of("open");
+        case AUTHORISED, RESERVED -> List.of("confirmed");
+        case BOOKED -> List.of(free ? "confirmed" : "captured");
+        case ENDED ->
+            charged == 0
+                ? List.of("cancelled", "failed", "voided", "expired")
+                : List.of(balance > 0 ? "refund-due" : "refunded");
+      };
+    }
+  }
+
+  /** The labels of an event that an order or a booking has. */
+  List<String> taken(Event event) {
+    return Stream.concat(
+            event.bookings.stream(),
+            orders.stream()
+                .filter(order -> order.stage != Stage.ENDED)
+                .flatMap(order -> order.seats.stream())
+                .filter(seat -> seat.event() == event)
+                .map(Seat::label))
+        .toList();
+  }
+
+  /** The first free seats, so that seats are sold again as soon as they are returned. */
+  List<Seat> free(Event event, int count) {
+    List<String> taken = taken(event);
+    return IntStream.rangeClosed(1, SEATS)
+        .mapToObj(number -> "A-" + number)
+        .filter(label -> !taken.contains(label))
+        .limit(count)
+        .map(label -> new Seat(event, label, event.price == 0 ? 0 : event.price + TICKET_FEE))
+        .toList();
+  }
+
+  /** Frees the seats of cancelled events. An authorised order for other dates too is paid first. */
+  boolean applyCancellations() {
+    boolean changed = false;
+    for (Order order : orders) {
+      List<Seat> lost = order.seats.stream().filter(seat -> seat.event().cancelled).toList();
+      boolean waits = order.is(Stage.AUTHORISED) && lost.size() < order.seats.size();
+      if (!order.is(Stage.ENDED) && !lost.isEmpty() && !waits) {
+        order.remove(order.is(Stage.OPEN) ? order.seats : lost);
+        changed = true;
+      }
+    }
+    return changed;
+  }
+}

@@ -1,0 +1,88 @@
+package io.seatkeeper.server.model;
+
+import static io.seatkeeper.server.model.Run.objects;
+
+import io.seatkeeper.server.model.Ledger.Order;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Every affected buyer was told, with the right amount. */
+final class MailChecks {
+  private static final Pattern COMES_BACK = Pattern.compile("You get €([\\d,.]+) back");
+  private static final Pattern CAME_BACK = Pattern.compile("€([\\d,.]+) was refunded earlier");
+
+  private MailChecks() {}
+
+  /** A mail as its buyer reads it. */
+  record Mail(String subject, String text) {
+    boolean isCancellation() {
+      return subject.matches("(Order cancelled|Called off|Reservation expired).*");
+    }
+  }
+
+  static List<Mail> received(Run run, Order order) {
+    return order.mail.isEmpty()
+        ? List.of()
+        : run.node.post.lettersTo(order.mail).stream()
+            .map(letter -> new Mail(letter.subject(), letter.text("text/plain")))
+            .toList();
+  }
+
+  static void all(Run run) {
+    for (Order order : run.ledger.orders) {
+      if (!order.mail.isEmpty()) {
+        check(order, received(run, order));
+        Fault.require(
+            "no mail waits",
+            objects(run.read(order, "/buyer"), "mails").stream()
+                .noneMatch(mail -> mail.getString("state").equals("waiting")),
+            order.reference);
+      }
+    }
+  }
+
+  private static void check(Order order, List<Mail> mails) {
+    long back = order.refunded + order.due();
+    long named = sum(mails, COMES_BACK) + sum(mails, CAME_BACK);
+    String detail =
+        "%s, %d back, %d refunded: %s".formatted(order.reference, back, order.refunded, mails);
+    switch (order.stage) {
+      case OPEN, AUTHORISED -> Fault.require("no mail before a booking", mails.isEmpty(), detail);
+      case RESERVED -> {
+        String last = mails.isEmpty() ? "" : mails.getLast().text();
+        Fault.require(
+            "a buyer who pays later is told how much, and where",
+            last.contains("€" + BigDecimal.valueOf(order.total(), 2))
+                && last.contains(order.way.equals("transfer") ? Organiser.IBAN : "box office"),
+            detail);
+      }
+      case BOOKED -> {
+        Fault.require(
+            "a buyer gets the tickets",
+            mails.stream().anyMatch(mail -> mail.subject().contains("tickets")),
+            detail);
+        Fault.require(
+            "a buyer is told of each refund", order.refunded <= named && named <= back, detail);
+      }
+      case ENDED -> {
+        List<Mail> cancellations = mails.stream().filter(Mail::isCancellation).toList();
+        boolean affected = back > 0 || !order.way.isEmpty() || !mails.isEmpty();
+        Fault.require(
+            "a buyer is told that the order ended", affected != cancellations.isEmpty(), detail);
+        Fault.require(
+            "a cancellation promises no money that was refunded before",
+            sum(cancellations, COMES_BACK) <= back - order.refundedBeforeEnd,
+            detail);
+        Fault.require("the mails name all money that goes back, once", named == back, detail);
+      }
+    }
+  }
+
+  private static long sum(List<Mail> mails, Pattern amount) {
+    return mails.stream()
+        .flatMap(mail -> amount.matcher(mail.text()).results())
+        .mapToLong(found -> Long.parseLong(found.group(1).replaceAll("[,.]", "")))
+        .sum();
+  }
+}

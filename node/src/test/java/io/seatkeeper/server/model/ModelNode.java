@@ -1,0 +1,145 @@
+package io.seatkeeper.server.model;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.Command.CreateWorkspace;
+import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.http.ServerConfig;
+import io.seatkeeper.server.http.TestPost;
+import io.seatkeeper.server.http.TestServer;
+import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.payment.PaymentSettings;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.IntStream;
+
+/** A real node with two workspaces, its mail server, and a shop that receives webhooks. */
+final class ModelNode implements AutoCloseable {
+  /** More than a webhook's retry queue holds. */
+  static final int SPARE_SEATS = 110;
+
+  final List<Workspace> workspaces = new ArrayList<>();
+  final TestPost post = TestPost.open();
+
+  /** The changes that the shop has accepted, by the path that they were sent to. */
+  final Map<String, Queue<JsonObject>> delivered = new ConcurrentHashMap<>();
+
+  private final HttpServer shop;
+  private final PaymentSettings payments;
+  private TestServer server;
+  private int runs;
+
+  ModelNode(Path directory) throws IOException {
+    shop = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    shop.createContext("/", this::receive);
+    shop.start();
+    ServerConfig config =
+        TestServer.adjustableConfig(directory).withMail(post.settings("https://tickets.example"));
+    payments = PaymentSettings.builtIn(config.node().time());
+    server = TestServer.start(config, payments);
+    WorkspaceKeys other = WorkspaceKeys.random("other", Mode.TEST, new SecureRandom());
+    CreateWorkspace create =
+        new CreateWorkspace(
+            "other",
+            Mode.TEST,
+            WorkspaceKeys.hash(other.secretKey()),
+            WorkspaceKeys.hash(other.publicKey()),
+            Bytes.copyOf("the other workspace's secret".getBytes(UTF_8)));
+    server.shard().submit(Request.unkeyed(create)).join();
+    furnish(server.secretKey(), server.publicKey());
+    furnish(other.secretKey(), other.publicKey());
+  }
+
+  private void furnish(String owner, String browser) {
+    JsonObject chart =
+        JsonObject.of(
+            "name", "Hall",
+            "categories",
+                JsonObject.of("list", List.of(JsonObject.of("key", 1, "label", "Stalls"))),
+            "subChart",
+                JsonObject.of(
+                    "rows", List.of(row("A", Ledger.SEATS, 0), row("B", SPARE_SEATS, 40))));
+    create("/v1/charts/hall", chart, owner);
+    workspaces.add(
+        new Workspace(
+            owner, key(owner, "box-office"), key(owner, "reader"), key(owner, "door"), browser));
+  }
+
+  private static JsonObject row(String label, int seats, int y) {
+    return JsonObject.of(
+        "label",
+        label,
+        "seats",
+        IntStream.rangeClosed(1, seats)
+            .mapToObj(at -> JsonObject.of("label", "" + at, "x", 20 * at, "y", y, "categoryKey", 1))
+            .toList());
+  }
+
+  private String key(String owner, String role) {
+    return (String)
+        create("/v1/keys", JsonObject.of("name", role, "role", role), owner).json("key");
+  }
+
+  private Response create(String path, JsonObject body, String key) {
+    Response response = server.post(path, body.encode(), key);
+    assertThat(response.status()).as(response.body()).isEqualTo(201);
+    return response;
+  }
+
+  /** Like many shops, this one rejects the types that it does not know. */
+  private void receive(HttpExchange exchange) throws IOException {
+    JsonObject change = new JsonObject(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
+    boolean known = change.getString("type").startsWith("order.");
+    if (known) {
+      delivered
+          .computeIfAbsent(exchange.getRequestURI().getPath(), _ -> new ConcurrentLinkedQueue<>())
+          .add(change);
+    }
+    exchange.sendResponseHeaders(known ? 204 : 400, -1);
+    exchange.close();
+  }
+
+  String shopUrl(String path) {
+    return "http://127.0.0.1:" + shop.getAddress().getPort() + path;
+  }
+
+  TestServer server() {
+    return server;
+  }
+
+  /** A name that no earlier run on this node had. */
+  String nextRun() {
+    return "r" + ++runs;
+  }
+
+  int runs() {
+    return runs;
+  }
+
+  void restart() {
+    server = server.restarted(payments);
+  }
+
+  @Override
+  public void close() {
+    server.close();
+    shop.stop(0);
+    post.close();
+  }
+}

@@ -1,0 +1,182 @@
+package io.seatkeeper.server.model;
+
+import static io.seatkeeper.server.model.Run.EVENT;
+
+import io.seatkeeper.server.model.Ledger.Event;
+import io.seatkeeper.server.model.Ledger.Order;
+import io.seatkeeper.server.model.Ledger.Stage;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** What organisers do to their events before, during and after a sale. */
+final class Organiser {
+  static final String IBAN = "DE02 1203 0000 0000 2020 51";
+  private static final String WEBHOOK = " /v1/webhooks/{webhook}";
+  private static final List<String> ZONES = List.of("UTC", "Pacific/Kiritimati", "Etc/GMT+12");
+
+  private Organiser() {}
+
+  /** Two dates that can share an order, a concert, a free talk, and another workspace's event. */
+  static void setUp(Run run) {
+    Workspace main = run.node.workspaces.getFirst();
+    List<Event> events =
+        List.of(
+            new Event(main, run.name + "a.friday", 5000),
+            new Event(main, run.name + "a.saturday", 6000),
+            new Event(main, run.name + "b.concert", 3000),
+            new Event(main, run.name + "c.talk", 0),
+            new Event(run.node.workspaces.getLast(), run.name + "d.rival", 4000));
+    for (Event event : events) {
+      run.ledger.events.add(event);
+      JsonObject body = JsonObject.of("key", event.key, "chart", "hall", "name", "Event");
+      run.change(event.workspace.owner(), "POST /v1/events", body);
+      if (event.price > 0) {
+        price(run, event);
+        put(
+            run,
+            event,
+            "/payment-ways",
+            JsonObject.of(
+                "transfer", JsonObject.of("days", 1, "holder", "Theatre", "iban", IBAN),
+                "counter", JsonObject.of("days", 1)));
+      }
+    }
+    tax(run, events.get(0), "7");
+    tax(run, events.get(1), "19");
+    for (Workspace workspace : run.node.workspaces) {
+      JsonObject webhook =
+          JsonObject.of(
+              "url", run.node.shopUrl(webhookPath(run, workspace)),
+              "types", List.of("order", "place.blocked"));
+      run.change(workspace.owner(), "PUT" + WEBHOOK, webhook, "shop");
+    }
+  }
+
+  static String webhookPath(Run run, Workspace workspace) {
+    return "/" + run.name + "/" + run.node.workspaces.indexOf(workspace);
+  }
+
+  static void tearDown(Run run) {
+    run.node.workspaces.forEach(each -> run.change(each.owner(), "DELETE" + WEBHOOK, null, "shop"));
+  }
+
+  private static void put(Run run, Event event, String rest, JsonObject body) {
+    run.change(event.workspace.owner(), "PUT " + EVENT + rest, body, event.key);
+  }
+
+  private static void price(Run run, Event event) {
+    put(
+        run,
+        event,
+        "/prices",
+        JsonObject.of(
+            "currency",
+            "EUR",
+            "feePerTicket",
+            Ledger.TICKET_FEE,
+            "feePerOrder",
+            Ledger.ORDER_FEE,
+            "ticketTypes",
+            List.of(JsonObject.of("key", "adult", "name", run.unique("Type"))),
+            "prices",
+            List.of(JsonObject.of("category", "1", "ticketType", "adult", "amount", event.price))));
+  }
+
+  private static void tax(Run run, Event event, String percent) {
+    JsonObject rate = JsonObject.of("percent", percent);
+    put(run, event, "/taxes", JsonObject.of("included", true, "tickets", rate));
+  }
+
+  /** Changes one of the things that a receipt names. */
+  static void rename(Run run) {
+    Event event = run.pick(run.ledger.events, each -> each.price > 0).orElseThrow();
+    String owner = event.workspace.owner();
+    JsonObject name = JsonObject.of("name", run.unique("Name"));
+    switch (run.random.nextInt(5)) {
+      case 0 -> run.change(owner, "PATCH " + EVENT, name, event.key);
+      case 1 -> run.change(owner, "PUT /v1/seller", name);
+      case 2 -> tax(run, event, run.pick(List.of("2.6", "8.1", "21")));
+      case 3 -> {
+        Instant starts =
+            run.node
+                .server()
+                .time()
+                .instant()
+                .truncatedTo(ChronoUnit.DAYS)
+                .plus(Duration.ofDays(300));
+        put(
+            run,
+            event,
+            "/show",
+            JsonObject.of("startsAt", starts.toString(), "timeZone", run.pick(ZONES)));
+      }
+      default -> {
+        event.price = 1000 + 37L * run.random.nextInt(200);
+        price(run, event);
+      }
+    }
+    OrderChecks.receipts(run);
+  }
+
+  static void cancelEvent(Run run) {
+    run.eventOnSale()
+        .ifPresent(
+            event -> {
+              put(
+                  run,
+                  event,
+                  "/calling-off",
+                  JsonObject.of("note", "Storm.", "returnMoney", false));
+              event.cancelled = true;
+            });
+  }
+
+  /** Deletes an event and brings it back. That is refused while its money is not settled. */
+  static void deleteEvent(Run run) {
+    Event event = run.pick(run.ledger.events);
+    String owner = event.workspace.owner();
+    String delete = "DELETE " + EVENT + "?over=true";
+    Payments.closeTills(run);
+    if (run.ledger.orders.stream()
+        .anyMatch(each -> each.events.contains(event) && isUnsettled(each))) {
+      run.refused(owner, delete, null, event.key);
+      return;
+    }
+    // Mails that still wait at a deletion are not sent.
+    run.eventually(() -> MailChecks.all(run));
+    run.change(owner, delete, null, event.key);
+    OrderChecks.receipts(run);
+    run.change(owner, "PUT /v1/deleted-events/{event}", JsonObject.of("deleted", false), event.key);
+    if (!event.cancelled) {
+      put(run, event, "/sale/state", JsonObject.of("state", "on-sale"));
+    }
+  }
+
+  private static boolean isUnsettled(Order order) {
+    return !order.is(Stage.BOOKED, Stage.ENDED) || order.due() > 0 || order.owed() > 0;
+  }
+
+  /** Causes more changes than a webhook's retry queue holds, all of which the shop rejects. */
+  static void blockSeats(Run run) {
+    run.eventOnSale()
+        .ifPresent(
+            event -> {
+              int half = ModelNode.SPARE_SEATS / 2;
+              for (int first : List.of(1, 1 + half)) {
+                List<JsonObject> updates =
+                    IntStream.range(first, first + half)
+                        .mapToObj(at -> JsonObject.of("label", "B-" + at, "blockReason", "stage"))
+                        .toList();
+                run.change(
+                    event.workspace.owner(),
+                    "PATCH " + EVENT + "/objects",
+                    JsonObject.of("updates", updates),
+                    event.key);
+              }
+            });
+  }
+}

@@ -1,0 +1,291 @@
+package io.seatkeeper.server.model;
+
+import static io.seatkeeper.server.model.Run.EVENT;
+import static io.seatkeeper.server.model.Run.ORDER;
+import static io.seatkeeper.server.model.Run.objects;
+
+import io.seatkeeper.server.model.Ledger.Basket;
+import io.seatkeeper.server.model.Ledger.Order;
+import io.seatkeeper.server.model.Ledger.Seat;
+import io.seatkeeper.server.model.Ledger.Stage;
+import io.seatkeeper.server.model.Ledger.Till;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** What happens to an order and its money, through each entry point that can do it. */
+final class Payments {
+  private static final String BASKET = "POST /v1/baskets/{basket}/";
+  private static final String TILL = "POST /v1/tills/{till}/";
+
+  private Payments() {}
+
+  static void authorise(Run run) {
+    run.order(order -> order.is(Stage.OPEN))
+        .ifPresent(
+            order -> {
+              String payment = order.free ? "" : run.unique("auth");
+              run.step(order, "confirmation", JsonObject.of("payment", payment));
+              order.authorise(payment);
+            });
+  }
+
+  /** The shop has taken the price, perhaps too late or for the second time. */
+  static void capture(Run run) {
+    run.order(order -> !order.free && !order.byCard)
+        .ifPresent(
+            order -> {
+              boolean same = order.is(Stage.AUTHORISED) && run.random.nextBoolean();
+              String payment = same ? order.payment : run.unique("charge");
+              run.step(order, "payments", JsonObject.of("payment", payment));
+              order.pay(payment);
+            });
+  }
+
+  static void card(Run run) {
+    run.order(order -> order.is(Stage.OPEN) && !order.free)
+        .ifPresent(
+            order -> {
+              pay(run, order, "card", JsonObject.of("number", "4242 4242 4242 4242"));
+              order.pay("");
+              order.byCard = true;
+              run.eventually(() -> OrderChecks.order(run, order));
+            });
+  }
+
+  static void reserve(Run run) {
+    run.order(order -> order.is(Stage.OPEN) && !order.free)
+        .ifPresent(
+            order -> {
+              order.way = run.pick(List.of("transfer", "counter"));
+              pay(run, order, "way", order.way);
+              order.stage = Stage.RESERVED;
+            });
+  }
+
+  private static void pay(Run run, Order order, String field, Object how) {
+    run.change(
+        order.event.workspace.browser(),
+        "POST " + ORDER + "/payment",
+        JsonObject.of("key", order.key, field, how),
+        order.event.key,
+        order.reference);
+  }
+
+  /** Ends an order by a cancellation, or by a payment that is declined or given up. */
+  static void end(Run run) {
+    run.order(order -> !order.is(Stage.ENDED))
+        .ifPresent(
+            order -> {
+              boolean cancels = order.is(Stage.BOOKED) || run.random.nextBoolean();
+              String step = cancels ? "cancellation" : order.is(Stage.OPEN) ? "failure" : "voiding";
+              run.step(order, step, new JsonObject());
+              if (step.equals("failure")) {
+                release(run, order);
+              }
+              order.end();
+            });
+  }
+
+  /** The seats of a failed order stay with its hold token. */
+  private static void release(Run run, Order order) {
+    for (Seat seat : order.seats) {
+      run.change(
+          order.event.workspace.owner(),
+          "POST " + EVENT + "/releases",
+          Sales.held(order.token, seat.label()),
+          seat.event().key);
+    }
+  }
+
+  static void refund(Run run) {
+    run.order(order -> order.due() > 0)
+        .ifPresent(
+            order -> {
+              if (order.byCard) {
+                run.step(order, "refund", new JsonObject());
+              } else {
+                for (JsonObject due : objects(run.read(order, ""), "paymentsDue")) {
+                  run.step(order, "refunds", due.put("refund", run.unique("refund")));
+                }
+              }
+              order.refund();
+            });
+  }
+
+  static void returnSeat(Run run) {
+    run.order(order -> order.is(Stage.BOOKED, Stage.RESERVED))
+        .ifPresent(
+            order -> {
+              Seat seat = run.pick(order.seats);
+              run.step(order, "corrections", JsonObject.of("returned", named(seat)));
+              order.remove(List.of(seat));
+            });
+  }
+
+  /** Changes a seat for one at today's price, perhaps on the other date. */
+  static void exchangeSeat(Run run) {
+    Optional<Order> picked =
+        run.order(
+            order ->
+                order.is(Stage.BOOKED, Stage.RESERVED)
+                    && !order.free
+                    && !order.byCard
+                    && order.due() == 0);
+    picked.ifPresent(
+        order ->
+            run.eventOnSale()
+                .filter(event -> event.group().equals(order.event.group()))
+                .ifPresent(
+                    event -> {
+                      Seat old = run.pick(order.seats);
+                      Seat seat = run.ledger.free(event, 1).getFirst();
+                      run.step(
+                          order,
+                          "corrections",
+                          JsonObject.of("returned", named(old), "taken", named(seat)));
+                      order.seats.set(order.seats.indexOf(old), seat);
+                      order.events.add(event);
+                    }));
+  }
+
+  private static List<JsonObject> named(Seat seat) {
+    return List.of(JsonObject.of("event", seat.event().key, "label", seat.label()));
+  }
+
+  static void payAtTill(Run run) {
+    run.order(order -> order.is(Stage.OPEN, Stage.RESERVED) || order.owed() > 0)
+        .ifPresent(
+            order -> {
+              Till till = atTill(run, order, "payments");
+              long before = order.taken;
+              if (order.free) {
+                order.authorise("");
+              } else if (order.owed() > 0) {
+                order.payMore(order.owed());
+              } else {
+                order.pay("");
+                MoneyChecks.sameDay(run, order, till);
+              }
+              till.cash += order.taken - before;
+            });
+  }
+
+  static void refundAtTill(Run run) {
+    run.order(order -> order.due() > 0 && !order.byCard)
+        .ifPresent(order -> atTill(run, order, "refunds").cash -= order.refund());
+  }
+
+  private static Till atTill(Run run, Order order, String step) {
+    String key = run.seller(order.event);
+    JsonObject opening = JsonObject.of("name", "Till", "currency", "EUR", "change", 0);
+    Till till =
+        run.ledger.openTills.computeIfAbsent(
+            order.event.workspace,
+            _ -> new Till(run.change(key, "POST /v1/tills", opening).getString("till")));
+    JsonObject body =
+        JsonObject.of("event", order.event.key, "order", order.reference, "way", "cash");
+    run.change(key, TILL + step, body, till.id);
+    return till;
+  }
+
+  static void closeTills(Run run) {
+    for (Workspace workspace : run.node.workspaces) {
+      Till till = run.ledger.openTills.remove(workspace);
+      if (till != null) {
+        JsonObject closed =
+            run.change(workspace.owner(), TILL + "closing", JsonObject.of("counted", 0), till.id);
+        Fault.requireEqual("a till has what was paid at it", closed.getLong("expected"), till.cash);
+      }
+    }
+  }
+
+  static void authoriseBasket(Run run) {
+    basket(run, orders -> orders.stream().allMatch(order -> order.is(Stage.OPEN)))
+        .ifPresent(
+            basket -> {
+              String payment = run.unique("auth");
+              step(run, basket, "confirmation", JsonObject.of("payment", payment));
+              basket.orders().forEach(order -> order.authorise(order.free ? "" : payment));
+            });
+  }
+
+  /** If an order has ended before the basket's first payment, none stays booked. */
+  static void captureBasket(Run run) {
+    basket(run, orders -> orders.stream().noneMatch(order -> order.byCard))
+        .ifPresent(
+            basket -> {
+              List<Order> orders = basket.orders();
+              boolean broken =
+                  orders.stream().anyMatch(order -> order.is(Stage.ENDED))
+                      && orders.stream().noneMatch(order -> MoneyChecks.hasReceipt(run, order));
+              String payment = run.unique("charge");
+              step(run, basket, "payments", JsonObject.of("payment", payment));
+              if (broken) {
+                undo(run, orders);
+              }
+              for (Order order : orders) {
+                if (!order.free) {
+                  order.pay(payment);
+                } else if (order.is(Stage.OPEN)) {
+                  order.authorise("");
+                }
+              }
+            });
+  }
+
+  static void endBasket(Run run) {
+    basket(run, _ -> true)
+        .ifPresent(
+            basket -> {
+              List<Order> orders = basket.orders();
+              if (orders.stream().allMatch(order -> order.charged == 0)
+                  && run.random.nextBoolean()) {
+                step(run, basket, "failure", new JsonObject());
+                undo(run, orders);
+              } else {
+                step(run, basket, "cancellation", new JsonObject());
+                orders.stream().filter(order -> !order.is(Stage.ENDED)).forEach(Order::end);
+              }
+            });
+  }
+
+  private static void undo(Run run, List<Order> orders) {
+    for (Order order : orders) {
+      // An open order that was booked before the basket turned out broken holds nothing any more.
+      if (order.is(Stage.OPEN) && isHeld(run, order.seats.getFirst())) {
+        release(run, order);
+      }
+      if (!order.is(Stage.ENDED)) {
+        order.end();
+      }
+    }
+  }
+
+  private static boolean isHeld(Run run, Seat seat) {
+    String path = "/v1/events/" + seat.event().key + "/objects/" + seat.label();
+    return run.read(seat.event().workspace.owner(), path).getString("status").equals("held");
+  }
+
+  static void refundBasket(Run run) {
+    basket(
+            run,
+            orders ->
+                orders.stream().anyMatch(order -> order.due() > 0)
+                    && orders.stream().noneMatch(order -> order.byCard))
+        .ifPresent(
+            basket -> {
+              step(run, basket, "refunds", JsonObject.of("refund", run.unique("refund")));
+              basket.orders().forEach(Order::refund);
+            });
+  }
+
+  private static Optional<Basket> basket(Run run, Predicate<List<Order>> wanted) {
+    return run.pick(run.ledger.baskets, basket -> wanted.test(basket.orders()));
+  }
+
+  private static void step(Run run, Basket basket, String step, JsonObject body) {
+    run.change(run.seller(basket.orders().getFirst().event), BASKET + step, body, basket.name());
+  }
+}

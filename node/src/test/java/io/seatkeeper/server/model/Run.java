@@ -1,0 +1,188 @@
+package io.seatkeeper.server.model;
+
+import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.model.Ledger.Event;
+import io.seatkeeper.server.model.Ledger.Order;
+import io.seatkeeper.testsupport.Until;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** One sequence of operations: its ledger, and the requests that it has sent. */
+final class Run {
+  static final String EVENT = "/v1/events/{event}";
+  static final String ORDER = EVENT + "/orders/{order}";
+
+  final ModelNode node;
+  final String name;
+  final Ledger ledger = new Ledger();
+
+  /** The successful changes whose idempotency keys have not expired. */
+  final List<Sent> history = new ArrayList<>();
+
+  /** Each receipt as it was first seen, by number. */
+  final Map<String, JsonObject> receipts = new HashMap<>();
+
+  /** Whether an event exists that a Seats.io client creates and deletes. */
+  final Map<Workspace, Boolean> imported = new HashMap<>();
+
+  final List<String> log = new ArrayList<>();
+  final Set<String> routes = new TreeSet<>();
+
+  /** The choices of the current operation. */
+  Random random = new Random(0);
+
+  private final Duration patience;
+  private int names;
+
+  /**
+   * @param route the method and the path's template
+   */
+  record Sent(
+      String route,
+      String path,
+      String key,
+      @Nullable String body,
+      Map<String, String> headers,
+      Response response) {
+    String method() {
+      return route.substring(0, route.indexOf(' '));
+    }
+  }
+
+  /**
+   * @param patience how long background work may take
+   */
+  Run(ModelNode node, Duration patience) {
+    this.node = node;
+    this.name = node.nextRun();
+    this.patience = patience;
+  }
+
+  String unique(String prefix) {
+    return prefix + "-" + name + "-" + ++names;
+  }
+
+  <T> Optional<T> pick(List<T> all, Predicate<T> wanted) {
+    List<T> some = all.stream().filter(wanted).toList();
+    return some.isEmpty() ? Optional.empty() : Optional.of(some.get(random.nextInt(some.size())));
+  }
+
+  <T> T pick(List<T> all) {
+    return all.get(random.nextInt(all.size()));
+  }
+
+  Optional<Order> order(Predicate<Order> wanted) {
+    return pick(ledger.orders, wanted);
+  }
+
+  Optional<Event> eventOnSale() {
+    return pick(ledger.events, event -> !event.cancelled && ledger.free(event, 3).size() == 3);
+  }
+
+  /** The key of one of the roles that may sell. */
+  String seller(Event event) {
+    return random.nextBoolean() ? event.workspace.owner() : event.workspace.boxOffice();
+  }
+
+  /** Sends a change that must succeed; the arguments fill the route's template. */
+  JsonObject change(String key, String route, @Nullable Object body, String... arguments) {
+    Sent sent = attempt(key, route, body, arguments);
+    Fault.require(route + " succeeds", sent.response.status() < 300, sent.response.body());
+    history.add(sent);
+    routes.add(route);
+    return sent.response.body().isEmpty() ? new JsonObject() : new JsonObject(sent.response.body());
+  }
+
+  /** Sends a change that must be refused. */
+  void refused(String key, String route, @Nullable Object body, String... arguments) {
+    Response response = attempt(key, route, body, arguments).response;
+    Fault.require(route + " is refused", response.status() / 100 == 4, response);
+  }
+
+  /** A step of an order by the shop. */
+  JsonObject step(Order order, String step, JsonObject body) {
+    return change(
+        seller(order.event), "POST " + ORDER + "/" + step, body, order.event.key, order.reference);
+  }
+
+  private Sent attempt(String key, String route, @Nullable Object body, String... arguments) {
+    String[] parts = route.split(" ", 2);
+    String path = parts[1].replaceAll("\\{\\w+}", "%s").formatted((Object[]) arguments);
+    Map<String, String> headers = new HashMap<>(Map.of("Idempotency-Key", unique("key")));
+    if (body instanceof String) {
+      headers.put("Content-Type", "text/csv");
+    }
+    String text = body == null ? null : body.toString();
+    return new Sent(route, path, key, text, headers, send(parts[0], path, key, text, headers));
+  }
+
+  Response send(
+      String method, String path, String key, @Nullable String body, Map<String, String> headers) {
+    Response response = node.server().send(method, path, key, body, headers);
+    String shown = body == null ? "" : body.substring(0, Math.min(body.length(), 160));
+    log.add("  %s %s %s -> %d".formatted(method, path, shown, response.status()));
+    return response;
+  }
+
+  String text(String key, String path) {
+    Response response = node.server().send("GET", path, key, null, Map.of());
+    Fault.require("a read succeeds", response.status() == 200, path + " " + response.body());
+    return response.body();
+  }
+
+  JsonObject read(String key, String path) {
+    return new JsonObject(text(key, path));
+  }
+
+  JsonObject read(Order order, String rest) {
+    return read(order.event.workspace.owner(), path(order) + rest);
+  }
+
+  static String path(Order order) {
+    return "/v1/events/" + order.event.key + "/orders/" + order.reference;
+  }
+
+  static List<JsonObject> objects(JsonObject parent, String field) {
+    return parent.getJsonArray(field, new JsonArray()).stream()
+        .map(JsonObject.class::cast)
+        .toList();
+  }
+
+  /**
+   * Waits until a check of background work passes, and throws its fault if it never does. Advances
+   * the time by less than an open order lives.
+   */
+  void eventually(Runnable check) {
+    long deadline = System.nanoTime() + patience.toNanos();
+    AtomicInteger advances = new AtomicInteger();
+    Until.holds(
+        "background work is done",
+        patience.multipliedBy(2),
+        () -> {
+          try {
+            check.run();
+            return true;
+          } catch (Fault fault) {
+            if (System.nanoTime() - deadline > 0) {
+              throw fault;
+            }
+          }
+          if (advances.incrementAndGet() <= 40) {
+            node.server().advance(Duration.ofMillis(250));
+          }
+          return false;
+        });
+  }
+}

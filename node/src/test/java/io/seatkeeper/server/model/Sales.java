@@ -1,0 +1,180 @@
+package io.seatkeeper.server.model;
+
+import static io.seatkeeper.server.model.Run.EVENT;
+import static io.seatkeeper.server.model.Run.ORDER;
+import static io.seatkeeper.server.model.Run.objects;
+
+import io.seatkeeper.server.model.Ledger.Basket;
+import io.seatkeeper.server.model.Ledger.Event;
+import io.seatkeeper.server.model.Ledger.Order;
+import io.seatkeeper.server.model.Ledger.Seat;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** The ways in which seats are taken: orders, baskets, guest lists, bookings and Seats.io. */
+final class Sales {
+  private static final String SEATSIO = "/seatsio/events/{event}";
+
+  private Sales() {}
+
+  /** An order of one to three seats, for one date or for two. */
+  static void order(Run run) {
+    run.eventOnSale()
+        .ifPresent(
+            event -> {
+              List<Seat> seats = new ArrayList<>(run.ledger.free(event, 1 + run.random.nextInt(2)));
+              run.eventOnSale()
+                  .filter(other -> other != event && other.group().equals(event.group()))
+                  .ifPresent(other -> seats.addAll(run.ledger.free(other, 1)));
+              String key = run.random.nextBoolean() ? event.workspace.browser() : run.seller(event);
+              String token = hold(run, key, seats);
+              JsonObject body = JsonObject.of("holdToken", token);
+              opened(
+                  run, run.change(key, "POST " + EVENT + "/orders", body, event.key), token, seats);
+            });
+  }
+
+  /** A basket with a seat of each of several events of a workspace. */
+  static void basket(Run run) {
+    Workspace workspace = run.pick(run.ledger.events).workspace;
+    List<Seat> seats =
+        run.ledger.events.stream()
+            .filter(event -> event.workspace.equals(workspace) && !event.cancelled)
+            .filter(_ -> run.random.nextInt(4) > 0)
+            .flatMap(event -> run.ledger.free(event, 1).stream())
+            .toList();
+    if (seats.isEmpty()) {
+      return;
+    }
+    String token = hold(run, workspace.owner(), seats);
+    JsonObject basket =
+        run.change(workspace.boxOffice(), "POST /v1/baskets", JsonObject.of("holdToken", token));
+    List<Order> orders = new ArrayList<>();
+    for (JsonObject order : objects(basket, "orders")) {
+      String group = order.getString("event").split("\\.", 2)[0];
+      List<Seat> its = seats.stream().filter(seat -> seat.event().group().equals(group)).toList();
+      orders.add(opened(run, order, token, its));
+    }
+    run.ledger.baskets.add(new Basket(basket.getString("basket"), orders));
+  }
+
+  private static String hold(Run run, String key, List<Seat> seats) {
+    String token = token(run, key);
+    for (Seat seat : seats) {
+      run.change(key, "POST " + EVENT + "/holds", held(token, seat.label()), seat.event().key);
+    }
+    return token;
+  }
+
+  private static String token(Run run, String key) {
+    String token = run.change(key, "POST /v1/hold-tokens", new JsonObject()).getString("holdToken");
+    // A hold token is not stored, so there is no effect that a replay could repeat.
+    run.history.removeLast();
+    return token;
+  }
+
+  static JsonObject held(String token, String label) {
+    return JsonObject.of("holdToken", token, "objects", List.of(label));
+  }
+
+  private static Order opened(Run run, JsonObject shown, String token, List<Seat> seats) {
+    List<Seat> sorted = new ArrayList<>(seats);
+    sorted.sort(Comparator.comparing(seat -> !seat.event().key.equals(shown.getString("event"))));
+    Order order = new Order(shown.getString("order"), shown.getString("key"), token, sorted);
+    run.ledger.orders.add(order);
+    order.mail = run.unique("buyer") + "@example.org";
+    JsonObject buyer = JsonObject.of("name", "Buyer", "mail", order.mail);
+    run.change(
+        run.seller(order.event),
+        "PUT " + ORDER + "/buyer",
+        buyer,
+        order.event.key,
+        order.reference);
+    return order;
+  }
+
+  static void guest(Run run) {
+    run.eventOnSale()
+        .ifPresent(
+            event -> {
+              String label = run.ledger.free(event, 1).getFirst().label();
+              String owner = event.workspace.owner();
+              String list = "Name,Seat\n" + run.unique("Guest") + "," + label + "\n";
+              run.change(owner, "POST " + EVENT + "/guest-lists", list, event.key);
+              // A list that comes again reports what is booked already, and books nothing.
+              run.history.removeLast();
+              String path = "/v1/events/" + event.key + "/objects/" + label;
+              Order order =
+                  new Order(
+                      run.read(owner, path).getString("order"),
+                      "",
+                      "",
+                      List.of(new Seat(event, label, 0)));
+              order.authorise("");
+              run.ledger.orders.add(order);
+            });
+  }
+
+  /** Books a seat without an order, or releases one, through this API or that of Seats.io. */
+  static void booking(Run run) {
+    Optional<Event> booked = run.pick(run.ledger.events, event -> !event.bookings.isEmpty());
+    if (booked.isPresent() && run.random.nextBoolean()) {
+      Event event = booked.get();
+      String label = run.pick(List.copyOf(event.bookings));
+      change(run, event, label, "/releases", "/actions/release");
+      event.bookings.remove(label);
+      return;
+    }
+    run.eventOnSale()
+        .ifPresent(
+            event -> {
+              String label = run.ledger.free(event, 1).getFirst().label();
+              change(run, event, label, "/bookings", "/actions/book");
+              event.bookings.add(label);
+            });
+  }
+
+  private static void change(Run run, Event event, String label, String ours, String theirs) {
+    String route = run.random.nextBoolean() ? SEATSIO + theirs : EVENT + ours;
+    run.change(
+        event.workspace.owner(),
+        "POST " + route,
+        JsonObject.of("objects", List.of(label)),
+        event.key);
+  }
+
+  /** Asks for a seat that is taken. */
+  static void contend(Run run) {
+    Event event = run.pick(run.ledger.events);
+    String owner = event.workspace.owner();
+    run.pick(run.ledger.taken(event), _ -> true)
+        .ifPresent(
+            label -> {
+              JsonObject seat = JsonObject.of("objects", List.of(label));
+              switch (run.random.nextInt(3)) {
+                case 0 -> run.refused(owner, "POST " + EVENT + "/bookings", seat, event.key);
+                case 1 -> run.refused(owner, "POST " + SEATSIO + "/actions/book", seat, event.key);
+                default ->
+                    run.refused(
+                        owner,
+                        "POST " + EVENT + "/holds",
+                        held(token(run, owner), label),
+                        event.key);
+              }
+            });
+  }
+
+  /** A Seats.io client creates its event, or deletes it. */
+  static void importedEvent(Run run) {
+    Workspace workspace = run.node.workspaces.getFirst();
+    if (run.imported.merge(workspace, true, Boolean::logicalXor)) {
+      JsonObject event = JsonObject.of("chartKey", "hall", "eventKey", run.name);
+      run.change(workspace.owner(), "POST /seatsio/events", event);
+    } else {
+      run.change(workspace.owner(), "DELETE " + SEATSIO, null, run.name);
+    }
+  }
+}

@@ -1,0 +1,156 @@
+package io.seatkeeper.server.model;
+
+import io.seatkeeper.server.model.Ledger.Order;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * Operations with their choices. Each picks what it acts on from the ledger, and does nothing where
+ * nothing fits, so a scenario stays valid when shrinking removes steps.
+ */
+record Scenario(List<Step> steps) {
+  private static final int STEPS = 40;
+
+  private static final List<Operation> OPERATIONS =
+      List.of(
+          new Operation("order", 14, Sales::order),
+          new Operation("basket", 6, Sales::basket),
+          new Operation("guest", 2, Sales::guest),
+          new Operation("booking", 5, Sales::booking),
+          new Operation("contend", 2, Sales::contend),
+          new Operation("imported event", 3, Sales::importedEvent),
+          new Operation("authorise", 4, Payments::authorise),
+          new Operation("capture", 8, Payments::capture),
+          new Operation("card", 4, Payments::card),
+          new Operation("reserve", 6, Payments::reserve),
+          new Operation("end", 6, Payments::end),
+          new Operation("refund", 6, Payments::refund),
+          new Operation("return seat", 6, Payments::returnSeat),
+          new Operation("exchange seat", 5, Payments::exchangeSeat),
+          new Operation("pay at till", 5, Payments::payAtTill),
+          new Operation("refund at till", 4, Payments::refundAtTill),
+          new Operation("close tills", 1, Payments::closeTills),
+          new Operation("authorise basket", 4, Payments::authoriseBasket),
+          new Operation("capture basket", 5, Payments::captureBasket),
+          new Operation("end basket", 3, Payments::endBasket),
+          new Operation("refund basket", 5, Payments::refundBasket),
+          new Operation("rename", 6, Organiser::rename),
+          new Operation("cancel event", 2, Organiser::cancelEvent),
+          new Operation("delete event", 2, Organiser::deleteEvent),
+          new Operation("block seats", 0.5, Organiser::blockSeats),
+          new Operation("replay", 10, Disturbances::replay),
+          new Operation("intrude", 2, Disturbances::intrude),
+          new Operation("expire", 1, Disturbances::expire),
+          new Operation("lapse", 1, Disturbances::lapse),
+          new Operation("restart", 0.4, Disturbances::restart));
+
+  private static final List<Consumer<Run>> FINAL_CHECKS =
+      List.of(
+          OrderChecks::receipts,
+          OrderChecks::door,
+          OrderChecks::feed,
+          OrderChecks::importedEvents,
+          MoneyChecks::figures,
+          MoneyChecks::refundsDue,
+          MoneyChecks::receiptLists,
+          MoneyChecks::settlements,
+          Payments::closeTills,
+          run -> run.eventually(() -> MailChecks.all(run)),
+          run -> run.eventually(() -> OrderChecks.webhooks(run)));
+
+  record Operation(String name, double weight, Consumer<Run> action) {}
+
+  record Step(Operation operation, long seed) {}
+
+  /** Each seed leaves some operations out, so that the others meet more often. */
+  static Scenario of(long seed) {
+    SplittableRandom random = new SplittableRandom(seed);
+    List<Operation> used =
+        OPERATIONS.stream()
+            .filter(each -> each.equals(OPERATIONS.getFirst()) || random.nextInt(3) > 0)
+            .toList();
+    double all = used.stream().mapToDouble(Operation::weight).sum();
+    List<Step> steps = new ArrayList<>();
+    while (steps.size() < STEPS) {
+      double left = random.nextDouble(all);
+      for (Operation operation : used) {
+        left -= operation.weight;
+        if (left < 0) {
+          steps.add(new Step(operation, random.nextLong()));
+          break;
+        }
+      }
+    }
+    return new Scenario(steps);
+  }
+
+  /** Plays the scenario, and returns the rules that it broke. */
+  List<Fault> play(Run run) {
+    List<Fault> faults = new ArrayList<>();
+    attempt(run, this::takeSteps, faults);
+    if (faults.isEmpty()) {
+      FINAL_CHECKS.forEach(check -> attempt(run, check, faults));
+    }
+    Organiser.tearDown(run);
+    return faults;
+  }
+
+  private static void attempt(Run run, Consumer<Run> action, List<Fault> faults) {
+    try {
+      action.accept(run);
+    } catch (Fault fault) {
+      faults.add(fault);
+    }
+  }
+
+  private void takeSteps(Run run) {
+    Organiser.setUp(run);
+    run.log.clear();
+    Map<Order, List<Object>> checked = new HashMap<>();
+    for (Step step : steps) {
+      run.log.add(step.operation.name);
+      run.random = new Random(step.seed);
+      step.operation.action.accept(run);
+      boolean background = run.ledger.applyCancellations();
+      for (Order order : run.ledger.orders) {
+        List<Object> now =
+            List.of(order.stage, List.copyOf(order.seats), order.taken, order.refunded);
+        if (now.equals(checked.put(order, now))) {
+          continue;
+        }
+        if (background) {
+          run.eventually(() -> OrderChecks.order(run, order));
+        } else {
+          OrderChecks.order(run, order);
+        }
+        if (order.charged > 0) {
+          OrderChecks.receipts(run, order);
+        }
+      }
+    }
+    OrderChecks.orders(run);
+    // From here on no order changes by itself.
+    Disturbances.expire(run);
+  }
+
+  /** A shorter scenario that still fails: removes ever smaller runs of steps. */
+  Scenario shrunk(Predicate<Scenario> fails) {
+    List<Step> left = steps;
+    for (int size = Math.max(1, left.size() / 2); size > 0; size /= 2) {
+      for (int end = left.size(); end > 0; end -= size) {
+        List<Step> fewer = new ArrayList<>(left);
+        fewer.subList(Math.max(0, end - size), end).clear();
+        if (fails.test(new Scenario(fewer))) {
+          left = fewer;
+        }
+      }
+    }
+    return new Scenario(left);
+  }
+}
