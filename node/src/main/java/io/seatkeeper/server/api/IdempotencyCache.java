@@ -9,6 +9,7 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.state.PaperView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.server.api.ask.Ground;
@@ -191,8 +192,8 @@ final class IdempotencyCache {
               null,
               Request.unkeyed(
                   new StorePaper(slot.workspace, slot.name, PaperCommand.ANY_REVISION, sealed)));
-    } catch (ProblemException e) {
-      LOG.warn("The response of {} was not cached: {}", route.template(), e.problem().code());
+    } catch (ProblemException | ShardException e) {
+      LOG.warn("The response of {} was not cached: {}", route.template(), e.getMessage());
     }
     return answer;
   }

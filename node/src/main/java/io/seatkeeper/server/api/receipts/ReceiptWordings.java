@@ -70,7 +70,10 @@ final class ReceiptWordings implements Sender.BeforeCommand {
       case StorePaper paper when paper.name().startsWith(ShowBook.FOLDER) -> {
         String key = paper.name().substring(ShowBook.FOLDER.length());
         Shard home = ground.shards().having(key);
-        yield home == null ? null : freeze(home, ground.events().numberOf(key), command);
+        if (home == null) {
+          yield null;
+        }
+        yield freeze(home, home.read(view -> numberOf(view.eventByKey(key))), command);
       }
       case StorePaper paper when paper.name().startsWith(SellerEndpoints.FOLDER) -> {
         freezeSeller(paper.workspace());
@@ -78,6 +81,10 @@ final class ReceiptWordings implements Sender.BeforeCommand {
       }
       default -> null;
     };
+  }
+
+  private static int numberOf(@Nullable EventView event) {
+    return event == null ? 0 : event.event();
   }
 
   /** Stores nothing for a command that is refused: a refused request changes no state. */
