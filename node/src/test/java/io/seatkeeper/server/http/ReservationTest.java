@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop.Opened;
+import io.seatkeeper.testsupport.Until;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -39,23 +40,22 @@ class ReservationTest {
     return shop.step(order, step, body.replace('\'', '"'));
   }
 
-  /** Its buyer has got the first mail, at the event's key. */
+  /** Its buyer, whose address begins with the event's key, has got the first mail. */
   private static Opened reserve(TestShop shop, Opened order) {
     put(shop.path("/payment-ways"), WAYS);
     put(
         shop.path("/orders/" + order.order() + "/buyer"),
         "{'mail':'" + shop.event() + "@example.org'}");
     sound(step(shop, order, "payment", "{'way':'transfer'}"));
-    mail(shop, 1);
+    String buyer = shop.path("/orders/" + order.order() + "/buyer");
+    Until.holds(
+        "the first mail is noted as sent", () -> server.get(buyer).body().contains("\"sent\""));
     return order;
   }
 
   private static String mail(TestShop shop, int number) {
     String address = shop.event() + "@example.org";
-    server.advanceUntil(
-        "mail " + number + " has come",
-        Duration.ofSeconds(1),
-        () -> post.lettersTo(address).size() >= number);
+    Until.holds("mail " + number + " has come", () -> post.lettersTo(address).size() >= number);
     TestPost.Received letter = post.lettersTo(address).get(number - 1);
     return letter.subject() + "\n" + letter.text("text/plain");
   }

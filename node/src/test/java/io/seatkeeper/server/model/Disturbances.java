@@ -89,6 +89,8 @@ final class Disturbances {
   }
 
   private static void pass(Run run, Duration time, Stage... ending) {
+    // A jump in time fails what waits for the log, so a mail under way would be sent again.
+    run.eventually(() -> MailChecks.all(run));
     run.node.server().advance(time);
     run.ledger.orders.stream().filter(order -> order.is(ending)).forEach(Order::end);
     run.eventually(() -> OrderChecks.orders(run));

@@ -2,9 +2,12 @@ package io.seatkeeper.server.model;
 
 import static io.seatkeeper.server.model.Run.objects;
 
+import io.seatkeeper.server.http.TestPost;
 import io.seatkeeper.server.model.Ledger.Order;
 import java.math.BigDecimal;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 
 /** Every affected buyer was told, with the right amount. */
@@ -21,12 +24,13 @@ final class MailChecks {
     }
   }
 
+  /** Mails arrive at least once. A second copy has the same Message-ID, and replaces the first. */
   static List<Mail> received(Run run, Order order) {
-    return order.mail.isEmpty()
-        ? List.of()
-        : run.node.post.lettersTo(order.mail).stream()
-            .map(letter -> new Mail(letter.subject(), letter.text("text/plain")))
-            .toList();
+    Map<String, Mail> byId = new LinkedHashMap<>();
+    for (TestPost.Received letter : run.node.post.lettersTo(order.mail)) {
+      byId.put(letter.header("Message-ID"), new Mail(letter.subject(), letter.text("text/plain")));
+    }
+    return List.copyOf(byId.values());
   }
 
   static void all(Run run) {
