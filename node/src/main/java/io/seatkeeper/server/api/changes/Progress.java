@@ -139,7 +139,7 @@ record Progress(
     return failures == 0 ? MOST_WAITING : Courier.AT_ONCE;
   }
 
-  /** How many more changes fit into the retry queue of some types. */
+  /** Free capacity of the retry queue that these types share. */
   int room(Set<String> types) {
     return MOST_WAITING
         - (int) waiting().stream().filter(each -> types.contains(each.change.type())).count();

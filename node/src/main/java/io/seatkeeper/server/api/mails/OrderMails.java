@@ -90,7 +90,7 @@ final class OrderMails {
     return order.isFree() && buyer.unconfirmed();
   }
 
-  /** What went back of an order's money to its buyer, or is to. */
+  /** The refunded amount plus the refund due, in minor units. */
   static long moneyBack(OrderView order) {
     return order.refundDue() + refunded(order);
   }
@@ -100,7 +100,7 @@ final class OrderMails {
     return OrderWords.refunded(order) - LostDisputes.returned(order);
   }
 
-  /** What somebody knows who was told how an order is. */
+  /** The notified state to store once a mail about the order is sent. */
   static Told told(OrderView order) {
     String places =
         order.lines().stream()

@@ -39,7 +39,7 @@ final class UnticketedLetters {
     this.settings = settings;
   }
 
-  /** What is reserved, and how to pay for it; null when nothing is to be paid later any more. */
+  /** The reservation mail with payment instructions; null once the order is paid or ended. */
   @Nullable LetterDraft reservation(UnsentMail mail, Found found, Buyer buyer, MailWords words) {
     OrderView order = found.order();
     if (!OrderMails.isReserved(order)) {

@@ -130,7 +130,7 @@ public final class PaymentWays {
         .toInstant();
   }
 
-  /** What the buyer of an order needs to pay it later. */
+  /** Payment instructions for a reserved order. */
   public Instructions instructions(KnownEvent event, OrderView order, HousePayment payment) {
     Ways told = of(event);
     // The organiser may have taken the way back since somebody chose it.

@@ -106,7 +106,7 @@ final class ReceiptMaker {
     return events.computeIfAbsent(number, Event::new);
   }
 
-  /** What people call an event today. */
+  /** The event's current key, name, start and time zone. */
   ShowFacts facts(int number) {
     Event event = event(number);
     return new ShowFacts(
@@ -171,7 +171,7 @@ final class ReceiptMaker {
     return receipts;
   }
 
-  /** What the receipts of an order are made of; there is at least one turn. */
+  /** The charges behind an order's receipts; {@code turns} must not be empty. */
   List<Statement> changes(OrderView order, List<PaidTurn> turns) {
     return OrderAccount.changes(order, turns, rates(order, turns), isIncluded(taxes(order, turns)));
   }
