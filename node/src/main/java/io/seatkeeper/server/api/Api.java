@@ -113,18 +113,26 @@ public final class Api implements AutoCloseable {
    */
   public CompletionStage<String> pageKey(String event) {
     return events()
-        .pageKey(event)
+        .findLater(Scope.any(), event)
         .thenCompose(
-            key ->
-                key.isEmpty()
-                    ? CompletableFuture.supplyAsync(
-                        () -> laterKey(event), Thread::startVirtualThread)
-                    : CompletableFuture.completedStage(key));
+            found -> found.map(this::pageKey).orElse(CompletableFuture.completedStage("")));
   }
 
-  private String laterKey(String event) {
+  private CompletionStage<String> pageKey(KnownEvent event) {
+    return event.pageKey().isEmpty()
+        ? CompletableFuture.supplyAsync(() -> money.ways.pageKey(event), Thread::startVirtualThread)
+        : CompletableFuture.completedStage(event.pageKey());
+  }
+
+  /** Whether buyers come to an event's page through a waiting room. Does not block. */
+  public boolean hasRoom(String event) {
     KnownEvent known = events().known(Scope.any(), event);
-    return known == null ? "" : money.ways.pageKey(known);
+    return known != null && known.hasRoom();
+  }
+
+  /** The number under which an event's metrics are kept; 0 for none. Does not block. */
+  public int eventNumber(String event) {
+    return events().numberOf(Scope.any(), event);
   }
 
   /** What is told of shows, for the pages. */

@@ -13,6 +13,7 @@ import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.server.api.ask.Ground;
+import io.seatkeeper.server.api.ask.PaperFolder;
 import io.seatkeeper.server.api.ask.Sender;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.auth.RequestFingerprint;
@@ -213,12 +214,7 @@ final class IdempotencyCache {
     if (!catalogue.isLedHere()) {
       return;
     }
-    List<PaperView> all =
-        catalogue.read(
-            view ->
-                view.workspaces().stream()
-                    .flatMap(each -> view.papers(each.workspace(), FOLDER).stream())
-                    .toList());
+    List<PaperView> all = PaperFolder.list(catalogue, FOLDER);
     for (List<PaperView> some :
         evicted(all, oldestWallMillis(), BOUNDS).stream()
             .gather(Gatherers.windowFixed(EVICTED_AT_ONCE))

@@ -158,7 +158,7 @@ public final class SeatkeeperServer implements AutoCloseable {
             condition(),
             outside,
             node.cluster().isPresent() ? MAIL_HANDOVER : Duration.ZERO);
-    meters.findEvents(api.events()::numberOf);
+    meters.findEvents(api::eventNumber);
     EventMaps maps = new EventMaps(node.router(), liveThreads, time);
     this.feed =
         new LiveFeed(
@@ -195,7 +195,7 @@ public final class SeatkeeperServer implements AutoCloseable {
         new Page(
             config.origins(),
             api::pageKey,
-            api.events()::hasRoom,
+            api::hasRoom,
             new ShopPasses(api.events(), keys, time),
             api.shows(),
             api.texts().pages(),

@@ -1,10 +1,13 @@
 package io.seatkeeper.server.payment;
 
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
+import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.server.payment.OrderSteps.KeyedStep;
 import io.seatkeeper.server.payment.OrderSteps.Ordered;
+import io.seatkeeper.server.payment.OrderSteps.Step;
 import io.seatkeeper.server.payment.Standing.Authorised;
 import io.seatkeeper.server.payment.Standing.AwaitsBuyer;
 import io.seatkeeper.server.payment.Standing.Declined;
@@ -13,6 +16,7 @@ import io.seatkeeper.server.payment.Standing.Pending;
 import io.seatkeeper.server.payment.Standing.Returned;
 import io.seatkeeper.server.payment.Standing.Taken;
 import io.seatkeeper.server.payment.Standing.Unknown;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,7 +43,12 @@ final class DifferencePayments {
   }
 
   /** Pays what an order owes, or goes on with a payment of it that is under way. */
-  Standing pay(OrderName order, Ordered ordered, PaymentProvider provider, Card card)
+  Standing pay(
+      OrderName order,
+      Ordered ordered,
+      PaymentProvider provider,
+      Card card,
+      @Nullable RequestKey key)
       throws InterruptedException {
     for (int tried = 0; tried < MOST_TRIES; tried++) {
       Difference difference = Difference.of(ordered.order(), tried);
@@ -52,7 +61,7 @@ final class DifferencePayments {
       Standing now = taken ? known : calls.ask(() -> provider.authorise(charge, card));
       // Another node knows that this try was declined, and its provider gave it up.
       if (!(now instanceof GivenUp)) {
-        return follow(charge, difference, provider, now);
+        return follow(charge, difference, provider, now, key);
       }
     }
     LOG.warn("No card pays the difference of {}: the buyer has to pay it elsewhere", order);
@@ -68,7 +77,7 @@ final class DifferencePayments {
       return new Unknown();
     }
     Charge charge = charge(name, ordered, difference);
-    return follow(charge, difference, provider, calls.ask(() -> provider.find(charge)));
+    return follow(charge, difference, provider, calls.ask(() -> provider.find(charge)), null);
   }
 
   private static Charge charge(OrderName order, Ordered ordered, Difference difference) {
@@ -84,7 +93,11 @@ final class DifferencePayments {
   }
 
   private Standing follow(
-      Charge charge, Difference difference, PaymentProvider provider, Standing first)
+      Charge charge,
+      Difference difference,
+      PaymentProvider provider,
+      Standing first,
+      @Nullable RequestKey key)
       throws InterruptedException {
     Standing standing = first;
     for (int steps = 0; steps < MOST_STEPS; steps++) {
@@ -97,7 +110,7 @@ final class DifferencePayments {
             case AwaitsBuyer _ when !owes(charge.name(), difference) ->
                 calls.ask(() -> provider.giveUp(charge));
             case Taken(String payment) -> {
-              record(charge.name(), payment, difference.amount());
+              record(charge.name(), payment, difference.amount(), key);
               yield standing;
             }
             case AwaitsBuyer _, Unknown _, Pending _, Declined _, GivenUp _, Returned _ -> standing;
@@ -117,16 +130,19 @@ final class DifferencePayments {
   }
 
   /** What an order does not owe any more is to be returned then. */
-  private void record(OrderName name, String payment, long amount) throws InterruptedException {
+  private void record(OrderName name, String payment, long amount, @Nullable RequestKey key)
+      throws InterruptedException {
     Ordered ordered = orders.find(name);
     OrderView order = ordered == null ? null : ordered.order();
     if (order == null || order.taken(payment) > 0) {
       return;
     }
-    Outcome outcome =
-        log.take(
-            name, (event, reference) -> new RecordPayment(event, reference, payment, true, amount));
-    if (outcome instanceof Refused) {
+    Step step = (event, reference) -> new RecordPayment(event, reference, payment, true, amount);
+    Outcome outcome = log.take(name, new KeyedStep(step, key));
+    if (key != null) {
+      // A concurrent retry may have used the key for another payment. No money stays unrecorded.
+      record(name, payment, amount, null);
+    } else if (outcome instanceof Refused) {
       LOG.error("{} of {} was taken and cannot be recorded: {}", payment, name, outcome);
     }
   }

@@ -2,6 +2,7 @@ package io.seatkeeper.server.payment;
 
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.command.OrderCommand;
+import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.state.OrderView;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,19 @@ public interface OrderSteps {
   @FunctionalInterface
   interface Step {
     OrderCommand of(int event, String reference);
+
+    /** The key under which the engine remembers the step; null for none. */
+    default @Nullable RequestKey key() {
+      return null;
+    }
+  }
+
+  /** A step that tells later retries of a request that the request has had its effect. */
+  record KeyedStep(Step step, @Nullable RequestKey key) implements Step {
+    @Override
+    public OrderCommand of(int event, String reference) {
+      return step.of(event, reference);
+    }
   }
 
   /** The order; null when there is none (any more). */

@@ -19,7 +19,6 @@ final class PaymentFlights {
 
   private final Map<OrderName, CompletableFuture<Standing>> underWay = new ConcurrentHashMap<>();
   private final PaymentTurns turns;
-  private final Driver driver;
 
   /** Takes a payment as far as it comes for now. */
   @FunctionalInterface
@@ -30,12 +29,11 @@ final class PaymentFlights {
      * @return what the provider said last; null when nobody could know of the payment, or when the
      *     provider was silent
      */
-    @Nullable Standing drive(OrderName name, @Nullable Card card) throws InterruptedException;
+    @Nullable Standing drive() throws InterruptedException;
   }
 
-  PaymentFlights(PaymentTurns turns, Driver driver) {
+  PaymentFlights(PaymentTurns turns) {
     this.turns = turns;
-    this.driver = driver;
   }
 
   int count() {
@@ -48,7 +46,8 @@ final class PaymentFlights {
   }
 
   /** Begins a payment, or joins the order's one. */
-  CompletableFuture<Standing> begin(OrderName name, @Nullable Card card, String approval) {
+  CompletableFuture<Standing> begin(
+      OrderName name, @Nullable Card card, String approval, Driver driver) {
     CompletableFuture<Standing> flight = new CompletableFuture<>();
     CompletableFuture<Standing> joined = underWay.putIfAbsent(name, flight);
     if (joined != null) {
@@ -64,21 +63,18 @@ final class PaymentFlights {
     }
     CommandTrace trace = CurrentTrace.get();
     String key = ActingKey.name();
-    Runnable flying = () -> CurrentTrace.run(trace, () -> fly(name, card, turn, flight));
+    Runnable flying = () -> CurrentTrace.run(trace, () -> fly(name, driver, turn, flight));
     Thread.ofVirtual().name("payment").start(() -> ActingKey.run(key, flying));
     return flight;
   }
 
   private void fly(
-      OrderName name,
-      @Nullable Card card,
-      PaymentTurns.Turn turn,
-      CompletableFuture<Standing> flight) {
+      OrderName name, Driver driver, PaymentTurns.Turn turn, CompletableFuture<Standing> flight) {
     Throwable failure = null;
     Standing standing = new Unknown();
     try (turn) {
       if (turn.await()) {
-        standing = Objects.requireNonNullElse(driver.drive(name, card), standing);
+        standing = Objects.requireNonNullElse(driver.drive(), standing);
       }
     } catch (Throwable e) {
       LOG.info("The payment of {} stands still for now: {}", name, e.toString());

@@ -5,10 +5,12 @@ import io.seatkeeper.core.command.OrderCommand.FailOrder;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
 import io.seatkeeper.core.command.OrderCommand.RecordRefund;
 import io.seatkeeper.core.command.OrderCommand.VoidOrder;
+import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.payment.OrderSteps.KeyedStep;
 import io.seatkeeper.server.payment.OrderSteps.Ordered;
 import io.seatkeeper.server.payment.Standing.Authorised;
 import io.seatkeeper.server.payment.Standing.Declined;
@@ -86,7 +88,7 @@ public final class Payments implements AutoCloseable {
     this.refunds = new Refunds(orders, providers, calls, this::take);
     this.returned = new RefundCheck(orders, settings);
     this.turns = new PaymentTurns(orders, providers, settings.mostUnderWay(), clock);
-    this.flights = new PaymentFlights(turns, this::buy);
+    this.flights = new PaymentFlights(turns);
     listening.addAll(providers.listen(each -> each.listen(this::lookAfter)));
   }
 
@@ -132,7 +134,7 @@ public final class Payments implements AutoCloseable {
 
   /** Pays an order whose buyer has approved nothing yet. */
   public CompletableFuture<Standing> pay(OrderName name, @Nullable Card card) {
-    return pay(name, card, "");
+    return pay(name, card, "", null);
   }
 
   /**
@@ -141,18 +143,23 @@ public final class Payments implements AutoCloseable {
    *
    * @param card null for an order that is free
    * @param approval with what the buyer has approved the payment, or says so; empty for nothing
+   * @param key the engine remembers it once the order is confirmed, or the difference is recorded
    * @return completes when this payment has come as far as it comes for now: the order says how
    *     far, and the provider's last word whether the buyer is to do something
    * @throws ProblemException when too many payments are under way, or so many wait that the order
    *     would end before its turn
    */
-  public CompletableFuture<Standing> pay(OrderName name, @Nullable Card card, String approval) {
-    return flights.begin(name, card, approval);
+  public CompletableFuture<Standing> pay(
+      OrderName name, @Nullable Card card, String approval, @Nullable RequestKey key) {
+    return flights.begin(name, card, approval, () -> buy(name, new Attempt(card, key)));
   }
 
-  private @Nullable Standing buy(OrderName name, @Nullable Card card) throws InterruptedException {
+  /** A buyer's request to pay. */
+  private record Attempt(@Nullable Card card, @Nullable RequestKey key) {}
+
+  private @Nullable Standing buy(OrderName name, Attempt attempt) throws InterruptedException {
     try {
-      return drive(name, true, card);
+      return drive(name, attempt);
     } catch (UnansweredException e) {
       left(name, e);
       return null;
@@ -184,7 +191,7 @@ public final class Payments implements AutoCloseable {
       return Answer.SILENCE;
     }
     try {
-      return drive(name, false, null) == null ? Answer.NOBODY : Answer.HEARD;
+      return drive(name, null) == null ? Answer.NOBODY : Answer.HEARD;
     } catch (UnansweredException e) {
       left(name, e);
       return Answer.SILENCE;
@@ -214,17 +221,23 @@ public final class Payments implements AutoCloseable {
     }
   }
 
-  /** What the provider said last; null when there is nobody who could know of the payment. */
-  private @Nullable Standing drive(OrderName name, boolean buying, @Nullable Card card)
+  /**
+   * What the provider said last; null when there is nobody who could know of the payment.
+   *
+   * @param attempt null when no buyer waits
+   */
+  private @Nullable Standing drive(OrderName name, @Nullable Attempt attempt)
       throws InterruptedException {
+    Card card = attempt == null ? null : attempt.card;
+    RequestKey key = attempt == null ? null : attempt.key;
     Ordered ordered = orders.find(name);
     if (ordered == null) {
       return null;
     }
     OrderState state = ordered.order().state();
     if (ordered.order().isFree()) {
-      if (buying && state == OrderState.OPEN) {
-        take(name, (event, order) -> new ConfirmOrder(event, order, ""));
+      if (attempt != null && state == OrderState.OPEN) {
+        take(name, new KeyedStep((event, order) -> new ConfirmOrder(event, order, ""), key));
       }
       return null;
     }
@@ -240,19 +253,23 @@ public final class Payments implements AutoCloseable {
       return differences.goOn(name, ordered, provider);
     }
     if (card != null && ordered.order().owed() > 0) {
-      return differences.pay(name, ordered, provider, card);
+      return differences.pay(name, ordered, provider, card, key);
     }
     Charge charge = Charge.of(name, ordered);
     Standing standing =
         card != null && state == OrderState.OPEN
             ? calls.ask(() -> provider.authorise(charge, card))
             : calls.ask(() -> provider.find(charge));
-    return follow(name, ordered, provider, standing);
+    return follow(name, ordered, provider, standing, key);
   }
 
   /** Goes on while one side lags behind the other. */
   private Standing follow(
-      OrderName name, Ordered first, PaymentProvider provider, Standing firstStanding)
+      OrderName name,
+      Ordered first,
+      PaymentProvider provider,
+      Standing firstStanding,
+      @Nullable RequestKey key)
       throws InterruptedException {
     Ordered ordered = first;
     Standing standing = firstStanding;
@@ -262,7 +279,7 @@ public final class Payments implements AutoCloseable {
         MoreTime.give(orders, name, ordered, standing);
         return standing;
       }
-      OrderSteps.Step logged = logged(step, standing);
+      OrderSteps.Step logged = logged(step, standing, key);
       if (logged == null) {
         Standing next = provided(step, provider, Charge.of(name, ordered));
         if (next.equals(standing)) {
@@ -284,9 +301,11 @@ public final class Payments implements AutoCloseable {
   }
 
   /** The command of a step that the log takes; null when it is the provider's. */
-  private static OrderSteps.@Nullable Step logged(Settlement.Step step, Standing standing) {
+  private static OrderSteps.@Nullable Step logged(
+      Settlement.Step step, Standing standing, @Nullable RequestKey key) {
     return switch (step) {
-      case CONFIRM -> (event, order) -> new ConfirmOrder(event, order, payment(standing));
+      case CONFIRM ->
+          new KeyedStep((event, order) -> new ConfirmOrder(event, order, payment(standing)), key);
       case FAIL -> FailOrder::new;
       case VOID -> VoidOrder::new;
       case RECORD_PAYMENT -> (event, order) -> new RecordPayment(event, order, payment(standing));

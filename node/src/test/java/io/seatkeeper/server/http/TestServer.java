@@ -254,8 +254,13 @@ public final class TestServer implements AutoCloseable {
    * notes its members there by itself, some time after its start.
    */
   public long content() {
-    Until.holds("the log of personal data is open", () -> server.node().people().isOpen());
+    awaitPeople();
     return shard().read(ShardView::contentHash);
+  }
+
+  /** Waits for the log of personal data, which opens later than the API. */
+  public void awaitPeople() {
+    Until.holds("the log of personal data is open", () -> server.node().people().isOpen());
   }
 
   /** The routes of the API's own description. */

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * -Dseatkeeper.seed} names the first seed, {@code -Dseatkeeper.model.seeds} how many.
  */
 class ApiModelTest {
-  private static final int RUNS_PER_NODE = 40;
+
   private static final int MOST_COVERAGE_SEEDS = 60;
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final Duration SHRINKING_PATIENCE = Duration.ofSeconds(2);
@@ -111,7 +111,7 @@ class ApiModelTest {
   }
 
   private Run newRun(Duration patience) {
-    if (node != null && node.runs() == RUNS_PER_NODE) {
+    if (node != null && node.isUsedUp()) {
       node.close();
       node = null;
     }

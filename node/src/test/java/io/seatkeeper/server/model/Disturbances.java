@@ -8,6 +8,7 @@ import io.seatkeeper.server.model.Run.Sent;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** What happens to a sale from outside: retries, restarts, strangers, and time. */
@@ -22,13 +23,22 @@ final class Disturbances {
 
   /** Sends earlier requests again, with their idempotency keys. */
   static void replay(Run run) {
-    for (int count = 0; count < 4 && !run.history.isEmpty(); count++) {
-      int recent = count % 2 == 0 ? run.history.size() : Math.min(6, run.history.size());
-      Sent sent = run.history.get(run.history.size() - 1 - run.random.nextInt(recent));
+    replay(run, _ -> true);
+  }
+
+  static void replay(Run run, Predicate<Sent> wanted) {
+    List<Sent> history = run.history.stream().filter(wanted).toList();
+    for (int count = 0; count < 4 && !history.isEmpty(); count++) {
+      int recent = count % 2 == 0 ? history.size() : Math.min(6, history.size());
+      Sent sent = history.get(history.size() - 1 - run.random.nextInt(recent));
       Response again =
           run.send(sent.method(), sent.path(), sent.key(), sent.body(), sent.headers());
+      if (run.trial != null && run.trial.workspace().has(sent.key()) && again.status() / 100 == 4) {
+        // Its event's key belongs to the live workspace by now.
+        continue;
+      }
       String rule = "a replay of " + sent.route() + " gets the first response";
-      Fault.requireEqual(rule, again.status(), sent.response().status());
+      Fault.require(rule, again.status() == sent.response().status(), again.body());
       if (!SHOWS_CURRENT_STATE.matcher(sent.route()).matches()) {
         Fault.requireEqual(rule, again.body(), sent.response().body());
       }
@@ -45,8 +55,10 @@ final class Disturbances {
   static void intrude(Run run) {
     Event event = run.pick(run.ledger.events);
     Workspace stranger =
-        run.pick(run.node.workspaces, each -> !each.equals(event.workspace)).orElseThrow();
-    run.pick(run.history, sent -> sent.path().contains(event.key))
+        run.trial != null
+            ? run.trial.workspace()
+            : run.pick(run.node.workspaces, each -> !each.equals(event.workspace)).orElseThrow();
+    run.pick(run.history, sent -> sent.isAbout(event) && event.workspace.has(sent.key()))
         .ifPresent(
             sent -> {
               for (String key :

@@ -14,11 +14,9 @@ final class ExemptRoutes {
           "POST /v1/events/{event}/prices",
           "POST /v1/drawings/preview",
           "POST /v1/door",
-          // The fixture uses them once for each node. Going live ends its workspace:
-          // RealWorkspaceTest.
+          // The fixture uses them once for each workspace.
           "POST /v1/keys",
           "POST /v1/charts/{chart}",
-          "POST /v1/real-workspace",
           // They operate the nodes, and know no orders.
           "DELETE /v1/keys/{name}",
           "POST /admin/session",
@@ -72,12 +70,10 @@ final class ExemptRoutes {
           // The ledger has five events for its whole run: OtherDatesTest, DeletedEventTest.
           "POST /v1/events/{event}/copies",
           "DELETE /v1/deleted-events/{event}",
-          // The ledger knows no erasure and no mails on request: BuyersTest, MailTest,
+          // The ledger knows no retention and no mails on request: BuyersTest, MailTest,
           // ReminderTest.
-          "DELETE /v1/events/{event}/orders/{order}/buyer",
           "PUT /v1/events/{event}/orders/{order}/buyer/confirmation",
           "PUT /v1/events/{event}/orders/{order}/receipt/recipient",
-          "POST /v1/people/removal",
           "PUT /v1/people/rule",
           "POST /v1/mails/orders",
           "POST /v1/events/{event}/orders/{order}/mails",

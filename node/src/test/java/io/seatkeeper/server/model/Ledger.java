@@ -21,6 +21,9 @@ final class Ledger {
   final List<Basket> baskets = new ArrayList<>();
   final Map<Workspace, Till> openTills = new HashMap<>();
 
+  /** The mail addresses that orders had before their buyers were erased. */
+  final Map<Order, String> erased = new HashMap<>();
+
   static final class Event {
     final Workspace workspace;
     final String key;
@@ -94,6 +97,9 @@ final class Ledger {
 
     long duplicatesDue;
 
+    /** The total that its buyer was first asked to pay later. */
+    long reservedTotal;
+
     /** What had been refunded when it ended. */
     long refundedBeforeEnd;
 
@@ -141,8 +147,12 @@ final class Ledger {
         taken += charged;
         return;
       }
+      payFirst(reference, total());
+    }
+
+    void payFirst(String reference, long amount) {
       payment = reference;
-      charged = total();
+      charged = amount;
       payMore(charged);
       stage = stage == Stage.ENDED ? Stage.ENDED : Stage.BOOKED;
     }
@@ -186,6 +196,16 @@ final class Ledger {
                 : List.of(balance > 0 ? "refund-due" : "refunded");
       };
     }
+  }
+
+  /** The trial's events begin anew in the live workspace; its sales stay behind. */
+  void goLive(Workspace trial, Workspace live) {
+    events.replaceAll(
+        event -> event.workspace.equals(trial) ? new Event(live, event.key, event.price) : event);
+    orders.removeIf(order -> order.event.workspace.equals(trial));
+    baskets.removeIf(basket -> !orders.containsAll(basket.orders()));
+    erased.keySet().retainAll(orders);
+    openTills.remove(trial);
   }
 
   /** The labels of an event that an order or a booking has. */

@@ -35,7 +35,15 @@ final class MailChecks {
 
   static void all(Run run) {
     for (Order order : run.ledger.orders) {
-      if (!order.mail.isEmpty()) {
+      if (order.mail.isEmpty()) {
+        continue;
+      }
+      if (run.trial != null && !order.event.workspace.isLive()) {
+        Fault.requireEqual(
+            "a test workspace sends no mail through the live mail server",
+            received(run, order).size(),
+            run.trial.mails().getOrDefault(order, 0));
+      } else {
         check(order, received(run, order));
         Fault.require(
             "no mail waits",

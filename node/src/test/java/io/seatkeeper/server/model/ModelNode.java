@@ -9,18 +9,24 @@ import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.CreateWorkspace;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.command.Request;
+import io.seatkeeper.replication.ClusterConfig;
+import io.seatkeeper.replication.NodeConfig;
+import io.seatkeeper.replication.cluster.ClusterSetup;
+import io.seatkeeper.replication.time.AdjustableTime;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.http.ServerConfig;
 import io.seatkeeper.server.http.TestPost;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.payment.PaymentSettings;
+import io.seatkeeper.testsupport.UnusedPort;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,10 +35,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
 
-/** A real node with two workspaces, its mail server, and a shop that receives webhooks. */
+/**
+ * A real node with two shards and two workspaces, its mail server, and a shop that receives
+ * webhooks.
+ */
 final class ModelNode implements AutoCloseable {
   /** More than a webhook's retry queue holds. */
   static final int SPARE_SEATS = 110;
+
+  private static final int MOST_RUNS = 40;
 
   final List<Workspace> workspaces = new ArrayList<>();
   final TestPost post = TestPost.open();
@@ -49,8 +60,17 @@ final class ModelNode implements AutoCloseable {
     shop = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     shop.createContext("/", this::receive);
     shop.start();
+    String address = "127.0.0.1:" + UnusedPort.any();
+    NodeConfig member =
+        TestServer.stableMember(directory, ClusterConfig.of("n1", address, List.of(address)))
+            .withTime(new AdjustableTime());
+    try (ClusterSetup setup = new ClusterSetup(member)) {
+      setup.init(2);
+    }
     ServerConfig config =
-        TestServer.adjustableConfig(directory).withMail(post.settings("https://tickets.example"));
+        TestServer.config(directory)
+            .withNode(member)
+            .withMail(post.settings("https://tickets.example"));
     payments = PaymentSettings.builtIn(config.node().time());
     server = TestServer.start(config, payments);
     WorkspaceKeys other = WorkspaceKeys.random("other", Mode.TEST, new SecureRandom());
@@ -62,11 +82,12 @@ final class ModelNode implements AutoCloseable {
             WorkspaceKeys.hash(other.publicKey()),
             Bytes.copyOf("the other workspace's secret".getBytes(UTF_8)));
     server.shard().submit(Request.unkeyed(create)).join();
-    furnish(server.secretKey(), server.publicKey());
-    furnish(other.secretKey(), other.publicKey());
+    furnish("main", server.secretKey(), server.publicKey());
+    furnish("other", other.secretKey(), other.publicKey());
+    passMailHandover();
   }
 
-  private void furnish(String owner, String browser) {
+  private void furnish(String name, String owner, String browser) {
     JsonObject chart =
         JsonObject.of(
             "name", "Hall",
@@ -76,9 +97,12 @@ final class ModelNode implements AutoCloseable {
                 JsonObject.of(
                     "rows", List.of(row("A", Ledger.SEATS, 0), row("B", SPARE_SEATS, 40))));
     create("/v1/charts/hall", chart, owner);
-    workspaces.add(
-        new Workspace(
-            owner, key(owner, "box-office"), key(owner, "reader"), key(owner, "door"), browser));
+    workspaces.add(withRoles(name, owner, browser));
+  }
+
+  Workspace withRoles(String name, String owner, String browser) {
+    return new Workspace(
+        name, owner, key(owner, "box-office"), key(owner, "reader"), key(owner, "door"), browser);
   }
 
   private static JsonObject row(String label, int seats, int y) {
@@ -128,12 +152,21 @@ final class ModelNode implements AutoCloseable {
     return "r" + ++runs;
   }
 
-  int runs() {
-    return runs;
+  /** Whether the next run needs a new node: a node goes live only once. */
+  boolean isUsedUp() {
+    return runs == MOST_RUNS || workspaces.getFirst().isLive();
   }
 
   void restart() {
     server = server.restarted(payments);
+    passMailHandover();
+  }
+
+  /** A member of a cluster sends no mail in its first seconds as the leader. */
+  private void passMailHandover() {
+    server.awaitPeople();
+    server.advance(Duration.ofSeconds(5));
+    server.advance(Duration.ofSeconds(30));
   }
 
   @Override

@@ -77,12 +77,15 @@ final class OrderChecks {
     Fault.requireEqual("an order's receipts add up to what it costs", sum, order.worth());
   }
 
+  static String doorPass(Run run, Event event) {
+    JsonObject wanted = JsonObject.of("events", List.of(event.key), "entrance", "Main");
+    return run.change(event.workspace.door(), "POST /v1/door-passes", wanted).getString("pass");
+  }
+
   /** The door's list has exactly the valid tickets, each seat once. */
   static void door(Run run) {
     for (Event event : run.ledger.events) {
-      JsonObject wanted = JsonObject.of("events", List.of(event.key), "entrance", "Main");
-      String pass =
-          run.change(event.workspace.door(), "POST /v1/door-passes", wanted).getString("pass");
+      String pass = doorPass(run, event);
       JsonObject places =
           run.change(
               event.workspace.door(),
@@ -158,6 +161,15 @@ final class OrderChecks {
               && data.getLong("total") == order.total(),
           data);
     }
+  }
+
+  static void erasures(Run run) {
+    run.ledger.erased.forEach(
+        (order, mail) ->
+            Fault.require(
+                "an erased buyer stays erased",
+                !run.read(order, "/buyer").encode().contains(mail),
+                order.reference));
   }
 
   static void importedEvents(Run run) {

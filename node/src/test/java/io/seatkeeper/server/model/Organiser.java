@@ -47,17 +47,23 @@ final class Organiser {
     }
     tax(run, events.get(0), "7");
     tax(run, events.get(1), "19");
-    for (Workspace workspace : run.node.workspaces) {
-      JsonObject webhook =
-          JsonObject.of(
-              "url", run.node.shopUrl(webhookPath(run, workspace)),
-              "types", List.of("order", "place.blocked"));
-      run.change(workspace.owner(), "PUT" + WEBHOOK, webhook, "shop");
-    }
+    run.node.workspaces.forEach(workspace -> subscribe(run, workspace));
+  }
+
+  static void subscribe(Run run, Workspace workspace) {
+    JsonObject webhook =
+        JsonObject.of(
+            "url",
+            run.node.shopUrl(webhookPath(run, workspace)),
+            "types",
+            List.of("order", "place.blocked"),
+            "paused",
+            false);
+    run.change(workspace.owner(), "PUT" + WEBHOOK, webhook, "shop");
   }
 
   static String webhookPath(Run run, Workspace workspace) {
-    return "/" + run.name + "/" + run.node.workspaces.indexOf(workspace);
+    return "/" + run.name + "/" + workspace.name();
   }
 
   static void tearDown(Run run) {
@@ -150,10 +156,37 @@ final class Organiser {
     run.eventually(() -> MailChecks.all(run));
     run.change(owner, delete, null, event.key);
     OrderChecks.receipts(run);
+    Disturbances.replay(run, sent -> sent.isAbout(event));
     run.change(owner, "PUT /v1/deleted-events/{event}", JsonObject.of("deleted", false), event.key);
     if (!event.cancelled) {
-      put(run, event, "/sale/state", JsonObject.of("state", "on-sale"));
+      openSale(run, event);
     }
+  }
+
+  static void openSale(Run run, Event event) {
+    put(run, event, "/sale/state", JsonObject.of("state", "on-sale"));
+  }
+
+  /** Erases a buyer, by order or by mail address. */
+  static void erase(Run run) {
+    run.order(order -> !order.mail.isEmpty())
+        .ifPresent(
+            order -> {
+              run.eventually(() -> MailChecks.all(run));
+              String owner = order.event.workspace.owner();
+              if (run.random.nextBoolean()) {
+                run.change(
+                    owner,
+                    "DELETE " + Run.ORDER + "/buyer",
+                    null,
+                    order.event.key,
+                    order.reference);
+              } else {
+                run.change(owner, "POST /v1/people/removal", JsonObject.of("mail", order.mail));
+              }
+              run.ledger.erased.put(order, order.mail);
+              order.mail = "";
+            });
   }
 
   private static boolean isUnsettled(Order order) {

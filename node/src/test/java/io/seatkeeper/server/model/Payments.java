@@ -43,12 +43,20 @@ final class Payments {
             });
   }
 
+  /** Pays an open order, or what an exchange costs more. The live workspace takes no test card. */
   static void card(Run run) {
-    run.order(order -> order.is(Stage.OPEN) && !order.free)
+    run.order(
+            order ->
+                !order.event.workspace.isLive()
+                    && (order.is(Stage.OPEN) ? !order.free : order.byCard && order.owed() > 0))
         .ifPresent(
             order -> {
               pay(run, order, "card", JsonObject.of("number", "4242 4242 4242 4242"));
-              order.pay("");
+              if (order.byCard) {
+                order.payMore(order.owed());
+              } else {
+                order.pay("");
+              }
               order.byCard = true;
               run.eventually(() -> OrderChecks.order(run, order));
             });
@@ -61,6 +69,21 @@ final class Payments {
               order.way = run.pick(List.of("transfer", "counter"));
               pay(run, order, "way", order.way);
               order.stage = Stage.RESERVED;
+              order.reservedTotal = order.total();
+            });
+  }
+
+  /** A transfer arrives for what a reservation cost before it was changed. */
+  static void payEarlierTotal(Run run) {
+    run.order(order -> order.is(Stage.RESERVED) && order.reservedTotal != order.total())
+        .ifPresent(
+            order -> {
+              String payment = run.unique("transfer");
+              run.step(
+                  order,
+                  "payments",
+                  JsonObject.of("payment", payment, "amount", order.reservedTotal));
+              order.payFirst(payment, order.reservedTotal);
             });
   }
 
@@ -128,11 +151,7 @@ final class Payments {
   static void exchangeSeat(Run run) {
     Optional<Order> picked =
         run.order(
-            order ->
-                order.is(Stage.BOOKED, Stage.RESERVED)
-                    && !order.free
-                    && !order.byCard
-                    && order.due() == 0);
+            order -> order.is(Stage.BOOKED, Stage.RESERVED) && !order.free && order.due() == 0);
     picked.ifPresent(
         order ->
             run.eventOnSale()
@@ -155,7 +174,7 @@ final class Payments {
   }
 
   static void payAtTill(Run run) {
-    run.order(order -> order.is(Stage.OPEN, Stage.RESERVED) || order.owed() > 0)
+    run.order(order -> order.is(Stage.OPEN, Stage.RESERVED) || (order.owed() > 0 && !order.byCard))
         .ifPresent(
             order -> {
               Till till = atTill(run, order, "payments");

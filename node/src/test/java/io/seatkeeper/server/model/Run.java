@@ -40,6 +40,9 @@ final class Run {
   final List<String> log = new ArrayList<>();
   final Set<String> routes = new TreeSet<>();
 
+  /** What is left of the trial; null until the node goes live. */
+  GoingLive.@Nullable Trial trial;
+
   /** The choices of the current operation. */
   Random random = new Random(0);
 
@@ -58,6 +61,10 @@ final class Run {
       Response response) {
     String method() {
       return route.substring(0, route.indexOf(' '));
+    }
+
+    boolean isAbout(Event event) {
+      return path.contains(event.key);
     }
   }
 

@@ -27,8 +27,9 @@ record Scenario(List<Step> steps) {
           new Operation("imported event", 3, Sales::importedEvent),
           new Operation("authorise", 4, Payments::authorise),
           new Operation("capture", 8, Payments::capture),
-          new Operation("card", 4, Payments::card),
+          new Operation("card", 6, Payments::card),
           new Operation("reserve", 6, Payments::reserve),
+          new Operation("pay earlier total", 3, Payments::payEarlierTotal),
           new Operation("end", 6, Payments::end),
           new Operation("refund", 6, Payments::refund),
           new Operation("return seat", 6, Payments::returnSeat),
@@ -44,6 +45,8 @@ record Scenario(List<Step> steps) {
           new Operation("cancel event", 2, Organiser::cancelEvent),
           new Operation("delete event", 2, Organiser::deleteEvent),
           new Operation("block seats", 0.5, Organiser::blockSeats),
+          new Operation("erase buyer", 1.5, Organiser::erase),
+          new Operation("go live", 0.4, GoingLive::goLive),
           new Operation("replay", 10, Disturbances::replay),
           new Operation("intrude", 2, Disturbances::intrude),
           new Operation("expire", 1, Disturbances::expire),
@@ -56,13 +59,15 @@ record Scenario(List<Step> steps) {
           OrderChecks::door,
           OrderChecks::feed,
           OrderChecks::importedEvents,
+          OrderChecks::erasures,
           MoneyChecks::figures,
           MoneyChecks::refundsDue,
           MoneyChecks::receiptLists,
           MoneyChecks::settlements,
           Payments::closeTills,
           run -> run.eventually(() -> MailChecks.all(run)),
-          run -> run.eventually(() -> OrderChecks.webhooks(run)));
+          run -> run.eventually(() -> OrderChecks.webhooks(run)),
+          GoingLive::checkTrial);
 
   record Operation(String name, double weight, Consumer<Run> action) {}
 

@@ -166,7 +166,7 @@ class PaymentLineTest {
     payments.pay(house.open(1), CARD).join();
     OrderName approved = house.open(2);
 
-    payments.pay(approved, CARD, "yes").join();
+    payments.pay(approved, CARD, "yes", null).join();
 
     assertThat(payments.waiting()).isZero();
     assertThat(state(approved)).isEqualTo(OrderState.CAPTURED);

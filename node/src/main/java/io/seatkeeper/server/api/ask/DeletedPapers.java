@@ -7,17 +7,13 @@ import io.seatkeeper.core.command.Command.StorePaper;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.PaperView;
-import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.core.state.WorkspaceView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
-import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.work.Upkeep;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -134,11 +130,7 @@ public final class DeletedPapers {
     if (!catalogue.status().leader()) {
       return;
     }
-    List<PaperView> all =
-        catalogue.read(ShardView::workspaces).stream()
-            .map(WorkspaceView::workspace)
-            .flatMap(each -> catalogue.read(view -> view.papers(each, ASIDE)).stream())
-            .toList();
+    List<PaperView> all = PaperFolder.list(catalogue, ASIDE);
     if (all.isEmpty()) {
       return;
     }
@@ -148,7 +140,7 @@ public final class DeletedPapers {
       String key = keyOf(number);
       if (key == null) {
         forget(paper);
-      } else if (events.numberOf(key) == number) {
+      } else if (events.numberOf(Scope.of(paper.workspace()), key) == number) {
         bringBack(events.find(Scope.of(paper.workspace()), key));
       }
     }
@@ -172,12 +164,6 @@ public final class DeletedPapers {
 
   /** An event that moves may not be known yet where it comes. */
   private void catchUp() {
-    try {
-      for (Shard shard : shards.ofEvents()) {
-        shard.awaitLatest(CATCH_UP).join();
-      }
-    } catch (CompletionException e) {
-      throw Problems.of(e).thrown();
-    }
+    Sender.catchUp(shards.ofEvents(), CATCH_UP);
   }
 }

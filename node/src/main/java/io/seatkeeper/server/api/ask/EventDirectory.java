@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.ask;
 
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.command.GroupState;
+import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.Change.EventChanged;
 import io.seatkeeper.core.outcome.Change.EventFact;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -65,34 +67,29 @@ public final class EventDirectory implements AutoCloseable {
   }
 
   /**
-   * The public key with which the built-in page sells an event; empty when it does not, or the
-   * event is unknown. Does not block: an event that was created a moment ago is read elsewhere
-   * first.
+   * The event; empty when the scope has none. Does not block: an event that was created a moment
+   * ago is read elsewhere first.
    */
-  public CompletionStage<String> pageKey(String key) {
+  public CompletionStage<Optional<KnownEvent>> findLater(Scope scope, String key) {
     KnownEvent found = known.get(key);
-    return found != null
-        ? CompletableFuture.completedStage(found.pageKey())
-        : CompletableFuture.supplyAsync(() -> readAhead(key), Thread::startVirtualThread)
-            .thenApply(read -> read == null ? "" : read.pageKey());
-  }
-
-  /** Whether buyers come to an event through a waiting room, as far as is known. Does not block. */
-  public boolean hasRoom(String key) {
-    KnownEvent found = known.get(key);
-    return found != null && found.hasRoom();
+    CompletionStage<Optional<KnownEvent>> read =
+        found != null
+            ? CompletableFuture.completedStage(Optional.of(found))
+            : CompletableFuture.supplyAsync(
+                () -> Optional.ofNullable(readAhead(key)), Thread::startVirtualThread);
+    return read.thenApply(event -> event.filter(each -> scope.includes(each.workspace())));
   }
 
   /** The number of an event, 0 when none with that key is known here. Does not block. */
-  public int numberOf(String key) {
-    KnownEvent found = known.get(key);
+  public int numberOf(Scope scope, String key) {
+    KnownEvent found = known(scope, key);
     return found == null ? 0 : found.number();
   }
 
   /** The event, if it has been read before; does not block. */
   public @Nullable KnownEvent known(Scope scope, String key) {
     KnownEvent found = known.get(key);
-    return found != null && scope.includes(found) ? found : null;
+    return found != null && scope.includes(found.workspace()) ? found : null;
   }
 
   /** The event that a request's path names, in the request's scope; may block. */
@@ -135,7 +132,9 @@ public final class EventDirectory implements AutoCloseable {
     String key = keyOf(name);
     return shards.ofEvents().stream()
         .flatMap(shard -> shard.read(view -> deleted(shard, view, key)).stream())
-        .filter(event -> scope.includes(event) && isNamed(name, event.key(), event.number()))
+        .filter(
+            event ->
+                scope.includes(event.workspace()) && isNamed(name, event.key(), event.number()))
         .sorted(Comparator.comparingInt(KnownEvent::number).reversed())
         .toList();
   }
@@ -235,28 +234,36 @@ public final class EventDirectory implements AutoCloseable {
     return false;
   }
 
-  /** Goes on with the event at once, or after reading it elsewhere. Call on the loop. */
-  public void with(Exchange exchange, String key, Consumer<KnownEvent> then) {
-    KnownEvent found = known.get(key);
-    if (found != null) {
-      then.accept(Scope.of(exchange).require(found));
-    } else {
-      exchange.offload(() -> find(Scope.of(exchange), key), then);
+  /**
+   * The event of a change; may block. A retry gets the first outcome, so it also finds an event
+   * that was deleted since.
+   */
+  public KnownEvent findForChange(Scope scope, String key, RequestKey request) {
+    try {
+      return find(scope, key);
+    } catch (ProblemException refused) {
+      return deleted(scope, key).stream()
+          .filter(event -> event.shard().read(view -> view.outcomeOf(request) != null))
+          .findFirst()
+          .orElseThrow(() -> refused);
     }
   }
 
-  /** Goes on with all the events, in the order of their keys. Call on the loop. */
-  public void withAll(Exchange exchange, List<String> keys, Consumer<List<KnownEvent>> then) {
+  /** Goes on with the events of a change, in the order of their keys. Call on the loop. */
+  public void withAll(
+      Exchange exchange, List<String> keys, RequestKey request, Consumer<List<KnownEvent>> then) {
     Scope scope = Scope.of(exchange);
-    if (keys.stream().allMatch(known::containsKey)) {
-      List<KnownEvent> found = keys.stream().map(known::get).toList();
-      if (!found.contains(null)) {
-        found.forEach(scope::require);
-        then.accept(found);
+    List<KnownEvent> found = new ArrayList<>(keys.size());
+    for (String key : keys) {
+      KnownEvent event = known(scope, key);
+      if (event == null) {
+        exchange.offload(
+            () -> keys.stream().map(each -> findForChange(scope, each, request)).toList(), then);
         return;
       }
+      found.add(event);
     }
-    exchange.offload(() -> keys.stream().map(key -> find(scope, key)).toList(), then);
+    then.accept(found);
   }
 
   /** Reads all events again: the page may sell others by now, as somebody else takes cards. */

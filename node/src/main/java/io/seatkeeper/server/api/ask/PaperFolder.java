@@ -96,15 +96,19 @@ public final class PaperFolder<T extends Record> implements EventPapers {
 
   /** All of every workspace. */
   public List<Kept<T>> all() {
-    List<PaperView> papers =
-        catalogue.read(
-            view ->
-                view.workspaces().stream()
-                    .flatMap(each -> view.papers(each.workspace(), folder).stream())
-                    .toList());
+    List<PaperView> papers = list(catalogue, folder);
     // Those that went with their events are not to stay here.
     parsed.keySet().retainAll(papers.stream().map(PaperFolder::place).collect(toSet()));
     return papers.stream().map(this::read).toList();
+  }
+
+  /** A folder's papers in every workspace, as they are stored. */
+  public static List<PaperView> list(Shard catalogue, String folder) {
+    return catalogue.read(
+        view ->
+            view.workspaces().stream()
+                .flatMap(each -> view.papers(each.workspace(), folder).stream())
+                .toList());
   }
 
   /**

@@ -122,9 +122,11 @@ public final class PastEvents {
   }
 
   /** The deleted events that had a key, the latest first. */
-  public List<Past> named(String key) {
+  public List<Past> named(Scope scope, String key) {
     return all(
-        name -> EventDirectory.isNamed(key, name.key(), name.number()),
+        name ->
+            scope.includes(name.workspace())
+                && EventDirectory.isNamed(key, name.key(), name.number()),
         kept -> kept.named(EventDirectory.keyOf(key)),
         Comparator.comparingInt((Past past) -> past.name().number()).reversed());
   }
@@ -171,8 +173,8 @@ public final class PastEvents {
       }
       return read;
     } catch (ProblemException e) {
-      for (Past past : named(key)) {
-        T read = past.name().workspace().equals(asking.workspace()) ? past.read(reader) : null;
+      for (Past past : named(Scope.of(asking), key)) {
+        T read = past.read(reader);
         if (read != null) {
           return read;
         }

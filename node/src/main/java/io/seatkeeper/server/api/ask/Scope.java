@@ -1,8 +1,11 @@
 package io.seatkeeper.server.api.ask;
 
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.problem.Problems;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The workspace in which an event is looked up. A key alone does not say whose event is meant: it
@@ -37,8 +40,20 @@ public sealed interface Scope {
     return of(event.workspace());
   }
 
-  /** Whether the event belongs to this scope. */
-  boolean includes(KnownEvent event);
+  /** Whether a workspace's events belong to this scope. */
+  boolean includes(String workspace);
+
+  /** The event with a key in a shard's state; null when this scope has none there. */
+  default @Nullable EventView event(ShardView view, String key) {
+    EventView event = view.eventByKey(key);
+    return event != null && includes(event.workspace()) ? event : null;
+  }
+
+  /** The number of that event; 0 when there is none. */
+  default int number(ShardView view, String key) {
+    EventView event = event(view, key);
+    return event == null ? 0 : event.event();
+  }
 
   /**
    * Returns the event if it belongs to this scope.
@@ -46,7 +61,7 @@ public sealed interface Scope {
    * @throws io.seatkeeper.server.problem.ProblemException if it does not
    */
   default KnownEvent require(KnownEvent event) {
-    if (!includes(event)) {
+    if (!includes(event.workspace())) {
       throw Problems.eventUnknown(event.key()).thrown();
     }
     return event;
@@ -55,7 +70,7 @@ public sealed interface Scope {
   /** See {@link #any}. */
   record Any() implements Scope {
     @Override
-    public boolean includes(KnownEvent event) {
+    public boolean includes(String workspace) {
       return true;
     }
   }
@@ -63,8 +78,8 @@ public sealed interface Scope {
   /** See {@link #of(Credential)}. */
   record OfKey(Credential credential) implements Scope {
     @Override
-    public boolean includes(KnownEvent event) {
-      return event.workspace().equals(credential.workspace());
+    public boolean includes(String workspace) {
+      return workspace.equals(credential.workspace());
     }
 
     @Override
@@ -77,8 +92,8 @@ public sealed interface Scope {
   /** See {@link #of(String)}. */
   record OfWorkspace(String workspace) implements Scope {
     @Override
-    public boolean includes(KnownEvent event) {
-      return event.workspace().equals(workspace);
+    public boolean includes(String other) {
+      return other.equals(workspace);
     }
   }
 }

@@ -29,6 +29,8 @@ import io.seatkeeper.server.telemetry.CurrentTrace;
 import io.seatkeeper.server.work.Upkeep;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
@@ -274,6 +276,22 @@ public final class Sender {
       return reply;
     } catch (ExecutionException e) {
       count(shard, request, null, e, sentNanos);
+      throw Problems.of(e).thrown();
+    }
+  }
+
+  /**
+   * Waits until this node has applied all that the shards' leaders have. Not for event loops.
+   *
+   * @throws ProblemException when a shard does not answer within the time
+   */
+  public static void catchUp(List<Shard> shards, Duration within) {
+    try {
+      shards.stream()
+          .map(shard -> shard.awaitLatest(within))
+          .toList()
+          .forEach(CompletableFuture::join);
+    } catch (CompletionException e) {
       throw Problems.of(e).thrown();
     }
   }

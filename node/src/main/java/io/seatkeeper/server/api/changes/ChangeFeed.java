@@ -6,16 +6,15 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.AuditReader.AuditRecord;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.api.ask.Sender;
 import io.seatkeeper.server.api.changes.ChangeDocuments.ChangePage;
 import io.seatkeeper.server.api.changes.ChangeDocuments.WorkspaceChange;
 import io.seatkeeper.server.api.changes.Cursor.Position;
-import io.seatkeeper.server.problem.Problems;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -117,11 +116,7 @@ final class ChangeFeed {
       return true;
     }
     // This node may not have heard all of the other shard yet.
-    try {
-      shards.ofEvents().forEach(shard -> shard.awaitLatest(CATCH_UP).join());
-    } catch (CompletionException e) {
-      throw Problems.of(e).thrown();
-    }
+    Sender.catchUp(shards.ofEvents(), CATCH_UP);
     return owed.getAsBoolean();
   }
 }

@@ -14,6 +14,8 @@ import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.ask.PaperFolder.Kept;
+import io.seatkeeper.server.api.ask.Scope;
 import io.seatkeeper.server.api.orders.OrderOperations;
 import io.seatkeeper.server.api.shows.CallOffBook;
 import io.seatkeeper.server.api.shows.CallOffDocuments.CalledOff;
@@ -27,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -72,18 +75,19 @@ public final class CallOffKeeper {
   }
 
   private void goOn() throws InterruptedException {
-    Map<String, CalledOff> shows = book.all();
+    List<Kept<CalledOff>> shows = book.all();
     for (Shard shard : shows.isEmpty() ? List.<Shard>of() : shards.ofEvents()) {
-      for (Map.Entry<String, CalledOff> show : shows.entrySet()) {
+      for (Kept<CalledOff> show : shows) {
         if (shard.status().leader()) {
-          goOn(shard, show.getKey(), show.getValue());
+          goOn(shard, Scope.of(show.workspace()), show.name(), show.record());
         }
       }
     }
   }
 
-  private void goOn(Shard shard, String event, CalledOff show) throws InterruptedException {
-    Work work = shard.read(view -> Work.of(view, event));
+  private void goOn(Shard shard, Scope scope, String event, CalledOff show)
+      throws InterruptedException {
+    Work work = shard.read(view -> Work.of(view, scope.event(view, event)));
     if (!work.closed) {
       var _ = shard.submit(Request.unkeyed(new SetSaleState(work.number, SaleState.CLOSED)));
     }
@@ -106,8 +110,7 @@ public final class CallOffKeeper {
   private record Work(int number, boolean closed, List<OrderCommand> steps, List<String> due) {
     static final Work NOTHING = new Work(0, true, List.of(), List.of());
 
-    static Work of(ShardView view, String key) {
-      EventView event = view.eventByKey(key);
+    static Work of(ShardView view, @Nullable EventView event) {
       if (event == null || view.group(event.group()).state() != GroupState.ACTIVE) {
         return NOTHING;
       }

@@ -172,18 +172,22 @@ public final class DisputeBook implements DisputeDesk {
     return state.name().toLowerCase(Locale.ROOT);
   }
 
+  /** An event's key may have passed to another workspace since the order was paid. */
   private @Nullable String workspaceOf(OrderName order) {
+    List<PastEvents.Past> deleted = past.named(Scope.any(), order.event());
+    for (PastEvents.Past event : deleted) {
+      if (event.order(order.reference()) != null) {
+        return event.name().workspace();
+      }
+    }
     try {
       return events.find(Scope.any(), order.event()).workspace();
     } catch (ProblemException e) {
       if (e.problem().status() != 404) {
         throw e;
       }
+      return deleted.isEmpty() ? null : deleted.getFirst().name().workspace();
     }
-    return past.named(order.event()).stream()
-        .map(each -> each.name().workspace())
-        .findFirst()
-        .orElse(null);
   }
 
   private void forgetOld(String workspace) throws InterruptedException {

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.money;
 
+import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
@@ -35,7 +36,7 @@ final class LaterPayments {
    *
    * @throws io.seatkeeper.server.problem.ProblemException when it cannot be paid that way
    */
-  void book(OrderBook.Found found, Way way) throws InterruptedException {
+  void book(OrderBook.Found found, Way way, RequestKey key) throws InterruptedException {
     KnownEvent event = found.event();
     OrderView order = found.order();
     if (order.state() != OrderState.OPEN) {
@@ -56,7 +57,7 @@ final class LaterPayments {
     String payment = HousePayment.until(way, until.toEpochMilli(), order.reference()).reference();
     // Another request for the order may have been quicker: how it was paid then counts.
     OrderOperations.tolerating(
-        () -> operations.confirm(found, payment, null), Rejection.PAYMENT_DIFFERS);
+        () -> operations.confirm(found, payment, key), Rejection.PAYMENT_DIFFERS);
     // The buyer may have begun with a card before.
     payments.lookAfter(new OrderName(event.key(), order.reference()));
   }

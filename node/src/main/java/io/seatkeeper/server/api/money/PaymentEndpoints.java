@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.money;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 
+import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.api.ask.KnownEvent;
@@ -111,7 +112,10 @@ public final class PaymentEndpoints {
     Card card = body.card() == null ? null : new Card(body.card().number());
     OrderState state = found.order().state();
     boolean settled = state != OrderState.OPEN && state != OrderState.CONFIRMED;
-    boolean owes = found.order().owed() > 0 && card != null;
+    RequestKey key = exchange.commandKey("payment");
+    // A retry of a request that has paid does not pay what a later correction costs.
+    boolean owes =
+        found.order().owed() > 0 && card != null && !OrderOperations.wasApplied(found, key);
     if ((settled && !owes) || (state == OrderState.CONFIRMED && found.order().isFree())) {
       return done(event, reference);
     }
@@ -119,7 +123,7 @@ public final class PaymentEndpoints {
       PublicKeys.requireTestMode(exchange.credential());
     }
     if (body.way() != null && !owes) {
-      later.book(found, Objects.requireNonNull(Way.named(body.way())));
+      later.book(found, Objects.requireNonNull(Way.named(body.way())), key);
       return done(event, reference);
     }
     if (!found.order().isFree()) {
@@ -138,7 +142,7 @@ public final class PaymentEndpoints {
       return done(event, reference);
     }
     CompletableFuture<Standing> flight =
-        payments.pay(name, card, Objects.requireNonNullElse(body.approval(), ""));
+        payments.pay(name, card, Objects.requireNonNullElse(body.approval(), ""), key);
     return new Begun(event.key(), reference, owes, flight, patienceMillis(name));
   }
 

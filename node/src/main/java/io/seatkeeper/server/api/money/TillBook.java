@@ -24,7 +24,6 @@ import io.seatkeeper.server.payment.HousePayment.Way;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
-import io.seatkeeper.server.problem.Problems;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
@@ -32,7 +31,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletionException;
 
 /** The tills of workspaces, from their opening until they are counted. */
 public final class TillBook implements EventPapers {
@@ -200,13 +198,7 @@ public final class TillBook implements EventPapers {
     if (till.closedAt() == null) {
       return;
     }
-    try {
-      for (Shard shard : shards.ofEvents()) {
-        shard.awaitLatest(CATCH_UP).join();
-      }
-    } catch (CompletionException e) {
-      throw Problems.of(e).thrown();
-    }
+    Sender.catchUp(shards.ofEvents(), CATCH_UP);
     TillSums sums = count.of(workspace).getOrDefault(id, TillSums.NONE);
     tills.store(
         workspace,

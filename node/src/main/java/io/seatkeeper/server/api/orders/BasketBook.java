@@ -6,17 +6,15 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.ask.Scope;
+import io.seatkeeper.server.api.ask.Sender;
 import io.seatkeeper.server.api.orders.OrderBook.Found;
 import io.seatkeeper.server.auth.OrderKeys;
-import io.seatkeeper.server.problem.Problems;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -61,14 +59,7 @@ final class BasketBook {
    * Half a basket must not pass for the whole: this node hears all that any node has said first.
    */
   void catchUp() {
-    try {
-      shards.ofEvents().stream()
-          .map(shard -> shard.awaitLatest(CATCH_UP))
-          .toList()
-          .forEach(CompletableFuture::join);
-    } catch (CompletionException e) {
-      throw Problems.of(e).thrown();
-    }
+    Sender.catchUp(shards.ofEvents(), CATCH_UP);
   }
 
   /** The orders of a basket as this node has them; those that cost something first. */

@@ -5,6 +5,7 @@ import static io.seatkeeper.core.command.KeyRole.READER;
 
 import io.seatkeeper.core.command.OrderCommand.ShopNote;
 import io.seatkeeper.core.command.OrderItem;
+import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.replication.ShardRouter;
@@ -170,7 +171,8 @@ final class BasketEndpoints {
       return byGroup.values();
     }
     for (BasketTicket ticket : tickets) {
-      KnownEvent event = events.find(Scope.of(exchange), ticket.event());
+      RequestKey key = exchange.requestKey(EventDirectory.groupOf(ticket.event()), token);
+      KnownEvent event = events.findForChange(Scope.of(exchange), ticket.event(), key);
       byGroup
           .computeIfAbsent(event.group(), _ -> new Part(event, new ArrayList<>()))
           .items

@@ -29,10 +29,9 @@ import io.seatkeeper.server.payment.OrderSteps;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
-import io.seatkeeper.server.problem.Problems;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -234,7 +233,7 @@ public final class OrderBook implements OrderSteps {
 
   private @Nullable Shown showPast(
       String eventKey, String reference, @Nullable Credential credential, @Nullable String shown) {
-    for (PastEvents.Past event : past.named(eventKey)) {
+    for (PastEvents.Past event : past.named(Scope.any(), eventKey)) {
       String workspace = event.name().workspace();
       OrderKeys itsKeys = keysOf(shards.catalogue(), workspace);
       boolean secret =
@@ -336,15 +335,12 @@ public final class OrderBook implements OrderSteps {
   @Override
   public Outcome take(OrderName name, Step step) throws InterruptedException {
     String reference = name.reference();
-    return ask(event(name), reference, null, where -> step.of(where.number(), reference)).outcome();
+    return ask(event(name), reference, step.key(), where -> step.of(where.number(), reference))
+        .outcome();
   }
 
   private static void catchUp(KnownEvent event) {
-    try {
-      event.shard().awaitLatest(CATCH_UP).join();
-    } catch (CompletionException e) {
-      throw Problems.of(e).thrown();
-    }
+    Sender.catchUp(List.of(event.shard()), CATCH_UP);
   }
 
   private static Seen see(KnownEvent event, String reference) {

@@ -8,7 +8,9 @@ import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome.OrderOpened;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.replication.Reply;
+import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.KnownEvent;
+import io.seatkeeper.server.api.ask.Scope;
 import io.seatkeeper.server.api.ask.Sender;
 import io.seatkeeper.server.api.orders.OrderDocuments.NewOrder;
 import io.seatkeeper.server.api.orders.OrderDocuments.Order;
@@ -64,13 +66,14 @@ public final class OrderEndpoints {
   private Answer open(Exchange exchange) throws InterruptedException {
     NewOrder body = exchange.body(NEW);
     HoldToken token = exchange.holdToken(body.holdToken());
-    KnownEvent event = book.events().find(exchange);
+    String eventKey = exchange.param("event");
+    RequestKey key = exchange.requestKey(EventDirectory.groupOf(eventKey), token);
+    KnownEvent event = book.events().findForChange(Scope.of(exchange), eventKey, key);
     boolean withoutFees = Boolean.TRUE.equals(body.withoutFees());
     requireSecret(exchange, "withoutFees", withoutFees);
     requireSecret(exchange, "payMillis", body.payMillis() != null);
     requireSecret(exchange, "reference", body.reference() != null);
     requireSecret(exchange, "metadata", body.metadata() != null);
-    RequestKey key = exchange.requestKey(event.group(), token);
     OrderOpener.Wish wish =
         new OrderOpener.Wish(
             token,

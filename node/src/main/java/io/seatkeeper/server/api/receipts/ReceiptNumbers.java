@@ -5,6 +5,7 @@ import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.api.ask.Ground;
 import io.seatkeeper.server.api.ask.PaperFolder;
 import io.seatkeeper.server.api.ask.PastEvents;
+import io.seatkeeper.server.api.ask.Scope;
 import io.seatkeeper.server.problem.ProblemException;
 import java.util.Locale;
 import java.util.Map;
@@ -57,7 +58,7 @@ final class ReceiptNumbers {
       return series;
     }
     series = 1;
-    for (PastEvents.Past earlier : past.named(key).reversed()) {
+    for (PastEvents.Past earlier : past.named(Scope.any(), key).reversed()) {
       if (earlier.name().number() < number) {
         series = Math.max(series, stored(earlier.name().workspace(), earlier.name().number())) + 1;
       }

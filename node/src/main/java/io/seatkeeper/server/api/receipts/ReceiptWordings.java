@@ -17,13 +17,13 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.ask.Ground;
 import io.seatkeeper.server.api.ask.PaperFolder;
+import io.seatkeeper.server.api.ask.Scope;
 import io.seatkeeper.server.api.ask.Sender;
 import io.seatkeeper.server.api.receipts.SellerRequests.Seller;
 import io.seatkeeper.server.api.shows.ShowBook;
 import io.seatkeeper.server.api.shows.ShowRequests.Show;
 import io.seatkeeper.server.api.terms.NewSchedule;
 import io.seatkeeper.server.api.terms.SaleDocuments;
-import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.receipt.ReceiptDocuments.ReceiptSeller;
 import io.seatkeeper.server.receipt.WordingHistory;
 import io.seatkeeper.server.receipt.WordingHistory.EventWording;
@@ -33,7 +33,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,7 +72,8 @@ final class ReceiptWordings implements Sender.BeforeCommand {
         if (home == null) {
           yield null;
         }
-        yield freeze(home, home.read(view -> numberOf(view.eventByKey(key))), command);
+        yield freeze(
+            home, home.read(view -> Scope.of(paper.workspace()).number(view, key)), command);
       }
       case StorePaper paper when paper.name().startsWith(SellerEndpoints.FOLDER) -> {
         freezeSeller(paper.workspace());
@@ -81,10 +81,6 @@ final class ReceiptWordings implements Sender.BeforeCommand {
       }
       default -> null;
     };
-  }
-
-  private static int numberOf(@Nullable EventView event) {
-    return event == null ? 0 : event.event();
   }
 
   /** Stores nothing for a command that is refused: a refused request changes no state. */
@@ -97,7 +93,7 @@ final class ReceiptWordings implements Sender.BeforeCommand {
     }
     Refused refused = shard.whyRefused(command);
     if (refused == null) {
-      catchUp(ground.catalogue());
+      Sender.catchUp(List.of(ground.catalogue()), CATCH_UP);
       keep(
           event.workspace,
           Integer.toString(number),
@@ -108,7 +104,7 @@ final class ReceiptWordings implements Sender.BeforeCommand {
 
   /** No receipt with something of an event is later than this; 0 when there is none. */
   static long lastIssued(Shard shard, int event) {
-    catchUp(shard);
+    Sender.catchUp(List.of(shard), CATCH_UP);
     return shard.read(view -> view.orders(event)).stream()
         .filter(OrderView::isTaken)
         .mapToLong(OrderView::changedWallMillis)
@@ -117,7 +113,7 @@ final class ReceiptWordings implements Sender.BeforeCommand {
   }
 
   private void freezeSeller(String workspace) throws InterruptedException {
-    ground.shards().shards().forEach(ReceiptWordings::catchUp);
+    Sender.catchUp(ground.shards().shards(), CATCH_UP);
     List<Shard> shards = ground.shards().ofEvents();
     boolean sold =
         shards.stream().anyMatch(shard -> shard.read(ShardView::orderCount) > 0)
@@ -132,14 +128,6 @@ final class ReceiptWordings implements Sender.BeforeCommand {
   private void keep(String workspace, String name, WordingVersion version)
       throws InterruptedException {
     histories.change(workspace, name, history -> history.with(version));
-  }
-
-  private static void catchUp(Shard shard) {
-    try {
-      shard.awaitLatest(CATCH_UP).join();
-    } catch (CompletionException e) {
-      throw Problems.of(e).thrown();
-    }
   }
 
   /** What an event's state says of it now. */

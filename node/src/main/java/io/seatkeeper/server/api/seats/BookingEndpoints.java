@@ -86,6 +86,7 @@ public final class BookingEndpoints {
         .withAll(
             exchange,
             chosen.events(),
+            key,
             about -> {
               ChannelAccess access =
                   sale.access(

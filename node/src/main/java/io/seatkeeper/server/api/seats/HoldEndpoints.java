@@ -12,6 +12,7 @@ import io.seatkeeper.core.command.TokenLease;
 import io.seatkeeper.core.outcome.Outcome.ObjectsHeld;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.server.api.ask.Chosen;
+import io.seatkeeper.server.api.ask.EventDirectory;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.seats.SeatAnswers.Held;
 import io.seatkeeper.server.api.seats.SeatRequests.BestAvailable;
@@ -67,8 +68,14 @@ public final class HoldEndpoints {
       if (body.objects() != null) {
         throw Sale.conflict("objects", "bestAvailable");
       }
-      String key = exchange.param("event");
-      sale.events().with(exchange, key, event -> holdBest(exchange, event, token, best, access));
+      String event = exchange.param("event");
+      RequestKey key = exchange.requestKey(EventDirectory.groupOf(event), token);
+      sale.events()
+          .withAll(
+              exchange,
+              List.of(event),
+              key,
+              about -> holdBest(exchange, about.getFirst(), token, key, best, access));
       return;
     }
     if (body.objects() == null) {
@@ -98,20 +105,22 @@ public final class HoldEndpoints {
       Chosen chosen,
       Function<List<KnownEvent>, ChannelAccess> access) {
     chosen.check();
+    RequestKey key = exchange.requestKey(chosen.group(), token);
     sale.events()
         .withAll(
             exchange,
             chosen.events(),
-            about -> holdChosen(exchange, token, chosen, about, access.apply(about)));
+            key,
+            about -> holdChosen(exchange, token, key, chosen, about, access.apply(about)));
   }
 
   private void holdChosen(
       Exchange exchange,
       HoldToken token,
+      RequestKey key,
       Chosen chosen,
       List<KnownEvent> about,
       ChannelAccess access) {
-    RequestKey key = exchange.requestKey(chosen.group(), token);
     Sale.Asking asking =
         (shard, selections) ->
             new Request(new HoldObjects(sale.leases().in(shard, token), selections, access), key);
@@ -127,9 +136,9 @@ public final class HoldEndpoints {
       Exchange exchange,
       KnownEvent event,
       HoldToken token,
+      RequestKey key,
       BestAvailable best,
       Function<List<KnownEvent>, ChannelAccess> accessTo) {
-    RequestKey key = exchange.requestKey(event.group(), token);
     List<KnownEvent> about = List.of(event);
     ChannelAccess access = accessTo.apply(about);
     Runnable send =

@@ -67,6 +67,7 @@ public final class ReleaseEndpoints {
     sale.send(
         exchange,
         chosen,
+        key,
         (_, selections) ->
             new Request(new ReleaseObjects(number, order == null ? "" : order, selections), key),
         (_, reply) ->

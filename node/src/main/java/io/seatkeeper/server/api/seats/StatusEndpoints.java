@@ -70,6 +70,7 @@ public final class StatusEndpoints {
     sale.send(
         exchange,
         chosen,
+        key,
         (_, selections) ->
             new Request(
                 new ChangeObjectStatus(

@@ -16,10 +16,10 @@ import io.seatkeeper.server.api.ask.Ground;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.ask.PaperFolder;
 import io.seatkeeper.server.api.ask.Scope;
+import io.seatkeeper.server.api.ask.Sender;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.Problems;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.URLDecoder;
@@ -30,7 +30,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -82,11 +81,7 @@ final class OuterEvents {
 
   /** These clients send no causal token, and expect to read what they wrote at another node. */
   static void catchUp(Shard shard) {
-    try {
-      shard.awaitLatest(CATCH_UP).join();
-    } catch (CompletionException e) {
-      throw Problems.of(e).thrown();
-    }
+    Sender.catchUp(List.of(shard), CATCH_UP);
   }
 
   /**
@@ -131,9 +126,12 @@ final class OuterEvents {
   }
 
   private @Nullable KnownEvent first(String workspace, Stream<String> keys) {
-    return keys.filter(key -> shards.having(key) != null)
-        .map(key -> events.find(Scope.any(), key))
-        .filter(event -> event.workspace().equals(workspace))
+    Scope scope = Scope.of(workspace);
+    return keys.filter(
+            key ->
+                shards.ofEvents().stream()
+                    .anyMatch(shard -> shard.read(view -> scope.event(view, key) != null)))
+        .map(key -> events.find(scope, key))
         .findFirst()
         .orElse(null);
   }

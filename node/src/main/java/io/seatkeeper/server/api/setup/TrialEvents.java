@@ -12,15 +12,14 @@ import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.ask.Ground;
 import io.seatkeeper.server.api.ask.KnownEvent;
 import io.seatkeeper.server.api.ask.Scope;
+import io.seatkeeper.server.api.ask.Sender;
 import io.seatkeeper.server.api.events.EventDeleter;
 import io.seatkeeper.server.api.events.EventsPart;
 import io.seatkeeper.server.api.orders.OrdersPart;
 import io.seatkeeper.server.api.receipts.TaxBook;
 import io.seatkeeper.server.auth.WorkspaceKeys;
-import io.seatkeeper.server.problem.Problems;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the events of a trial into drafts of the real workspace, under the keys that they have. */
@@ -41,11 +40,7 @@ final class TrialEvents {
 
   /** What another node has done of the move must be known here. */
   void catchUp() {
-    try {
-      ground.shards().shards().forEach(shard -> shard.awaitLatest(CATCH_UP).join());
-    } catch (CompletionException e) {
-      throw Problems.of(e).thrown();
-    }
+    Sender.catchUp(ground.shards().shards(), CATCH_UP);
   }
 
   /** The numbers of a trial's events. */
@@ -65,10 +60,10 @@ final class TrialEvents {
     for (Shard shard : ground.shards().ofEvents()) {
       String key = shard.read(view -> keyOf(view, number));
       if (key != null) {
-        if (numberOf(shard, key) == number) {
+        if (numberOf(shard, trial, key) == number) {
           end(ground.events().find(Scope.of(trial), key));
         }
-        int draft = events.copier.remake(shard, number, real, numberOf(shard, key));
+        int draft = events.copier.remake(shard, number, real, numberOf(shard, real, key));
         taxes.hand(trial, number, real, draft);
       }
     }
@@ -81,13 +76,9 @@ final class TrialEvents {
         : event.key();
   }
 
-  /** The event that has a key now; 0 for none. */
-  private static int numberOf(Shard shard, String key) {
-    return shard.read(
-        view -> {
-          EventView event = view.eventByKey(key);
-          return event == null ? 0 : event.event();
-        });
+  /** The workspace's event that has a key now; 0 for none. */
+  private static int numberOf(Shard shard, String workspace, String key) {
+    return shard.read(view -> Scope.of(workspace).number(view, key));
   }
 
   /** No money of a trial is real, so nobody has to return any before the event can go. */

@@ -1,7 +1,5 @@
 package io.seatkeeper.server.api.shows;
 
-import static java.util.stream.Collectors.toMap;
-
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.server.api.ask.EventPapers;
 import io.seatkeeper.server.api.ask.Ground;
@@ -10,7 +8,7 @@ import io.seatkeeper.server.api.ask.PaperFolder;
 import io.seatkeeper.server.api.ask.PaperFolder.Kept;
 import io.seatkeeper.server.api.shows.CallOffDocuments.CalledOff;
 import io.seatkeeper.server.problem.ProblemException;
-import java.util.Map;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Which shows were called off. */
@@ -30,10 +28,9 @@ public final class CallOffBook implements EventPapers {
     return kept.revision() == 0 ? null : kept.record();
   }
 
-  /** All such shows, by the keys of their events. */
-  public Map<String, CalledOff> all() {
-    return PaperFolder.byName(papers.all()).values().stream()
-        .collect(toMap(Kept::name, Kept::record));
+  /** The cancellations of all workspaces, each named by its event's key. */
+  public List<Kept<CalledOff>> all() {
+    return papers.all();
   }
 
   /**

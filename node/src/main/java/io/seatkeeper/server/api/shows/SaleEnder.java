@@ -13,6 +13,7 @@ import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.ask.PaperFolder.Kept;
+import io.seatkeeper.server.api.ask.Scope;
 import io.seatkeeper.server.api.shows.ShowRequests.Show;
 import io.seatkeeper.server.work.Upkeep;
 import java.time.Instant;
@@ -62,7 +63,7 @@ public final class SaleEnder {
     List<Command> ends = new ArrayList<>();
     boolean late = false;
     for (Map.Entry<String, Kept<Show>> told : shows.entrySet()) {
-      EventView event = view.eventByKey(told.getKey());
+      EventView event = Scope.of(told.getValue().workspace()).event(view, told.getKey());
       if (event != null) {
         SaleState state = event.sale().state();
         if (isDue(told.getValue().record(), state, logged)) {

@@ -147,7 +147,7 @@ public final class ShowBoard implements ShowList {
    * @param real whether real tickets are sold here: then no trial is listed between them
    */
   private @Nullable ListedShow read(String key, Kept<Show> told, boolean real) {
-    KnownEvent event = events.find(Scope.any(), key);
+    KnownEvent event = events.find(Scope.of(told.workspace()), key);
     boolean listed =
         Boolean.TRUE.equals(told.record().listed()) && (!real || event.mode() == Mode.LIVE);
     Letterhead house = profiles.letterhead(event.workspace());

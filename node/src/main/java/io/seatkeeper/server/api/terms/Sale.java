@@ -3,6 +3,7 @@ package io.seatkeeper.server.api.terms;
 import io.seatkeeper.core.command.Caller;
 import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.replication.Reply;
@@ -71,10 +72,11 @@ public final class Sale {
   }
 
   /** Turns labels into indexes and sends the command that is made of them. Call on the loop. */
-  public void send(Exchange exchange, Chosen chosen, Asking request, Wording wording) {
+  public void send(
+      Exchange exchange, Chosen chosen, RequestKey key, Asking request, Wording wording) {
     chosen.check();
     events.withAll(
-        exchange, chosen.events(), about -> send(exchange, chosen, about, request, wording));
+        exchange, chosen.events(), key, about -> send(exchange, chosen, about, request, wording));
   }
 
   /** The same where the events have been found. */

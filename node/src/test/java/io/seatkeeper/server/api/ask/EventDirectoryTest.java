@@ -20,17 +20,23 @@ class EventDirectoryTest {
         EventDirectory directory =
             new EventDirectory(new ShardRouter(List.of(node.shard())), _ -> true)) {
       node.createEvent("show");
-      String key = keyIn(directory.pageKey("show"));
+      String key = keyIn(pageKey(directory, "show"));
       directory.forget(directory.find(Scope.any(), "show"));
 
-      CompletionStage<String> unread = directory.pageKey("show");
+      CompletionStage<String> unread = pageKey(directory, "show");
 
       assertThat(keyIn(unread)).startsWith("pk_test_").isEqualTo(key);
-      assertThat(keyIn(directory.pageKey("nothing"))).isEmpty();
+      assertThat(keyIn(pageKey(directory, "nothing"))).isEmpty();
     }
   }
 
   private static String keyIn(CompletionStage<String> answer) {
     return answer.toCompletableFuture().join();
+  }
+
+  private static CompletionStage<String> pageKey(EventDirectory directory, String event) {
+    return directory
+        .findLater(Scope.any(), event)
+        .thenApply(found -> found.map(KnownEvent::pageKey).orElse(""));
   }
 }

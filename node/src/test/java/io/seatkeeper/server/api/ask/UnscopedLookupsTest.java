@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -14,27 +15,39 @@ import org.junit.jupiter.api.Test;
 class UnscopedLookupsTest {
   /** They serve public pages and the waiting room, whose visitors have no key. */
   private static final List<String> PUBLIC =
-      List.of("Api", "LineBoard", "LineKeys", "ShopPasses", "ShowBoard", "WaitingPart");
+      List.of("Api", "LineBoard", "LineKeys", "ShopPasses", "WaitingPart");
 
   /** Payment providers and order links name an order without its workspace. */
   private static final List<String> NAMED_FROM_OUTSIDE = List.of("DisputeBook", "OrderBook");
 
-  /** They compare the workspaces of what they find with the caller's. */
-  private static final List<String> FILTERED = List.of("EventPlaces", "OuterEvents");
+  /** Event keys and receipt numbers are unique over all workspaces. */
+  private static final List<String> UNIQUE_NAMES = List.of("EventPlaces", "ReceiptNumbers");
 
   @Test
   void shouldLookInEveryWorkspaceOnlyWhereItWasDecided() throws IOException {
-    List<String> using = new ArrayList<>();
+    assertThat(classesWith("\\bScope\\.[aA]ny\\b"))
+        .containsExactlyInAnyOrderElementsOf(
+            Stream.of(PUBLIC, NAMED_FROM_OUTSIDE, UNIQUE_NAMES).flatMap(List::stream).toList());
+  }
+
+  /** The live map is public, and a deleted event is restored only while nobody has its key. */
+  @Test
+  void shouldReadAShardsEventsByKeyOnlyThroughAScope() throws IOException {
+    assertThat(classesWith("\\beventByKey\\b"))
+        .containsExactlyInAnyOrder(
+            "Scope", "EventDirectory", "EventMaps", "ShardFeed", "DeletionEndpoints");
+  }
+
+  private static List<String> classesWith(String regex) throws IOException {
+    Pattern pattern = Pattern.compile(regex);
+    List<String> found = new ArrayList<>();
     try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
-        if (Files.readString(file).matches("(?s).*\\bScope\\.[aA]ny\\b.*")) {
-          using.add(file.getFileName().toString().replace(".java", ""));
+        if (pattern.matcher(Files.readString(file)).find()) {
+          found.add(file.getFileName().toString().replace(".java", ""));
         }
       }
     }
-
-    assertThat(using)
-        .containsExactlyInAnyOrderElementsOf(
-            Stream.of(PUBLIC, NAMED_FROM_OUTSIDE, FILTERED).flatMap(List::stream).toList());
+    return found;
   }
 }
