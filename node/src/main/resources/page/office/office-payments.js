@@ -4,7 +4,7 @@ import { eventPath } from './office-desk.js';
 import { OfficePart, pill } from './office-part.js';
 import { office } from './office-style.js';
 import { ownZone } from './office-time.js';
-import { lasting, money, orderWords, when } from './office-words.js';
+import { lasting, majorText, minorUnits, money, orderWords, when } from './office-words.js';
 import { textsOf } from './texts.js';
 
 const text = textsOf('money');
@@ -16,7 +16,7 @@ const SOON_MILLIS = 24 * 3600_000;
 /**
  * @typedef {{
  *   order: string, event: string, eventName: string, state: string, total: number, currency: string, currencyDigits: number,
- *   payment: string, refundDue: number, changedAt: string, awaited?: {way: string, until: string},
+ *   payment: string, refundDue: number, changedAt: string, awaited?: {way: string, until: string}, corrected?: {owed: number},
  * }} Order
  */
 
@@ -27,6 +27,7 @@ export class OfficePayments extends OfficePart {
     search: { state: true },
     failure: { state: true },
     again: { state: true },
+    changed: { state: true },
   };
 
   static styles = [office, css`
@@ -41,6 +42,8 @@ export class OfficePayments extends OfficePart {
     this.failure = '';
     /** The order for which somebody paid twice, as long as that is asked about. @type {Order | null} */
     this.again = null;
+    /** The changed order whose payment is being entered: the buyer may have sent its earlier total. @type {Order | null} */
+    this.changed = null;
   }
 
   connectedCallback() {
@@ -74,13 +77,21 @@ export class OfficePayments extends OfficePart {
    * The money is there. What that means the node says: it may have come too late.
    * @param {Order} order
    * @param {string} payment
+   * @param {number} [amount] in minor units; the order's total by default
    */
-  paid(order, payment) {
+  paid(order, payment, amount) {
     this.again = null;
+    this.changed = null;
     return this.attempt(async () => {
-      const now = await this.desk.post(eventPath(order.event, 'orders', order.order, 'payments'), { payment });
-      this.say(now.refundDue > 0 ? text('due.toReturn', { order: order.order, price: money(now.refundDue, now.currency, now.currencyDigits) })
-        : text('due.isPaid', { order: order.order }), now.refundDue > 0 ? 'warn' : 'good');
+      const now = await this.desk.post(eventPath(order.event, 'orders', order.order, 'payments'), { payment, amount });
+      const named = (/** @type {number} */ sum) => ({ order: order.order, price: money(sum, now.currency, now.currencyDigits) });
+      if (now.refundDue > 0) {
+        this.say(text('due.toReturn', named(now.refundDue)), 'warn');
+      } else if (now.corrected?.owed > 0) {
+        this.say(text('due.stillOwed', named(now.corrected.owed)), 'warn');
+      } else {
+        this.say(text('due.isPaid', { order: order.order }), 'good');
+      }
       await this.load();
     });
   }
@@ -88,6 +99,16 @@ export class OfficePayments extends OfficePart {
   /** @param {Order} order */
   paidTwice(order) {
     this.again = order;
+    this.openDialog();
+  }
+
+  /** @param {Order} order */
+  askAmount(order) {
+    this.changed = order;
+    this.openDialog();
+  }
+
+  openDialog() {
     this.updateComplete.then(() => /** @type {HTMLDialogElement} */ (this.renderRoot.querySelector('dialog')).showModal());
   }
 
@@ -102,7 +123,7 @@ export class OfficePayments extends OfficePart {
         <button class="go low" id="find">${text('due.find')}</button></form>
       <section class="card stack">${orders === null ? html`<p class="hint">${text('moment')}</p>`
         : orders.length === 0 ? html`<p class="empty">${this.search ? text('due.noneSuch') : text('due.none')}</p>` : this.renderTable(orders)}</section>
-      ${this.renderTwice()}</div>`;
+      ${this.renderTwice()}${this.renderAmount()}</div>`;
   }
 
   /** @param {Order[]} orders */
@@ -130,7 +151,7 @@ export class OfficePayments extends OfficePart {
     const { awaited, state, payment, refundDue } = order;
     if (awaited || state === 'voided' || state === 'cancelled') {
       return html`<button class=${awaited ? 'go small' : 'plain small'} ?disabled=${this.busy} aria-label=${text('due.paidOrder', { order: order.order })}
-        @click=${() => this.paid(order, payment)}>${awaited ? text('due.paid') : text('due.paidLate')}</button>`;
+        @click=${() => (order.corrected ? this.askAmount(order) : this.paid(order, payment))}>${awaited ? text('due.paid') : text('due.paidLate')}</button>`;
     }
     return state === 'captured' && refundDue === 0
       ? html`<button class="plain small" ?disabled=${this.busy} @click=${() => this.paidTwice(order)}>${text('due.twice')}</button>` : nothing;
@@ -147,6 +168,26 @@ export class OfficePayments extends OfficePart {
       <p>${text('due.twiceMeans')}</p>
       <label>${text('due.bankReference')} <input id="bank-reference" required maxlength="128" autocomplete="off"></label>
       <div class="line"><button class="go">${text('due.note')}</button></div></form></dialog>` : nothing;
+  }
+
+  renderAmount() {
+    const order = this.changed;
+    if (!order) {
+      return nothing;
+    }
+    const field = () => /** @type {HTMLInputElement} */ (this.renderRoot.querySelector('#received'));
+    const amount = () => minorUnits(field().value, order.currencyDigits);
+    const total = majorText(order.total, order.currencyDigits);
+    const check = () => field().setCustomValidity(amount() > 0 ? '' : text('due.amountInvalid', { example: total }));
+    const record = (/** @type {Event} */ event) => {
+      event.preventDefault();
+      return this.paid(order, order.payment, amount());
+    };
+    return html`<dialog aria-labelledby="amount-title" @close=${() => (this.changed = null)}><form class="stack" @submit=${record}>
+      <h2 id="amount-title">${text('due.amountTitle', { order: order.order })}</h2>
+      <p>${text('due.amountMeans')}</p>
+      <label>${text('due.received', { currency: order.currency })} <input id="received" required inputmode="decimal" autocomplete="off" value=${total} @input=${check}></label>
+      <div class="line"><button class="go">${text('due.note')}</button></div></form></dialog>`;
   }
 }
 

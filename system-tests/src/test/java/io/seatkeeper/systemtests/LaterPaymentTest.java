@@ -84,8 +84,8 @@ class LaterPaymentTest {
   }
 
   /** An order that is to be paid by bank transfer. */
-  private String ordered(String label) {
-    JsonObject order = show.order(label);
+  private String ordered(String... labels) {
+    JsonObject order = show.order(labels);
     String reference = order.getString("order");
     house.post(show.path("/orders/" + reference + "/payment"), "{'way':'transfer'}");
     return reference;
@@ -107,6 +107,35 @@ class LaterPaymentTest {
     }
 
     assertThat(house.get(show.path("/orders/" + order))).contains("\"captured\"");
+  }
+
+  @Test
+  void shouldAskHowMuchArrivedForAReservationThatWasChanged() {
+    sell("{" + transfer() + "}");
+    String order = ordered("S-A-1", "S-A-2");
+    house.post(show.path("/orders/" + order + "/corrections"), "{'returned':[{'label':'S-A-2'}]}");
+    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.PHONE, house)) {
+      clerk.logIn().go("payments");
+      clerk.click("button[aria-label*='" + order + "']");
+      assertThat(clerk.find("#received").inputValue()).isEqualTo("46.50");
+      clerk.fill("#received", "93");
+      clerk.show("office-payment-amount");
+      clerk.click("text=Note it");
+      clerk.awaitText("€46.50 is to be returned for " + order);
+      clerk.assertContent();
+    }
+  }
+
+  @Test
+  void shouldNotCountAReservationAsPaid() {
+    sell("{" + transfer() + "}");
+    ordered("S-A-1", "S-A-2");
+    house.post(show.path("/orders/" + ordered("S-A-3") + "/payments"), "{'payment':'bank'}");
+    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.LIGHT, house)) {
+      clerk.logIn().go("events");
+
+      clerk.find("tr:has(a[href$='/" + show.key() + "']) td:text-is('€46.50')").waitFor();
+    }
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.state.PaperView;
 import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.payment.TestProvider.TestCard;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -131,5 +132,40 @@ class IdempotencyCacheTest {
                     .headers()
                     .get("idempotency-key-status"))
         .containsExactly(List.of("executed"), List.of("replayed"));
+  }
+
+  @Test
+  void shouldNotPayALaterDifferenceWithARetriedCardPayment() {
+    TestShop shop = TestShop.open(server, "exchanged");
+    TestShop.Opened order = shop.order("Stalls-A-1");
+    String path = shop.path("/orders/" + order.order() + "/payment");
+    String card =
+        "{\"key\":\"%s\",\"card\":{\"number\":\"%s\"}}"
+            .formatted(order.key(), TestCard.SUCCEEDS.number());
+    Map<String, String> difference = TestServer.freshKey();
+    sound(server.send("POST", path, server.publicKey(), card, once));
+    sound(shop.step(order, "corrections", "{\"taken\":[{\"label\":\"Stalls-A-2\"}]}"));
+    sound(server.send("POST", path, server.publicKey(), card, difference));
+    sound(shop.step(order, "corrections", "{\"taken\":[{\"label\":\"Stalls-A-3\"}]}"));
+    Object owing = shop.known(order).json("corrected");
+
+    sound(server.send("POST", path, server.publicKey(), card, once));
+    sound(server.send("POST", path, server.publicKey(), card, difference));
+
+    assertThat(shop.known(order).json("corrected")).isEqualTo(owing);
+    assertThat(server.get(shop.path("/figures")).body()).contains("\"owed\":6650");
+  }
+
+  @Test
+  void shouldReplayABookingOfAnEventThatWasDeletedSince() {
+    TestShop shop = TestShop.open(server, "deleted");
+    String seat = "{\"objects\":[\"Stalls-A-1\"]}";
+    Response first =
+        sound(server.send("POST", shop.path("/bookings"), server.secretKey(), seat, once));
+    sound(server.delete(shop.path("?over=true")));
+
+    assertThat(server.send("POST", shop.path("/bookings"), server.secretKey(), seat, once).body())
+        .isEqualTo(first.body());
+    assertThat(server.post(shop.path("/bookings"), seat).code()).isEqualTo("EVENT_UNKNOWN");
   }
 }

@@ -72,6 +72,18 @@ class LeaderlessShardTest {
     }
   }
 
+  @Test
+  void shouldCarryOutAChangeWhoseResponseCannotBeCached() throws IOException {
+    loseTheLeaderOf("s1");
+    Until.holds("another node leads s2", PATIENCE, () -> hold(first, "s2").status() == 201);
+    String path = "/v1/events/" + events.get("s2") + "/sale/state";
+
+    Response paused =
+        first.send("PUT", path, first.secretKey(), "{\"state\":\"paused\"}", TestServer.freshKey());
+
+    assertThat(paused.json("state")).isEqualTo("paused");
+  }
+
   private Response hold(TestServer node, String shard) {
     String seat = node == first ? "Stalls-A-1" : "Stalls-A-2";
     return node.post(

@@ -12,7 +12,10 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,44 +24,67 @@ class SessionStreamTest {
   private final HttpClient client =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
+  private TestServer server;
+  private Response session;
+
   @AfterEach
-  void closeClient() {
+  void close() {
     client.shutdownNow();
+    server.close();
+  }
+
+  @BeforeEach
+  void logIn(@TempDir Path directory) {
+    server = TestServer.start(directory);
+    server.createEvent("gala");
+    String key = "{\"secretKey\":\"%s\"}".formatted(server.secretKey());
+    session = sound(server.send("POST", "/admin/session", null, key, Map.of()));
   }
 
   @Test
-  void shouldEndAtLogout(@TempDir Path directory) throws IOException, InterruptedException {
-    try (TestServer server = TestServer.start(directory)) {
-      server.createEvent("gala");
-      String key = "{\"secretKey\":\"%s\"}".formatted(server.secretKey());
-      Response session = sound(server.send("POST", "/admin/session", null, key, Map.of()));
-      String cookie = session.header("set-cookie").replaceFirst(";.*", "");
-      Iterator<String> changes = stream(server, cookie);
-      book(server, "Stalls-A-1");
-      assertThat(changes.next()).contains("Stalls-A-1");
+  void shouldEndAtLogout() throws IOException, InterruptedException {
+    Iterator<String> changes =
+        open("/v1/changes/stream?after=now").filter(line -> line.startsWith("data: ")).iterator();
+    book("Stalls-A-1");
+    assertThat(changes.next()).contains("Stalls-A-1");
 
-      Map<String, String> headers =
-          Map.of("Cookie", cookie, "Seatkeeper-Csrf", session.json("csrf").toString());
-      sound(server.send("DELETE", "/admin/session", null, null, headers));
-      book(server, "Stalls-A-2");
+    logOut();
+    book("Stalls-A-2");
 
-      assertThat(changes.hasNext()).isFalse();
-    }
+    assertThat(changes.hasNext()).isFalse();
   }
 
-  private static void book(TestServer server, String seat) {
+  @Test
+  void shouldGiveALongPollNoChangeFromAfterTheLogout() throws IOException, InterruptedException {
+    Stream<String> page = open("/v1/changes?after=now&wait=15");
+
+    logOut();
+    book("Stalls-A-2");
+
+    assertThat(page.collect(Collectors.joining())).contains("\"items\":[]");
+  }
+
+  private String cookie() {
+    return session.header("set-cookie").replaceFirst(";.*", "");
+  }
+
+  private void logOut() {
+    Map<String, String> headers =
+        Map.of("Cookie", cookie(), "Seatkeeper-Csrf", session.json("csrf").toString());
+    sound(server.send("DELETE", "/admin/session", null, null, headers));
+  }
+
+  private void book(String seat) {
     sound(server.post("/v1/events/gala/bookings", "{\"objects\":[\"" + seat + "\"]}"));
   }
 
-  private Iterator<String> stream(TestServer server, String cookie)
-      throws IOException, InterruptedException {
-    URI uri = URI.create("http://127.0.0.1:" + server.port() + "/v1/changes/stream?after=now");
+  /** Returns once the response's head is there. */
+  private Stream<String> open(String path) throws IOException, InterruptedException {
+    URI uri = URI.create("http://127.0.0.1:" + server.port() + path);
     return client
         .send(
-            HttpRequest.newBuilder(uri).header("Cookie", cookie).build(),
+            HttpRequest.newBuilder(uri).header("Cookie", cookie()).build(),
             HttpResponse.BodyHandlers.ofLines())
-        .body()
-        .filter(line -> line.startsWith("data: "))
-        .iterator();
+        .body();
   }
 }

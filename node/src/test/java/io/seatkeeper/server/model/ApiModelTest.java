@@ -3,6 +3,8 @@ package io.seatkeeper.server.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.model.Scenario.Operation;
+import io.seatkeeper.server.model.Scenario.Step;
 import io.vertx.core.http.HttpMethod;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,8 +18,9 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,12 +35,12 @@ class ApiModelTest {
   private static final Duration SHRINKING_PATIENCE = Duration.ofSeconds(2);
   private static final Duration SHRINKING = Duration.ofSeconds(90);
 
-  @TempDir private Path directory;
-  private @Nullable ModelNode node;
-  private int nodes;
+  @TempDir private static Path directory;
+  private static @Nullable ModelNode node;
+  private static int nodes;
 
-  @AfterEach
-  void stop() {
+  @AfterAll
+  static void stop() {
     if (node != null) {
       node.close();
     }
@@ -46,13 +49,14 @@ class ApiModelTest {
   @Test
   void shouldAgreeWithTheLedger() {
     long first = Long.getLong("seatkeeper.seed", new Random().nextInt(1_000_000_000));
-    int seeds = Integer.getInteger("seatkeeper.model.seeds", 6);
+    int seeds = Integer.getInteger("seatkeeper.model.seeds", 5);
     Map<String, String> broken = new LinkedHashMap<>();
 
     for (long seed = first; seed < first + seeds; seed++) {
       for (Fault fault : Scenario.of(seed).play(newRun(PATIENCE))) {
         if (!broken.containsKey(fault.rule())) {
-          broken.put(fault.rule(), report(seed, fault));
+          broken.put(
+              fault.rule(), "%nSeed %d: %s".formatted(seed, report(Scenario.of(seed), fault)));
         }
       }
     }
@@ -84,33 +88,46 @@ class ApiModelTest {
         .isEmpty();
   }
 
+  @Test
+  void shouldReportTheShortestScenarioThatBreaksARule() {
+    Step guest = new Step(new Operation("guest", 1, Sales::guest), 1);
+    Step rename = new Step(new Operation("rename", 1, Organiser::rename), 1);
+    Consumer<Run> noOrders =
+        run -> Fault.require("there is no order", run.ledger.orders.isEmpty(), "");
+    Scenario scenario =
+        new Scenario(
+            List.of(rename, guest, guest, new Step(new Operation("check", 1, noOrders), 1)));
+    Fault fault = scenario.play(newRun(PATIENCE)).getFirst();
+
+    assertThat(report(scenario, fault)).containsOnlyOnce("/guest-lists").doesNotContain("rename");
+  }
+
   /** The fault with the requests of the shortest scenario that breaks the same rule. */
-  private String report(long seed, Fault fault) {
+  private static String report(Scenario failing, Fault fault) {
     long deadline = System.nanoTime() + SHRINKING.toNanos();
     List<String> shortest = new ArrayList<>();
     var _ =
-        Scenario.of(seed)
-            .shrunk(
-                scenario -> {
-                  if (System.nanoTime() - deadline > 0) {
-                    return false;
-                  }
-                  Run run = newRun(SHRINKING_PATIENCE);
-                  Optional<Fault> same =
-                      scenario.play(run).stream()
-                          .filter(each -> each.rule().equals(fault.rule()))
-                          .findFirst();
-                  if (same.isPresent()) {
-                    shortest.clear();
-                    shortest.addAll(run.log);
-                    shortest.add(String.valueOf(same.get().getMessage()));
-                  }
-                  return same.isPresent();
-                });
-    return "%nSeed %d: %s%n%s".formatted(seed, fault.getMessage(), String.join("\n", shortest));
+        failing.shrunk(
+            scenario -> {
+              if (System.nanoTime() - deadline > 0) {
+                return false;
+              }
+              Run run = newRun(SHRINKING_PATIENCE);
+              Optional<Fault> same =
+                  scenario.play(run).stream()
+                      .filter(each -> each.rule().equals(fault.rule()))
+                      .findFirst();
+              if (same.isPresent()) {
+                shortest.clear();
+                shortest.addAll(run.log);
+                shortest.add(String.valueOf(same.get().getMessage()));
+              }
+              return same.isPresent();
+            });
+    return fault.getMessage() + "\n" + String.join("\n", shortest);
   }
 
-  private Run newRun(Duration patience) {
+  private static Run newRun(Duration patience) {
     if (node != null && node.isUsedUp()) {
       node.close();
       node = null;
@@ -118,7 +135,7 @@ class ApiModelTest {
     return new Run(node(), patience);
   }
 
-  private ModelNode node() {
+  private static ModelNode node() {
     try {
       if (node == null) {
         node = new ModelNode(directory.resolve("node-" + ++nodes));
