@@ -157,6 +157,11 @@ export class OfficePayments extends OfficePart {
       ? html`<button class="plain small" ?disabled=${this.busy} @click=${() => this.paidTwice(order)}>${text('due.twice')}</button>` : nothing;
   }
 
+  renderButtons() {
+    return html`<div class="line"><button class="go">${text('due.note')}</button>
+      <button class="plain" type="button" @click=${() => this.renderRoot.querySelector('dialog')?.close()}>${text('due.back')}</button></div>`;
+  }
+
   renderTwice() {
     const order = this.again;
     const note = (/** @type {Event} */ event) => {
@@ -167,7 +172,7 @@ export class OfficePayments extends OfficePart {
     return order ? html`<dialog aria-labelledby="twice" @close=${() => (this.again = null)}><form class="stack" @submit=${note}><h2 id="twice">${text('due.twiceTitle', { order: order.order })}</h2>
       <p>${text('due.twiceMeans')}</p>
       <label>${text('due.bankReference')} <input id="bank-reference" required maxlength="128" autocomplete="off"></label>
-      <div class="line"><button class="go">${text('due.note')}</button></div></form></dialog>` : nothing;
+      ${this.renderButtons()}</form></dialog>` : nothing;
   }
 
   renderAmount() {
@@ -187,7 +192,7 @@ export class OfficePayments extends OfficePart {
       <h2 id="amount-title">${text('due.amountTitle', { order: order.order })}</h2>
       <p>${text('due.amountMeans')}</p>
       <label>${text('due.received', { currency: order.currency })} <input id="received" required inputmode="decimal" autocomplete="off" value=${total} @input=${check}></label>
-      <div class="line"><button class="go">${text('due.note')}</button></div></form></dialog>`;
+      ${this.renderButtons()}</form></dialog>`;
   }
 }
 
