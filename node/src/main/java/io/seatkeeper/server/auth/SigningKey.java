@@ -9,9 +9,12 @@ import java.security.PublicKey;
 import java.security.Signature;
 import java.security.spec.ECGenParameterSpec;
 import java.security.spec.ECParameterSpec;
+import java.security.spec.ECPoint;
 import java.security.spec.ECPrivateKeySpec;
 import java.security.spec.ECPublicKeySpec;
 import java.util.Arrays;
+import org.bouncycastle.crypto.ec.CustomNamedCurves;
+import org.bouncycastle.math.ec.FixedPointCombMultiplier;
 
 /**
  * A key pair with which a workspace signs for everybody to check: ECDSA on the curve P-256.
@@ -33,8 +36,7 @@ public final class SigningKey {
     try {
       KeyFactory keys = KeyFactory.getInstance("EC");
       this.privateKey = keys.generatePrivate(new ECPrivateKeySpec(number, CURVE));
-      this.publicKey =
-          keys.generatePublic(new ECPublicKeySpec(new CurvePoints(CURVE).times(number), CURVE));
+      this.publicKey = keys.generatePublic(new ECPublicKeySpec(publicPoint(number), CURVE));
     } catch (GeneralSecurityException e) {
       throw missing(e);
     }
@@ -100,5 +102,15 @@ public final class SigningKey {
 
   private static IllegalStateException missing(GeneralSecurityException e) {
     return new IllegalStateException("every Java has ECDSA on P-256", e);
+  }
+
+  /** The JDK cannot derive a public key from a private one. */
+  private static ECPoint publicPoint(BigInteger number) {
+    var point =
+        new FixedPointCombMultiplier()
+            .multiply(CustomNamedCurves.getByName("secp256r1").getG(), number)
+            .normalize();
+    return new ECPoint(
+        point.getAffineXCoord().toBigInteger(), point.getAffineYCoord().toBigInteger());
   }
 }
