@@ -38,13 +38,24 @@ public record NodeConfig(
   /** A node with the usual patience. */
   public NodeConfig(
       Path dataDirectory, Batching batching, Upkeep upkeep, @Nullable ClusterConfig cluster) {
+    this(dataDirectory, batching, upkeep, Patience.DEFAULT, cluster, FORGET_MILLIS);
+  }
+
+  /** A node on the machine's clocks. */
+  public NodeConfig(
+      Path dataDirectory,
+      Batching batching,
+      Upkeep upkeep,
+      Patience patience,
+      @Nullable ClusterConfig cluster,
+      long forgetMillis) {
     this(
         dataDirectory,
         batching,
         upkeep,
-        Patience.DEFAULT,
+        patience,
         cluster,
-        FORGET_MILLIS,
+        forgetMillis,
         new Scheduler(TimeSource.SYSTEM));
   }
 

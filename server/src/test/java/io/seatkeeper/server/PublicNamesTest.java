@@ -1,0 +1,200 @@
+package io.seatkeeper.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.replication.ShardException;
+import io.seatkeeper.server.http.TestServer;
+import io.seatkeeper.server.page.PageTexts;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+
+/**
+ * Holds the names that other people's programs and data depend on to the lists in {@code
+ * src/test/resources/public-names}. A list only grows.
+ */
+class PublicNamesTest {
+  private static final Path ROOT = Path.of("..");
+  private static final Pattern SETTING = Pattern.compile("(?:# )?( *)([a-z][a-z0-9-]*):(?: .*)?");
+
+  @Test
+  void shouldKeepJavaSignatures() throws Exception {
+    assertKept("java", JavaSignatures.all());
+  }
+
+  /** The client libraries' classes and methods are named after tags, operations and schemas. */
+  @Test
+  void shouldKeepRoutesAndSchemas(@TempDir Path directory) throws IOException {
+    List<String> names = new ArrayList<>();
+    try (TestServer server = TestServer.start(directory)) {
+      server.allRoutes().forEach(route -> names.add(route.method() + " " + route.template()));
+      JsonObject document = new JsonObject(server.get("/openapi.json").body());
+      document
+          .getJsonObject("paths")
+          .forEach(path -> addOperations((JsonObject) path.getValue(), names));
+      for (var schema : document.getJsonObject("components").getJsonObject("schemas")) {
+        names.add("schema " + schema.getKey());
+        ((JsonObject) schema.getValue())
+            .getJsonObject("properties", new JsonObject())
+            .fieldNames()
+            .forEach(field -> names.add("schema " + schema.getKey() + "." + field));
+      }
+    }
+    Stream.of(ProblemCode.values()).forEach(code -> names.add("code " + code.name()));
+    Stream.of(Rejection.values())
+        .forEach(code -> names.add("code " + code.name() + " " + code.number()));
+
+    assertKept("api", names);
+  }
+
+  private static void addOperations(JsonObject path, List<String> names) {
+    for (var method : path) {
+      if (method.getValue() instanceof JsonObject operation) {
+        String name =
+            "operation "
+                + operation.getJsonArray("tags").getString(0)
+                + "/"
+                + operation.getString("operationId");
+        List<String> parameters =
+            operation.getJsonArray("parameters", new JsonArray()).stream()
+                .map(JsonObject.class::cast)
+                .map(
+                    each ->
+                        each.getString("name", each.getString("$ref", "").replaceFirst(".*/", "")))
+                .toList();
+        names.add(name + "(" + String.join(", ", parameters) + ")");
+      }
+    }
+  }
+
+  /** MonitoringDocumentTest holds the manual to what nodes export. */
+  @Test
+  void shouldKeepMetricsAndTheirLabelValues() throws IOException {
+    List<String> names =
+        new ArrayList<>(found(ROOT.resolve("docs/MONITORING.md"), "(?m)^\\| `(seatkeeper_\\w+)`"));
+    leaves(Command.class).forEach(name -> names.add("command=" + name));
+    leaves(ShardException.class).forEach(name -> names.add("outcome=" + name));
+
+    assertKept("metrics", names);
+  }
+
+  private static Stream<String> leaves(Class<?> type) {
+    return type.isSealed()
+        ? Stream.of(type.getPermittedSubclasses()).flatMap(PublicNamesTest::leaves)
+        : Stream.of(type.getSimpleName());
+  }
+
+  @Test
+  void shouldKeepCommandsAndFlags() throws IOException {
+    List<String> names = new ArrayList<>();
+    addCommand(CommandLines.seatkeeper(), names);
+
+    assertKept("commands", names);
+  }
+
+  private static void addCommand(CommandLine command, List<String> names) {
+    CommandSpec spec = command.getCommandSpec();
+    names.add(spec.qualifiedName());
+    spec.options().stream()
+        .filter(option -> !option.usageHelp() && !option.versionHelp())
+        .flatMap(option -> Stream.of(option.names()))
+        .forEach(flag -> names.add(spec.qualifiedName() + " " + flag));
+    command.getSubcommands().values().forEach(each -> addCommand(each, names));
+  }
+
+  /** ConfigurationTest holds the manual's example to what nodes read. */
+  @Test
+  void shouldKeepSettings() throws IOException {
+    String example =
+        found(ROOT.resolve("docs/CONFIGURATION.md"), "(?s)```yaml\n(.*?)```").getFirst();
+    List<String> names = new ArrayList<>();
+    List<String> sections = new ArrayList<>();
+    for (Matcher line : example.lines().map(SETTING::matcher).filter(Matcher::matches).toList()) {
+      sections.subList(line.group(1).length() / 2, sections.size()).clear();
+      sections.add(line.group(2));
+      names.add(String.join(".", sections));
+    }
+
+    assertKept("settings", names);
+  }
+
+  @Test
+  void shouldKeepTheKeysOfTextsThatOrganisersOverride() throws IOException {
+    assertKept("texts", PageTexts.forBuyers("en").keySet());
+  }
+
+  /** A document's name begins with its folder. The pattern skips other texts that look like one. */
+  @Test
+  void shouldKeepTheFoldersOfStoredDocuments() throws IOException {
+    List<String> names = new ArrayList<>();
+    for (Path source : files(ROOT.resolve("node/src/main/java"))) {
+      names.addAll(
+          found(source, "\"(?!(?:alone|application|image|n|openapi|server|xl)/)([a-z]+/)[a-z]*\""));
+    }
+
+    assertKept("documents", names);
+  }
+
+  @Test
+  void shouldKeepArtifactsAndShippedFiles() throws IOException {
+    List<String> names = new ArrayList<>();
+    for (String module :
+        List.of("core", "replication", "node", "server", "clients", "distribution")) {
+      Path pom = ROOT.resolve(module).resolve("pom.xml");
+      names.add("io.seatkeeper:" + found(pom, "(?m)^  <artifactId>(.+?)<").getFirst());
+      found(pom, "<finalName>(.+?)<").forEach(name -> names.add(module + "/target/" + name));
+    }
+    for (Path file : files(ROOT.resolve("deploy"))) {
+      names.add(ROOT.relativize(file).toString());
+    }
+    names.removeIf(name -> name.contains("/templates/") || name.contains("/tests/"));
+
+    assertKept("artifacts", names);
+  }
+
+  private static List<Path> files(Path folder) throws IOException {
+    try (Stream<Path> all = Files.walk(folder)) {
+      return all.filter(Files::isRegularFile).toList();
+    }
+  }
+
+  private static List<String> found(Path file, String regex) throws IOException {
+    return Pattern.compile(regex)
+        .matcher(Files.readString(file))
+        .results()
+        .map(each -> each.group(1))
+        .toList();
+  }
+
+  private static void assertKept(String kind, Collection<String> names) throws IOException {
+    Path list = Path.of("src/test/resources/public-names", kind + ".txt");
+    Path current = Files.createDirectories(Path.of("target/public-names")).resolve(kind + ".txt");
+    Set<String> now = new TreeSet<>(names);
+    Set<String> pinned = new TreeSet<>(Files.readAllLines(list));
+    Files.write(current, now);
+
+    assertThat(pinned.stream().filter(name -> !now.contains(name)))
+        .as("public names that are gone: restore them, and do not edit %s", list)
+        .isEmpty();
+    assertThat(now.stream().filter(name -> !pinned.contains(name)))
+        .as("new public names: copy %s to %s", current, list)
+        .isEmpty();
+  }
+}
