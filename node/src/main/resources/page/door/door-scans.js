@@ -1,6 +1,6 @@
 // @ts-check
 
-/** What phones have noted of an event's tickets, and what follows from it. The node's class DoorCount reckons in the same way. */
+/** What phones have noted of an event's tickets, and what follows from it. The node's class CheckInTally reckons in the same way. */
 
 export const IN = 0;
 export const OUT = 1;

@@ -13,7 +13,7 @@ import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.command.EventSettings;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.engine.SeatEngine;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Outcome;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
@@ -66,7 +66,7 @@ final class BenchmarkHouse {
     return logMillis;
   }
 
-  Applied apply(Request request) {
+  ApplyResult apply(Request request) {
     return engine.apply(1, logMillis, 0, request);
   }
 

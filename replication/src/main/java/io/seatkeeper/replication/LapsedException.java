@@ -1,6 +1,6 @@
 package io.seatkeeper.replication;
 
-/** The request was no longer {@link Wanted} when its turn came; nothing was executed. */
+/** The request was no longer {@link CancellationCheck} when its turn came; nothing was executed. */
 public final class LapsedException extends ShardException {
   private static final long serialVersionUID = 1L;
 

@@ -52,12 +52,13 @@ public interface Shard {
 
   /** The same, and somebody is told of the request's way. */
   default CompletableFuture<Reply> submit(Request request, CommandTrace trace) {
-    return submit(request, trace, Wanted.ALWAYS);
+    return submit(request, trace, CancellationCheck.ALWAYS);
   }
 
   /** The same of a request that need not be carried out when it had to wait for too long. */
-  default CompletableFuture<Reply> submit(Request request, CommandTrace trace, Wanted wanted) {
-    return submit(request, trace, wanted, null);
+  default CompletableFuture<Reply> submit(
+      Request request, CommandTrace trace, CancellationCheck cancellationCheck) {
+    return submit(request, trace, cancellationCheck, null);
   }
 
   /**
@@ -67,7 +68,10 @@ public interface Shard {
    *     An answer that comes from another node may be given to another thread all the same
    */
   CompletableFuture<Reply> submit(
-      Request request, CommandTrace trace, Wanted wanted, @Nullable Executor home);
+      Request request,
+      CommandTrace trace,
+      CancellationCheck cancellationCheck,
+      @Nullable Executor home);
 
   /**
    * Reads the state under the shard's lock, between two log entries. Keep it short: copy what is

@@ -5,7 +5,7 @@ import static io.seatkeeper.replication.TimeJumps.isFree;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.replication.cluster.ClusterLink;
+import io.seatkeeper.replication.cluster.ClusterParticipant;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.time.AdjustableTime;
 import java.nio.file.Path;
@@ -46,10 +46,10 @@ final class ClusterTimeJumpTest {
 
       for (int seat = 0; seat < nodes.size(); seat++) {
         Node node = nodes.get(seat);
-        ClusterLink link = node.cluster().orElseThrow();
+        ClusterParticipant participant = node.cluster().orElseThrow();
         assertThat(node.shard().status().ready()).isTrue();
-        assertThat(link.isClockTrusted()).isTrue();
-        assertThat(link.hello().diskTrusted()).isTrue();
+        assertThat(participant.isClockTrusted()).isTrue();
+        assertThat(participant.hello().diskTrusted()).isTrue();
         assertThat(Duration.ofMillis(node.shard().logMillis()).toDays()).isEqualTo(30);
         if (seat == 0) {
           Nodes.await("the hold has expired", () -> isFree(node, event, 0));

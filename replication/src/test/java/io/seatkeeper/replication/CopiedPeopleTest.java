@@ -9,11 +9,11 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.backup.BackupSettings;
-import io.seatkeeper.replication.backup.CopiedMoment;
-import io.seatkeeper.replication.backup.FollowingBackup;
-import io.seatkeeper.replication.backup.MomentRestore;
+import io.seatkeeper.replication.backup.ContinuousBackup;
+import io.seatkeeper.replication.backup.PointInTimeRestore;
+import io.seatkeeper.replication.backup.RestorePoint;
 import io.seatkeeper.replication.node.Node;
-import io.seatkeeper.replication.people.PeopleChange;
+import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -42,14 +42,16 @@ final class CopiedPeopleTest {
       Hall.putOnSale(node, 2);
       Nodes.submit(node, Request.unkeyed(new SwitchBehaviour(SeatEngine.NEWEST_BEHAVIOUR)));
       Nodes.await("people are kept", node.people()::isOpen);
-      try (FollowingBackup backup =
-          FollowingBackup.start(
+      try (ContinuousBackup backup =
+          ContinuousBackup.start(
               node, new BackupSettings(folder, 50, BackupSettings.KEEP_MILLIS), "n1")) {
         change(node, keep("K7", ADA), keep("K8", BOB));
         Nodes.await("Ada is copied", () -> has(folder, ADA));
         moment = node.shard().read(ShardView::wallMillis);
 
-        change(node, PeopleChange.forget("arena", "order", "K7", PeopleChange.ANY_REVISION));
+        change(
+            node,
+            PersonalDataChange.forget("arena", "order", "K7", PersonalDataChange.ANY_REVISION));
 
         Nodes.await("nothing of Ada is left", () -> !has(folder, ADA));
         assertThat(backup.fault()).isEmpty();
@@ -57,7 +59,7 @@ final class CopiedPeopleTest {
       assertThat(has(folder, BOB)).isTrue();
     }
 
-    MomentRestore.restore(CopiedMoment.find(folder, moment), root.resolve("back"));
+    PointInTimeRestore.restore(RestorePoint.find(folder, moment), root.resolve("back"));
     try (Node back = Node.open(NodeConfig.in(root.resolve("back")), (_, _) -> {})) {
       Nodes.await("people are kept", back.people()::isOpen);
       assertThat(isKept(back, "K7")).isFalse();
@@ -69,12 +71,17 @@ final class CopiedPeopleTest {
     return node.people().read(view -> view.record("arena", "order", key) != null);
   }
 
-  private static PeopleChange keep(String key, String text) {
-    return PeopleChange.store(
-        "arena", "order", key, PeopleChange.ANY_REVISION, Long.MAX_VALUE, text.getBytes(UTF_8));
+  private static PersonalDataChange keep(String key, String text) {
+    return PersonalDataChange.store(
+        "arena",
+        "order",
+        key,
+        PersonalDataChange.ANY_REVISION,
+        Long.MAX_VALUE,
+        text.getBytes(UTF_8));
   }
 
-  private static void change(Node node, PeopleChange... changes) {
+  private static void change(Node node, PersonalDataChange... changes) {
     Nodes.get(node.people().change(List.of(changes)));
   }
 

@@ -14,9 +14,9 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.NodeConfig.Batching;
 import io.seatkeeper.replication.NodeConfig.Upkeep;
 import io.seatkeeper.replication.backup.BackupSettings;
-import io.seatkeeper.replication.backup.CopiedMoment;
-import io.seatkeeper.replication.backup.FollowingBackup;
-import io.seatkeeper.replication.backup.MomentRestore;
+import io.seatkeeper.replication.backup.ContinuousBackup;
+import io.seatkeeper.replication.backup.PointInTimeRestore;
+import io.seatkeeper.replication.backup.RestorePoint;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.storage.StorageException;
@@ -67,7 +67,7 @@ final class FollowingBackupTest {
     Random random = new Random(seed);
     TreeMap<Long, Long> hashes = new TreeMap<>();
     try (Node node = open("sells");
-        FollowingBackup backup = follow(node)) {
+        ContinuousBackup backup = follow(node)) {
       int event = Hall.putOnSale(node, SEATS);
       for (int seat = 0; seat < SEATS; seat++) {
         book(node, event, seat);
@@ -93,7 +93,7 @@ final class FollowingBackupTest {
     long moment;
     long hash;
     try (Node node = open("sells");
-        FollowingBackup backup = follow(node)) {
+        ContinuousBackup backup = follow(node)) {
       int event = Hall.putOnSale(node, SEATS);
       Nodes.await("it has copied", () -> backup.copiedWallMillis() > 0);
       Files.move(folder, away);
@@ -117,7 +117,7 @@ final class FollowingBackupTest {
   @Test
   void shouldNeverMakeTheFolderItself() throws Exception {
     try (Node node = open("sells");
-        FollowingBackup backup = follow(node)) {
+        ContinuousBackup backup = follow(node)) {
       for (int time = 0; time < 20; time++) {
         Nodes.await("it copies", () -> backup.fault().isEmpty() && backup.copiedWallMillis() > 0);
         Path away = root.resolve("away" + time);
@@ -181,7 +181,7 @@ final class FollowingBackupTest {
   void shouldHaveEverythingThoughTheLeaderIsLost() throws Exception {
     long hash;
     try (Cluster cluster = Cluster.ofSeats(root.resolve("cluster"), 3, 70)) {
-      List<FollowingBackup> backups = new ArrayList<>();
+      List<ContinuousBackup> backups = new ArrayList<>();
       for (int node = 0; node < 3; node++) {
         backups.add(follow(cluster.node(node)));
       }
@@ -197,7 +197,7 @@ final class FollowingBackupTest {
         book(cluster.node(next), event, seat);
       }
       hash = cluster.settled("main", ShardView::contentHash);
-      backups.forEach(FollowingBackup::close);
+      backups.forEach(ContinuousBackup::close);
     }
 
     assertThat(contentAt(null, "back")).isEqualTo(hash);
@@ -207,7 +207,7 @@ final class FollowingBackupTest {
   void shouldSellWhileTheFolderIsFull() throws Exception {
     try (TinyDisk disk = TinyDisk.mount(folder, 1 << 20);
         Node node = open("sells");
-        FollowingBackup backup = follow(node)) {
+        ContinuousBackup backup = follow(node)) {
       int event = Hall.putOnSale(node, SEATS);
       Nodes.await("it has copied", () -> backup.copiedWallMillis() > 0);
       disk.leave(0);
@@ -241,7 +241,7 @@ final class FollowingBackupTest {
     // Whoever opens a pipe waits for the other end.
     Path pipe = log.resolve("entries-%019d".formatted(0));
     assertThat(TinyDisk.run("mkfifo", pipe.toString())).isEmpty();
-    FollowingBackup backup = follow(node);
+    ContinuousBackup backup = follow(node);
 
     int event = Hall.putOnSale(node, SEATS);
     for (int seat = 0; seat < 20; seat++) {
@@ -266,8 +266,8 @@ final class FollowingBackupTest {
       Files.setLastModifiedTime(snapshot, lastMonth);
     }
     try (Node node = open("sells");
-        FollowingBackup backup =
-            FollowingBackup.start(node, new BackupSettings(folder, 20, 1), "n1")) {
+        ContinuousBackup backup =
+            ContinuousBackup.start(node, new BackupSettings(folder, 20, 1), "n1")) {
       Nodes.await("it has copied", () -> backup.copiedWallMillis() > 0);
       Path first = Nodes.files(folder, "state-.*").getFirst();
       int event = Hall.putOnSale(node, SEATS);
@@ -294,7 +294,7 @@ final class FollowingBackupTest {
       Path away = copiesOfAGoneNode(cluster.resolve("n2.away"), 2);
       Path gone = copiesOfAGoneNode(cluster.resolve("n3.gone"), 15);
 
-      try (FollowingBackup backup = follow(node)) {
+      try (ContinuousBackup backup = follow(node)) {
         Nodes.await("the older one is gone", () -> !Files.exists(gone));
         assertThat(backup.fault()).isEmpty();
       }
@@ -320,12 +320,12 @@ final class FollowingBackupTest {
     }
 
     assertThatExceptionOfType(StorageException.class)
-        .isThrownBy(() -> CopiedMoment.find(folder, System.currentTimeMillis() + 60_000))
+        .isThrownBy(() -> RestorePoint.find(folder, System.currentTimeMillis() + 60_000))
         .withMessageContaining("does not have this moment")
         .withMessageContaining("goes up to");
     assertThatExceptionOfType(StorageException.class)
         .as("a moment before the cluster was there")
-        .isThrownBy(() -> CopiedMoment.find(folder, System.currentTimeMillis() - 3_600_000));
+        .isThrownBy(() -> RestorePoint.find(folder, System.currentTimeMillis() - 3_600_000));
   }
 
   @Test
@@ -336,7 +336,7 @@ final class FollowingBackupTest {
     try (Cluster cluster =
         Cluster.sellingSeats(root.resolve("cluster"), 1, 2, 50).stable().withTime(time).begun()) {
       Node node = cluster.node(0);
-      try (FollowingBackup backup = follow(node)) {
+      try (ContinuousBackup backup = follow(node)) {
         Nodes.submit(node, Request.unkeyed(new PlaceGroup("opera", "s1")));
         Nodes.submit(node, Request.unkeyed(new BeginMove("opera", "s2")));
         during = node.shard().read(ShardView::wallMillis);
@@ -350,10 +350,10 @@ final class FollowingBackupTest {
       }
     }
 
-    CopiedMoment moment = CopiedMoment.find(folder, during);
+    RestorePoint moment = RestorePoint.find(folder, during);
 
     assertThat(moment.wallMillis()).isBetween(arrived + 1_000, arrived + 3_000);
-    assertThat(CopiedMoment.find(folder, arrived + 3_000).wallMillis()).isEqualTo(arrived + 3_000);
+    assertThat(RestorePoint.find(folder, arrived + 3_000).wallMillis()).isEqualTo(arrived + 3_000);
   }
 
   /** Writes more than the log keeps once a snapshot makes it superfluous. */
@@ -373,8 +373,8 @@ final class FollowingBackupTest {
         });
   }
 
-  private FollowingBackup follow(Node node) {
-    return FollowingBackup.start(
+  private ContinuousBackup follow(Node node) {
+    return ContinuousBackup.start(
         node, new BackupSettings(folder, 20, BackupSettings.KEEP_MILLIS), "n1");
   }
 
@@ -383,7 +383,7 @@ final class FollowingBackupTest {
   }
 
   private long contentAt(@Nullable Long moment, String name) throws Exception {
-    MomentRestore.restore(CopiedMoment.find(folder, moment), root.resolve(name));
+    PointInTimeRestore.restore(RestorePoint.find(folder, moment), root.resolve(name));
     try (Node restored = open(name)) {
       return restored.shard().read(ShardView::contentHash);
     }

@@ -9,8 +9,8 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.core.outcome.Outcome.PaperStored;
 import io.seatkeeper.replication.node.Node;
-import io.seatkeeper.replication.people.Forgetting;
-import io.seatkeeper.replication.people.PeopleChange;
+import io.seatkeeper.replication.personaldata.Forgetting;
+import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -158,7 +158,8 @@ final class ForgottenPeopleTest {
   }
 
   private static void forgetAda(Node node) {
-    change(node, PeopleChange.forget("arena", "order", "K7", PeopleChange.ANY_REVISION));
+    change(
+        node, PersonalDataChange.forget("arena", "order", "K7", PersonalDataChange.ANY_REVISION));
   }
 
   /** Otherwise the next cleaning may still be one for what came before. */
@@ -166,14 +167,19 @@ final class ForgottenPeopleTest {
     Nodes.await("all disks are to be cleaned", () -> Forgetting.isToldOfAll(node.people()));
   }
 
-  private static void change(Node node, PeopleChange... changes) {
+  private static void change(Node node, PersonalDataChange... changes) {
     assertThat(Nodes.get(node.people().change(List.of(changes))).outcome())
         .isInstanceOf(PaperStored.class);
   }
 
-  private static PeopleChange keep(String key, String text) {
-    return PeopleChange.store(
-        "arena", "order", key, PeopleChange.ANY_REVISION, Long.MAX_VALUE, text.getBytes(UTF_8));
+  private static PersonalDataChange keep(String key, String text) {
+    return PersonalDataChange.store(
+        "arena",
+        "order",
+        key,
+        PersonalDataChange.ANY_REVISION,
+        Long.MAX_VALUE,
+        text.getBytes(UTF_8));
   }
 
   private List<Path> filesWith(int node, String text) {

@@ -11,7 +11,7 @@ import io.seatkeeper.core.command.Command.HoldObjects;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.engine.StateDivergedException;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.Change.ObjectChanged;
 import io.seatkeeper.core.outcome.Change.Reason;
@@ -90,7 +90,7 @@ public final class LedgerState implements ReplicatedState {
   }
 
   @Override
-  public Applied apply(
+  public ApplyResult apply(
       long entryIndex,
       long entryLogMillis,
       long entryWallMillis,
@@ -109,7 +109,7 @@ public final class LedgerState implements ReplicatedState {
     }
     Outcome outcome = carryOut(command, made);
     pastHashes.put(position, hash);
-    return new Applied(outcome, false, made);
+    return new ApplyResult(outcome, false, made);
   }
 
   @SuppressWarnings("RefactorSwitch")

@@ -8,9 +8,9 @@ import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.GroupView;
 import io.seatkeeper.core.state.MoneyView;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.core.state.PaperView;
 import io.seatkeeper.core.state.PlacementView;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.core.state.TokenView;
 import io.seatkeeper.core.state.WorkspaceView;
 import java.util.List;
@@ -106,12 +106,12 @@ record LedgerView(LedgerState state) implements ShardView {
   }
 
   @Override
-  public @Nullable PaperView paper(String workspace, String name) {
+  public @Nullable StoredDocument paper(String workspace, String name) {
     return null;
   }
 
   @Override
-  public List<PaperView> papers(String workspace, String beginning) {
+  public List<StoredDocument> papers(String workspace, String beginning) {
     return List.of();
   }
 

@@ -2,9 +2,9 @@ package io.seatkeeper.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Command.SwitchBehaviour;
 import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.cluster.MembershipStep;
 import io.seatkeeper.replication.node.Node;
@@ -39,7 +39,7 @@ final class LoneNodeTest {
     long content;
     try (Node alone = Node.open(alone(cluster.config(0)), (_, _) -> {})) {
       event = Hall.putOnSale(alone, SEATS);
-      Nodes.submit(alone, Request.unkeyed(new SwitchBehaviour(Behaviour.PEOPLE.since())));
+      Nodes.submit(alone, Request.unkeyed(new SwitchBehaviour(VersionedFeature.PEOPLE.since())));
       People.keep(alone, "Ada");
       Sale.sell(alone, event, 0, 10);
       content = alone.shard().read(ShardView::contentHash);

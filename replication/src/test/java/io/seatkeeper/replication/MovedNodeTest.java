@@ -2,7 +2,7 @@ package io.seatkeeper.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.replication.cluster.Hello;
+import io.seatkeeper.replication.cluster.PeerStatus;
 import io.seatkeeper.replication.node.Node;
 import java.nio.file.Path;
 import java.util.List;
@@ -91,11 +91,11 @@ final class MovedNodeTest {
 
   /** Each log has all three as voters, and every node knows where they are. */
   private static void assertKnownWhereTheyAre(Cluster cluster, String... logs) {
-    List<Hello.Peer> now =
+    List<PeerStatus.Peer> now =
         List.of(0, 1, 2).stream()
             .map(
                 node ->
-                    new Hello.Peer(
+                    new PeerStatus.Peer(
                         Cluster.id(cluster.node(node)),
                         Objects.requireNonNull(cluster.config(node).cluster()).address(),
                         true))
@@ -109,7 +109,7 @@ final class MovedNodeTest {
     }
   }
 
-  private static List<Hello.Peer> where(Node node, String log) {
+  private static List<PeerStatus.Peer> where(Node node, String log) {
     return node.member(log).peers();
   }
 }

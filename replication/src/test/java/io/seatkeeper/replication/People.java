@@ -3,8 +3,8 @@ package io.seatkeeper.replication;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.replication.node.Node;
-import io.seatkeeper.replication.people.PeopleChange;
-import io.seatkeeper.replication.people.PeopleRecord;
+import io.seatkeeper.replication.personaldata.PersonalDataChange;
+import io.seatkeeper.replication.personaldata.PersonalDataRecord;
 import java.util.List;
 
 /** Somebody's name, as the hall's nodes keep it. */
@@ -14,12 +14,12 @@ final class People {
   /** Keeps a name, once the node takes it. */
   static void keep(Node node, String name) {
     Nodes.await("people are kept", node.people()::isOpen);
-    PeopleChange change =
-        PeopleChange.store(
+    PersonalDataChange change =
+        PersonalDataChange.store(
             "arena",
             "order",
             "K7",
-            PeopleChange.ANY_REVISION,
+            PersonalDataChange.ANY_REVISION,
             Long.MAX_VALUE,
             name.getBytes(UTF_8));
     Nodes.get(node.people().change(List.of(change)));
@@ -30,7 +30,7 @@ final class People {
     if (!node.people().isOpen()) {
       return "";
     }
-    PeopleRecord record = node.people().read(view -> view.record("arena", "order", "K7"));
+    PersonalDataRecord record = node.people().read(view -> view.record("arena", "order", "K7"));
     return record == null ? "" : new String(record.bytes().toArray(), UTF_8);
   }
 }

@@ -2,9 +2,9 @@ package io.seatkeeper.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Command.SwitchBehaviour;
 import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.node.Node;
 import java.io.IOException;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Order(1)
 @Tag("integration")
 final class PeopleClusterTest {
-  private static final int OLD_BEHAVIOUR = Behaviour.PEOPLE.since() - 1;
+  private static final int OLD_BEHAVIOUR = VersionedFeature.PEOPLE.since() - 1;
 
   @TempDir private Path root;
 
@@ -33,7 +33,7 @@ final class PeopleClusterTest {
       assertThat(leader.people().isOpen()).isFalse();
       assertThat(Nodes.files(root, ".*").toString()).doesNotContain(logOf(leader));
 
-      switchTo(leader, Behaviour.PEOPLE.since());
+      switchTo(leader, VersionedFeature.PEOPLE.since());
 
       for (int node = 0; node < 3; node++) {
         Nodes.await("people are kept", cluster.node(node).people()::isOpen);
@@ -48,7 +48,7 @@ final class PeopleClusterTest {
     try (Cluster cluster = Cluster.forgetting(root, 2, 3_600_000).stable()) {
       Node first = cluster.found();
       Hall.putOnSale(first, 2);
-      switchTo(first, Behaviour.PEOPLE.since());
+      switchTo(first, VersionedFeature.PEOPLE.since());
       People.keep(first, "Ada");
 
       Node second = cluster.join(1);
@@ -66,7 +66,7 @@ final class PeopleClusterTest {
     try (Cluster cluster = Cluster.forgetting(root, 3, 3_600_000).begun()) {
       Node first = cluster.node(0);
       Hall.putOnSale(first, 2);
-      switchTo(first, Behaviour.PEOPLE.since());
+      switchTo(first, VersionedFeature.PEOPLE.since());
       People.keep(first, "Ada");
       for (int replaced : new int[] {2, 0}) {
         Nodes.await("the others keep people, too", cluster.node(1).people()::isOpen);
@@ -89,7 +89,7 @@ final class PeopleClusterTest {
     try (Cluster cluster = Cluster.forgetting(root.resolve("old"), 1, 3_600_000)) {
       Node node = cluster.found();
       Hall.putOnSale(node, 2);
-      switchTo(node, Behaviour.PEOPLE.since());
+      switchTo(node, VersionedFeature.PEOPLE.since());
       People.keep(node, "Ada");
       try (ClusterSetup setup = new ClusterSetup(cluster.config(0))) {
         setup.backup(backup);

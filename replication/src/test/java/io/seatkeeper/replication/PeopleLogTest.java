@@ -11,8 +11,8 @@ import io.seatkeeper.core.outcome.Outcome.PaperStored;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.replication.node.Node;
-import io.seatkeeper.replication.people.PeopleChange;
-import io.seatkeeper.replication.people.PeopleRecord;
+import io.seatkeeper.replication.personaldata.PersonalDataChange;
+import io.seatkeeper.replication.personaldata.PersonalDataRecord;
 import io.seatkeeper.replication.time.AdjustableTime;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -80,7 +80,7 @@ final class PeopleLogTest {
   @Test
   void shouldForgetARecordWhenItsTimeIsOver() {
     long end = time.millis() + 600_000;
-    change(PeopleChange.store("arena", "order", "K7", 0, end, "Ada".getBytes(UTF_8)));
+    change(PersonalDataChange.store("arena", "order", "K7", 0, end, "Ada".getBytes(UTF_8)));
     change(store("K8", 0, "Bob"));
 
     assertThat(text("K7")).isEqualTo("Ada");
@@ -94,28 +94,30 @@ final class PeopleLogTest {
   @Test
   void shouldFindRecordsByTheBeginningOfTheirKeys() {
     change(store("K7-1", 0, "Ada"), store("K7-2", 0, "Bob"), store("K8", 0, "Eve"));
-    change(PeopleChange.forget("arena", "order", "K7-1", PeopleChange.ANY_REVISION));
+    change(PersonalDataChange.forget("arena", "order", "K7-1", PersonalDataChange.ANY_REVISION));
 
     List<String> keys =
         node.people()
             .read(
                 view ->
-                    view.records("arena", "order", "K7").stream().map(PeopleRecord::key).toList());
+                    view.records("arena", "order", "K7").stream()
+                        .map(PersonalDataRecord::key)
+                        .toList());
 
     assertThat(keys).containsExactly("K7-2");
   }
 
-  private Outcome change(PeopleChange... changes) {
+  private Outcome change(PersonalDataChange... changes) {
     return Nodes.get(node.people().change(List.of(changes))).outcome();
   }
 
-  private static PeopleChange store(String key, long revision, String text) {
-    return PeopleChange.store(
+  private static PersonalDataChange store(String key, long revision, String text) {
+    return PersonalDataChange.store(
         "arena", "order", key, revision, Long.MAX_VALUE, text.getBytes(UTF_8));
   }
 
   private @Nullable String text(String key) {
-    PeopleRecord record = node.people().read(view -> view.record("arena", "order", key));
+    PersonalDataRecord record = node.people().read(view -> view.record("arena", "order", key));
     return record == null ? null : new String(record.bytes().toArray(), UTF_8);
   }
 }

@@ -3,9 +3,9 @@ package io.seatkeeper.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.seatkeeper.replication.cluster.AskingNode;
 import io.seatkeeper.replication.cluster.ClusterSetup;
-import io.seatkeeper.replication.cluster.Hello;
+import io.seatkeeper.replication.cluster.PeerStatus;
+import io.seatkeeper.replication.cluster.PeerStatusRequest;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.peer.PeerChannels;
 import io.seatkeeper.replication.peer.PeerMethod;
@@ -155,13 +155,13 @@ final class PutBackDiskTest {
 
   /** How old a node knows another one's directory to be. */
   private static long knownAge(Cluster cluster, int node, int other) {
-    AskingNode asker =
-        new AskingNode(
+    PeerStatusRequest asker =
+        new PeerStatusRequest(
             cluster.node(other).identity().cluster().toString(),
             Cluster.id(cluster.node(other)),
             address(cluster, other));
     try (PeerChannels peers = new PeerChannels(null)) {
-      return Hello.of(
+      return PeerStatus.of(
               Nodes.get(
                   peers.call(
                       address(cluster, node),

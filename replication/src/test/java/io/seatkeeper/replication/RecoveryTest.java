@@ -3,14 +3,14 @@ package io.seatkeeper.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Command.SwitchBehaviour;
 import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.AuditReader.AuditRecord;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.node.Node;
-import io.seatkeeper.replication.node.Recovery;
+import io.seatkeeper.replication.node.QuorumLossRecovery;
 import io.seatkeeper.replication.peer.PeerRefusedException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -39,7 +39,8 @@ final class RecoveryTest {
   void shouldGoOnFromTheOnlyDirectoryThatIsLeft() throws IOException {
     try (Cluster cluster = Cluster.ofSeats(root, 3, 50)) {
       int event = Hall.putOnSale(cluster.node(0), SEATS);
-      Nodes.submit(cluster.node(0), Request.unkeyed(new SwitchBehaviour(Behaviour.PEOPLE.since())));
+      Nodes.submit(
+          cluster.node(0), Request.unkeyed(new SwitchBehaviour(VersionedFeature.PEOPLE.since())));
       People.keep(cluster.node(0), "Ada");
       Sale.sell(cluster.node(1), event, 0, 130);
       cluster.settled("main", ShardView::stateHash);
@@ -54,7 +55,7 @@ final class RecoveryTest {
       cluster.emptyDirectory(1);
 
       try (ClusterSetup setup = new ClusterSetup(cluster.config(2));
-          Recovery recovery = Recovery.open(setup, List.of())) {
+          QuorumLossRecovery recovery = QuorumLossRecovery.open(setup, List.of())) {
         assertThat(recovery.copies()).containsOnlyKeys("main", "people");
         recovery.found();
       }
@@ -92,9 +93,9 @@ final class RecoveryTest {
       Path left = cluster.config(ahead).dataDirectory();
 
       try (ClusterSetup setup = new ClusterSetup(cluster.config(behind));
-          Recovery recovery = Recovery.open(setup, List.of(left))) {
+          QuorumLossRecovery recovery = QuorumLossRecovery.open(setup, List.of(left))) {
         assertThat(recovery.copies().get("main"))
-            .extracting(Recovery.Copy::taken)
+            .extracting(QuorumLossRecovery.Copy::taken)
             .containsExactly(false, true);
         recovery.found();
       }
@@ -119,7 +120,7 @@ final class RecoveryTest {
       cluster.stop(2);
 
       assertThatExceptionOfType(PeerRefusedException.class)
-          .isThrownBy(() -> Recovery.open(setup, List.of()))
+          .isThrownBy(() -> QuorumLossRecovery.open(setup, List.of()))
           .withMessageContaining("start this node");
 
       cluster.start(2);

@@ -9,7 +9,7 @@ import io.seatkeeper.core.command.Command.SwitchBehaviour;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.engine.SeatEngine;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.BehaviourSwitched;
 import io.seatkeeper.core.outcome.Outcome.ObjectsBooked;
@@ -135,9 +135,9 @@ class ReleaseTest {
 
   private record Recorded(ReplicatedState real, Map<Long, Long> hashes) implements ReplicatedState {
     @Override
-    public Applied apply(
+    public ApplyResult apply(
         long index, long logMillis, long wallMillis, byte[] bytes, int offset, int length) {
-      Applied applied = real.apply(index, logMillis, wallMillis, bytes, offset, length);
+      ApplyResult applied = real.apply(index, logMillis, wallMillis, bytes, offset, length);
       hashes.put(index, real.view().stateHash());
       return applied;
     }

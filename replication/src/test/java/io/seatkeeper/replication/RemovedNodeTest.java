@@ -3,9 +3,9 @@ package io.seatkeeper.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Command.SwitchBehaviour;
 import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.node.Node;
@@ -97,7 +97,7 @@ final class RemovedNodeTest {
   }
 
   private static void keepPeople(Node node) {
-    Nodes.submit(node, Request.unkeyed(new SwitchBehaviour(Behaviour.PEOPLE.since())));
+    Nodes.submit(node, Request.unkeyed(new SwitchBehaviour(VersionedFeature.PEOPLE.since())));
     People.keep(node, "Ada");
   }
 

@@ -10,9 +10,9 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.backup.BackupSettings;
-import io.seatkeeper.replication.backup.FollowingBackup;
+import io.seatkeeper.replication.backup.ContinuousBackup;
 import io.seatkeeper.replication.node.Node;
-import io.seatkeeper.replication.people.PeopleChange;
+import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.time.AdjustableTime;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -87,7 +87,8 @@ final class TimeJumpTest {
   void shouldErasePersonalDataFromTheDisk() {
     Nodes.submit(node, Request.unkeyed(new SwitchBehaviour(SeatEngine.NEWEST_BEHAVIOUR)));
     People.keep(node, "Ada Lovelace");
-    PeopleChange forget = PeopleChange.forget("arena", "order", "K7", PeopleChange.ANY_REVISION);
+    PersonalDataChange forget =
+        PersonalDataChange.forget("arena", "order", "K7", PersonalDataChange.ANY_REVISION);
     Nodes.get(node.people().change(List.of(forget)));
     assertThat(isOnDisk("Ada Lovelace")).isTrue();
 
@@ -107,7 +108,7 @@ final class TimeJumpTest {
     Path folder = Files.createDirectory(root.resolve("backups"));
     BackupSettings hourly =
         new BackupSettings(folder, Duration.ofHours(1).toMillis(), BackupSettings.KEEP_MILLIS);
-    try (FollowingBackup backup = FollowingBackup.start(node, hourly, "n1")) {
+    try (ContinuousBackup backup = ContinuousBackup.start(node, hourly, "n1")) {
       advance(Duration.ZERO);
       long later = time.millis() + MONTH.toMillis();
 

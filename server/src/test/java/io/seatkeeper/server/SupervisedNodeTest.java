@@ -6,7 +6,7 @@ import io.seatkeeper.server.cli.Backoff;
 import io.seatkeeper.server.cli.FreePort;
 import io.seatkeeper.server.cli.NodeProcess;
 import io.seatkeeper.server.cli.NodeReadiness;
-import io.seatkeeper.server.cli.Supervisor;
+import io.seatkeeper.server.cli.ProcessSupervisor;
 import io.seatkeeper.testsupport.Until;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -35,8 +35,8 @@ class SupervisedNodeTest {
     URI url = URI.create("http://127.0.0.1:" + port);
     long second;
     try (HttpClient client = NodeReadiness.client();
-        Supervisor supervisor =
-            Supervisor.start(
+        ProcessSupervisor supervisor =
+            ProcessSupervisor.start(
                 "node", () -> NodeProcess.start(folder.resolve("log"), options), Backoff.NODE)) {
       awaitReady(client, url);
       long first = supervisor.kill();

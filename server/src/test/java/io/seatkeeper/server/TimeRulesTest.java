@@ -36,31 +36,31 @@ class TimeRulesTest {
           "Configuration",
           "EnterCommand",
           "GatewayServer",
-          "LastWords",
+          "FatalExit",
           "LaterSalesCommand",
-          "NodeCall",
+          "LocalNodeClient",
           "NodeConfig",
-          "OperatedCluster",
+          "ClusterUpgradeTarget",
           "RestoreCommand",
-          "Supervisor",
+          "ProcessSupervisor",
           "TestProvider");
 
   /** They measure or wait for sockets, disks and threads, which no advance of time speeds up. */
   private static final Set<String> REAL_TIME_WAITS =
       Set.of(
-          "AuditTrails",
-          "Connection",
-          "DiskWatch",
-          "EntrySender",
-          "FreedPort",
-          "Loop",
-          "ProgressWatch",
-          "SeedWork",
+          "ShardAuditLogs",
+          "PeerConnection",
+          "HungDiskDetector",
+          "LogReplicator",
+          "PortReleaseWaiter",
+          "EventLoopMailbox",
+          "ProgressWatchdog",
+          "SeedDifficulty",
           "Threads");
 
   /** Their times are compared with the machine's: by TLS, a trace collector, or in a file name. */
   private static final Set<String> MACHINE_TIMES =
-      Set.of("DroppedEntries", "OldLife", "PeerCertificates", "Tracing");
+      Set.of("DroppedEntries", "RetiredNodeData", "PeerCertificates", "Tracing");
 
   @Test
   void shouldReadNoSystemClockOutsideTheTimePackage() throws IOException {

@@ -5,7 +5,7 @@ import io.seatkeeper.core.chart.ObjectKind;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.VenueObject;
 import io.seatkeeper.core.command.Command.Mode;
-import io.seatkeeper.server.charts.Arena;
+import io.seatkeeper.server.charts.DemoArena;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Accessibility;
 import io.seatkeeper.testsupport.Chromium;
@@ -32,12 +32,12 @@ final class ArenaHouse implements AutoCloseable {
 
   private final Chromium chromium = new Chromium();
   private final Browser browser = chromium.launch();
-  private final Venue arena = Arena.venue();
+  private final Venue arena = DemoArena.venue();
   private final RunningHouse house;
 
   ArenaHouse(Path folder) throws IOException {
     this.house = new RunningHouse(folder, Mode.TEST);
-    house.putOnSale("parade", "Midnight Parade", Arena.drawing(), "'maxHoldMillis':600000");
+    house.putOnSale("parade", "Midnight Parade", DemoArena.drawing(), "'maxHoldMillis':600000");
     sell();
     price("parade");
   }

@@ -1,6 +1,6 @@
 package io.seatkeeper.systemtests;
 
-import io.seatkeeper.server.json.ByteText;
+import io.seatkeeper.server.json.Base64Url;
 import io.seatkeeper.testbed.night.PagePace;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -72,7 +72,7 @@ final class CachedCrowd implements AutoCloseable {
     for (String file : files) {
       loaded = loaded.compose(_ -> ask(reading, HttpMethod.GET, file, "", pages));
     }
-    String slip = ByteText.of(ByteBuffer.allocate(32).putInt(person).array());
+    String slip = Base64Url.of(ByteBuffer.allocate(32).putInt(person).array());
     loaded
         .compose(_ -> look(person))
         .compose(_ -> ask(joining, HttpMethod.POST, line, "{\"slip\":\"" + slip + "\"}", joined));

@@ -3,7 +3,7 @@ package io.seatkeeper.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.Command.Mode;
-import io.seatkeeper.server.page.files.ShippedFiles;
+import io.seatkeeper.server.page.files.StaticFiles;
 import io.seatkeeper.systemtests.lab.Haproxy;
 import io.vertx.core.Vertx;
 import java.net.URI;
@@ -35,7 +35,7 @@ class HaproxyPagesTest {
         HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
       haproxy.awaitNodes();
       URI file =
-          URI.create("http://127.0.0.1:" + haproxy.port() + ShippedFiles.OURS.folder() + "main.js");
+          URI.create("http://127.0.0.1:" + haproxy.port() + StaticFiles.OURS.folder() + "main.js");
 
       for (int time = 0; time < 6; time++) {
         assertThat(

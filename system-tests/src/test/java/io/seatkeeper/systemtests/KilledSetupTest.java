@@ -3,7 +3,7 @@ package io.seatkeeper.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.cluster.ClusterSetup;
-import io.seatkeeper.replication.cluster.Hello;
+import io.seatkeeper.replication.cluster.PeerStatus;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.server.http.ApiClient;
 import io.seatkeeper.server.http.TestHouse;
@@ -120,20 +120,20 @@ class KilledSetupTest {
   private static void assertMembers(List<ClusterNode> nodes) {
     try (ClusterSetup operator = new ClusterSetup(nodes.getFirst().config())) {
       Until.holds("all nodes answer", PATIENCE, () -> operator.hellos().size() == nodes.size());
-      List<Hello> hellos = operator.hellos();
-      assertThat(hellos).extracting(Hello::cluster).containsOnly(hellos.getFirst().cluster());
-      String[] ids = hellos.stream().map(Hello::node).toArray(String[]::new);
+      List<PeerStatus> hellos = operator.hellos();
+      assertThat(hellos).extracting(PeerStatus::cluster).containsOnly(hellos.getFirst().cluster());
+      String[] ids = hellos.stream().map(PeerStatus::node).toArray(String[]::new);
       assertThat(ids).doesNotHaveDuplicates();
-      for (Hello hello : hellos) {
+      for (PeerStatus status : hellos) {
         // The log of personal data begins a moment later.
-        List<Hello.Log> selling =
-            hello.groups().stream()
+        List<PeerStatus.Log> selling =
+            status.groups().stream()
                 .filter(log -> !log.group().equals(NodeIdentity.PEOPLE))
                 .toList();
         assertThat(selling).hasSize(3);
-        for (Hello.Log log : selling) {
-          assertThat(log.peers()).as(log.group()).allMatch(Hello.Peer::voter);
-          assertThat(log.peers()).extracting(Hello.Peer::id).containsExactlyInAnyOrder(ids);
+        for (PeerStatus.Log log : selling) {
+          assertThat(log.peers()).as(log.group()).allMatch(PeerStatus.Peer::voter);
+          assertThat(log.peers()).extracting(PeerStatus.Peer::id).containsExactlyInAnyOrder(ids);
         }
       }
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import io.seatkeeper.replication.tls.TlsFiles;
-import io.seatkeeper.server.charts.Arena;
+import io.seatkeeper.server.charts.DemoArena;
 import io.seatkeeper.server.cli.FreePort;
 import io.seatkeeper.server.cli.NodeProcess.Surroundings;
 import io.seatkeeper.server.cli.ProgramBuild;
@@ -110,7 +110,7 @@ class PageVisitsTest {
   private static Map<String, String> pages(RunningNode node) throws Exception {
     try (ApiClient shop = new ApiClient(node.url(), node.secretKey())) {
       shop.putOnSale("show", "A small show", SmallHall.drawing(), "");
-      shop.putOnSale("arena", "A large show", Arena.drawing(), "");
+      shop.putOnSale("arena", "A large show", DemoArena.drawing(), "");
       shop.createEvent("crowd", "show", "A crowded show", "");
       shop.put(
           "/v1/events/crowd/waiting-room",

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.cluster.ClusterSetup;
-import io.seatkeeper.replication.cluster.Hello;
+import io.seatkeeper.replication.cluster.PeerStatus;
 import io.seatkeeper.server.cli.FreePort;
 import io.seatkeeper.server.cli.NodeProcess;
 import io.seatkeeper.server.cli.NodeProcess.Surroundings;
@@ -318,8 +318,8 @@ final class RunningCluster implements AutoCloseable {
   /** How the log is on every node that answers, all asked at one time. */
   List<Log> logs() {
     List<Log> logs = new ArrayList<>();
-    for (Hello node : operator.hellos()) {
-      for (Hello.Log log : node.groups()) {
+    for (PeerStatus node : operator.hellos()) {
+      for (PeerStatus.Log log : node.groups()) {
         if (log.group().equals(SHARD)) {
           logs.add(
               new Log(

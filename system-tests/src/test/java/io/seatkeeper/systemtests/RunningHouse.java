@@ -10,7 +10,7 @@ import io.seatkeeper.server.http.ApiClient;
 import io.seatkeeper.server.http.SeatkeeperServer;
 import io.seatkeeper.server.http.ServerConfig;
 import io.seatkeeper.server.payment.PaymentSettings;
-import io.seatkeeper.server.webhook.Destinations;
+import io.seatkeeper.server.webhook.WebhookUrlPolicy;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -23,7 +23,7 @@ final class RunningHouse implements AutoCloseable {
       new OutsideSettings(
           OutsideSettings.DEFAULT.stripeStandIn(),
           OutsideSettings.DEFAULT.acme(),
-          Destinations.and(List.of("127.0.0.1")));
+          WebhookUrlPolicy.and(List.of("127.0.0.1")));
 
   private final Path dataDirectory;
   private final Mode mode;

@@ -17,7 +17,7 @@ import io.seatkeeper.core.state.EventImage;
 import io.seatkeeper.core.state.EventImage.Texts;
 import io.seatkeeper.core.state.EventOrigin;
 import io.seatkeeper.core.state.EventSale;
-import io.seatkeeper.core.state.RoomImage;
+import io.seatkeeper.core.state.WaitingRoomImage;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -56,7 +56,7 @@ final class EventPart {
     if (!event.prices().equals(Prices.FREE)) {
       message.setPrices(SaleWire.write(event.prices()));
     }
-    if (!event.room().equals(RoomImage.NONE)) {
+    if (!event.room().equals(WaitingRoomImage.NONE)) {
       message.setRoom(RoomPart.write(event.room()));
     }
     if (!event.deletion().equals(Deletion.NONE)) {
@@ -142,9 +142,11 @@ final class EventPart {
     for (AreaPartMessage area : message.getAreasList()) {
       areas.add(read(known(area)));
     }
-    Columns.requireSize("areas", areas.size(), venue.areaCount());
-    Columns.requireSize("orders' counts", message.getOrderCountsCount(), message.getOrdersCount());
-    Columns.requireSize("buyers' counts", message.getBuyerCountsCount(), message.getBuyersCount());
+    NumberColumns.requireSize("areas", areas.size(), venue.areaCount());
+    NumberColumns.requireSize(
+        "orders' counts", message.getOrderCountsCount(), message.getOrdersCount());
+    NumberColumns.requireSize(
+        "buyers' counts", message.getBuyerCountsCount(), message.getBuyersCount());
     return new EventImage(
         message.getNumber(),
         new EventOrigin(message.getWorkspace(), message.getKey(), message.getCreatedWallMillis()),
@@ -160,13 +162,13 @@ final class EventPart {
         List.copyOf(message.getChannelsList()),
         readCells(message, venue),
         message.getOrdersList().toArray(String[]::new),
-        Columns.ints(message.getOrderCountsList()),
+        NumberColumns.ints(message.getOrderCountsList()),
         message.getBuyersList().toArray(String[]::new),
-        Columns.ints(message.getBuyerCountsList()),
+        NumberColumns.ints(message.getBuyerCountsList()),
         read(message.getBlockReasons(), venue),
         read(message.getExtraData(), venue),
         areas,
-        message.hasRoom() ? RoomPart.read(known(message.getRoom())) : RoomImage.NONE,
+        message.hasRoom() ? RoomPart.read(known(message.getRoom())) : WaitingRoomImage.NONE,
         message.hasDeletion() ? read(known(message.getDeletion())) : Deletion.NONE);
   }
 
@@ -175,11 +177,11 @@ final class EventPart {
   }
 
   private static long[] readCells(EventPartMessage message, Venue venue) {
-    Columns.requireSize("objects", message.getObjects(), venue.objectCount());
+    NumberColumns.requireSize("objects", message.getObjects(), venue.objectCount());
     int touched = message.getTouchedCount();
-    Columns.requireSize("properties", message.getPropertiesCount(), touched);
-    Columns.requireSize("owners", message.getOwnersHighCount(), touched);
-    Columns.requireSize("owners", message.getOwnersLowCount(), touched);
+    NumberColumns.requireSize("properties", message.getPropertiesCount(), touched);
+    NumberColumns.requireSize("owners", message.getOwnersHighCount(), touched);
+    NumberColumns.requireSize("owners", message.getOwnersLowCount(), touched);
     long[] cells = new long[2 * venue.objectCount()];
     for (int object = 0; object < venue.objectCount(); object++) {
       cells[2 * object] = untouched(venue, object);
@@ -198,8 +200,8 @@ final class EventPart {
 
   private static Texts read(TextsMessage message, Venue venue) {
     known(message);
-    Columns.requireSize("texts", message.getTextsCount(), message.getObjectsCount());
-    int[] objects = Columns.ints(message.getObjectsList());
+    NumberColumns.requireSize("texts", message.getTextsCount(), message.getObjectsCount());
+    int[] objects = NumberColumns.ints(message.getObjectsList());
     for (int object : objects) {
       requireObject(object, venue);
     }
@@ -214,14 +216,14 @@ final class EventPart {
 
   private static AreaImage read(AreaPartMessage message) {
     int allotments = message.getChannelsCount();
-    Columns.requireSize("capacities", message.getCapacitiesCount(), allotments);
-    Columns.requireSize("held", message.getHeldCount(), allotments);
-    Columns.requireSize("booked", message.getBookedCount(), allotments);
+    NumberColumns.requireSize("capacities", message.getCapacitiesCount(), allotments);
+    NumberColumns.requireSize("held", message.getHeldCount(), allotments);
+    NumberColumns.requireSize("booked", message.getBookedCount(), allotments);
     return new AreaImage(
-        Columns.ints(message.getChannelsList()),
-        Columns.ints(message.getCapacitiesList()),
-        Columns.ints(message.getHeldList()),
-        Columns.ints(message.getBookedList()),
+        NumberColumns.ints(message.getChannelsList()),
+        NumberColumns.ints(message.getCapacitiesList()),
+        NumberColumns.ints(message.getHeldList()),
+        NumberColumns.ints(message.getBookedList()),
         read(message.getHolds()),
         read(message.getBookings()));
   }
@@ -229,13 +231,13 @@ final class EventPart {
   private static Shares read(SharesMessage message) {
     known(message);
     int shares = message.getOwnersCount();
-    Columns.requireSize("channels", message.getChannelsCount(), shares);
-    Columns.requireSize("buyers", message.getBuyersCount(), shares);
-    Columns.requireSize("quantities", message.getQuantitiesCount(), shares);
+    NumberColumns.requireSize("channels", message.getChannelsCount(), shares);
+    NumberColumns.requireSize("buyers", message.getBuyersCount(), shares);
+    NumberColumns.requireSize("quantities", message.getQuantitiesCount(), shares);
     return new Shares(
-        Columns.longs(message.getOwnersList()),
-        Columns.ints(message.getChannelsList()),
-        Columns.ints(message.getBuyersList()),
-        Columns.ints(message.getQuantitiesList()));
+        NumberColumns.longs(message.getOwnersList()),
+        NumberColumns.ints(message.getChannelsList()),
+        NumberColumns.ints(message.getBuyersList()),
+        NumberColumns.ints(message.getQuantitiesList()));
   }
 }

@@ -15,7 +15,7 @@ import io.seatkeeper.core.state.GroupImage;
 import io.seatkeeper.core.state.GroupUploadImage;
 import io.seatkeeper.core.state.ParkedToken;
 import io.seatkeeper.core.state.PlacementImage;
-import io.seatkeeper.core.state.TokenUse;
+import io.seatkeeper.core.state.TokenLifecycle;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -77,7 +77,7 @@ final class GroupParts {
         message.getToShard(),
         message.getFrozenLogMillis(),
         read(message.getParkedList()),
-        Columns.ints(message.getMovedEventsList()));
+        NumberColumns.ints(message.getMovedEventsList()));
   }
 
   static ParkedTokenMessage write(ParkedToken token) {
@@ -87,7 +87,7 @@ final class GroupParts {
             .setWorkspace(token.workspace())
             .setBuyer(token.buyer())
             .setRemainingMillis(token.remainingMillis());
-    if (!token.use().equals(TokenUse.NONE)) {
+    if (!token.use().equals(TokenLifecycle.NONE)) {
       message.setUse(TokenColumns.write(token.use()));
     }
     for (int number : token.holdings()) {
@@ -109,8 +109,8 @@ final class GroupParts {
               message.getWorkspace(),
               message.getBuyer(),
               message.getRemainingMillis(),
-              message.hasUse() ? TokenColumns.read(message.getUse()) : TokenUse.NONE,
-              Columns.ints(message.getHoldingsList())));
+              message.hasUse() ? TokenColumns.read(message.getUse()) : TokenLifecycle.NONE,
+              NumberColumns.ints(message.getHoldingsList())));
     }
     return tokens;
   }

@@ -3,17 +3,17 @@ package io.seatkeeper.core.codec;
 import io.seatkeeper.core.chart.SeatIndex;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.core.state.DrawnVenue;
-import io.seatkeeper.core.state.KeptVenue;
-import io.seatkeeper.core.state.VenueFacts;
+import io.seatkeeper.core.state.IndexedVenue;
+import io.seatkeeper.core.state.StoredVenue;
+import io.seatkeeper.core.state.VenueSummary;
 import java.lang.ref.WeakReference;
 import org.jspecify.annotations.Nullable;
 
 /** A venue as {@link VenueCodec} writes it. */
-public final class PackedVenue implements KeptVenue {
+public final class PackedVenue implements StoredVenue {
   private final Bytes bytes;
-  private final VenueFacts facts;
-  private volatile WeakReference<@Nullable DrawnVenue> opened = new WeakReference<>(null);
+  private final VenueSummary summary;
+  private volatile WeakReference<@Nullable IndexedVenue> opened = new WeakReference<>(null);
 
   /** Keeps a venue. Its bytes are this build's, whoever has drawn it: snapshots have them. */
   public PackedVenue(Venue venue) {
@@ -27,7 +27,7 @@ public final class PackedVenue implements KeptVenue {
    */
   public PackedVenue(Bytes bytes, Venue venue) {
     this.bytes = bytes;
-    this.facts = VenueFacts.of(venue);
+    this.summary = VenueSummary.of(venue);
   }
 
   @Override
@@ -36,16 +36,16 @@ public final class PackedVenue implements KeptVenue {
   }
 
   @Override
-  public VenueFacts facts() {
-    return facts;
+  public VenueSummary facts() {
+    return summary;
   }
 
   @Override
-  public DrawnVenue open() {
-    DrawnVenue there = opened.get();
+  public IndexedVenue open() {
+    IndexedVenue there = opened.get();
     if (there == null) {
       Venue venue = VenueCodec.decode(bytes.toArray());
-      there = new DrawnVenue(venue, new SeatIndex(venue));
+      there = new IndexedVenue(venue, new SeatIndex(venue));
       opened = new WeakReference<>(there);
     }
     return there;

@@ -4,7 +4,7 @@ import io.seatkeeper.core.codec.wire.PaperMessage;
 import io.seatkeeper.core.codec.wire.PaperPartMessage;
 import io.seatkeeper.core.codec.wire.RequestMessage;
 import io.seatkeeper.core.command.Command;
-import io.seatkeeper.core.state.PaperView;
+import io.seatkeeper.core.state.StoredDocument;
 
 /** Papers and the commands about them, to messages and back. */
 final class PaperWire {
@@ -36,18 +36,18 @@ final class PaperWire {
         message.getWorkspace(), message.getName(), message.getRevision());
   }
 
-  static PaperPartMessage write(PaperView paper) {
+  static PaperPartMessage write(StoredDocument document) {
     return PaperPartMessage.newBuilder()
-        .setWorkspace(paper.workspace())
-        .setName(paper.name())
-        .setRevision(paper.revision())
-        .setStoredWallMillis(paper.storedWallMillis())
-        .setBytes(CommandWriter.bytes(paper.bytes()))
+        .setWorkspace(document.workspace())
+        .setName(document.name())
+        .setRevision(document.revision())
+        .setStoredWallMillis(document.storedWallMillis())
+        .setBytes(CommandWriter.bytes(document.bytes()))
         .build();
   }
 
-  static PaperView read(PaperPartMessage part) {
-    return new PaperView(
+  static StoredDocument read(PaperPartMessage part) {
+    return new StoredDocument(
         part.getWorkspace(),
         part.getName(),
         part.getRevision(),

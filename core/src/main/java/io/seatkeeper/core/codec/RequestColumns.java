@@ -2,7 +2,7 @@ package io.seatkeeper.core.codec;
 
 import io.seatkeeper.core.codec.wire.RequestsPartMessage;
 import io.seatkeeper.core.command.RequestKey;
-import io.seatkeeper.core.state.RememberedRequest;
+import io.seatkeeper.core.state.CachedOutcome;
 import io.seatkeeper.core.state.RequestsImage;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -24,7 +24,7 @@ final class RequestColumns {
   }
 
   private static final class Parts implements Iterator<RequestsPartMessage> {
-    private final Iterator<RememberedRequest> requests;
+    private final Iterator<CachedOutcome> requests;
     private int firm;
     private int light;
 
@@ -50,21 +50,21 @@ final class RequestColumns {
   }
 
   private static RequestsPartMessage write(
-      Iterator<RememberedRequest> requests, int count, boolean light) {
+      Iterator<CachedOutcome> requests, int count, boolean light) {
     RequestsPartMessage.Builder message = RequestsPartMessage.newBuilder().setLight(light);
     Map<String, Integer> places = new LinkedHashMap<>();
     int[] groups = new int[count];
     for (int at = 0; at < count; at++) {
-      RememberedRequest request = requests.next();
+      CachedOutcome outcome = requests.next();
       message
-          .addKeys(request.key().identityHigh())
-          .addKeys(request.key().identityLow())
-          .addKeys(request.key().digestHigh())
-          .addKeys(request.key().digestLow())
-          .addLogMillis(request.logMillis())
-          .addOutcomes(OutcomeCodec.write(request.outcome()));
-      if (!request.group().isEmpty()) {
-        groups[at] = places.computeIfAbsent(request.group(), _ -> places.size() + 1);
+          .addKeys(outcome.key().identityHigh())
+          .addKeys(outcome.key().identityLow())
+          .addKeys(outcome.key().digestHigh())
+          .addKeys(outcome.key().digestLow())
+          .addLogMillis(outcome.logMillis())
+          .addOutcomes(OutcomeCodec.write(outcome.outcome()));
+      if (!outcome.group().isEmpty()) {
+        groups[at] = places.computeIfAbsent(outcome.group(), _ -> places.size() + 1);
       }
     }
     if (!places.isEmpty()) {
@@ -83,17 +83,17 @@ final class RequestColumns {
    */
   void add(RequestsPartMessage part) {
     int count = part.getOutcomesCount();
-    Columns.requireSize("request keys", part.getKeysCount(), NUMBERS_A_KEY * count);
-    Columns.requireSize("requests' times", part.getLogMillisCount(), count);
+    NumberColumns.requireSize("request keys", part.getKeysCount(), NUMBERS_A_KEY * count);
+    NumberColumns.requireSize("requests' times", part.getLogMillisCount(), count);
     if (part.getGroupNamesCount() > 0) {
-      Columns.requireSize("requests' groups", part.getGroupsCount(), count);
+      NumberColumns.requireSize("requests' groups", part.getGroupsCount(), count);
     } else {
-      Columns.requireSize("requests' groups", part.getGroupsCount(), 0);
+      NumberColumns.requireSize("requests' groups", part.getGroupsCount(), 0);
     }
     for (int at = 0; at < count; at++) {
       int key = NUMBERS_A_KEY * at;
       requests.add(
-          new RememberedRequest(
+          new CachedOutcome(
               new RequestKey(
                   part.getKeys(key),
                   part.getKeys(key + 1),

@@ -7,13 +7,13 @@ import com.google.protobuf.ByteString;
 import io.seatkeeper.core.codec.wire.RoomDrawMessage;
 import io.seatkeeper.core.codec.wire.RoomEntryMessage;
 import io.seatkeeper.core.codec.wire.RoomPartMessage;
+import io.seatkeeper.core.command.AdmissionPolicy;
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.core.command.DoorRule;
-import io.seatkeeper.core.room.DrawHashes;
-import io.seatkeeper.core.state.RoomDraw;
-import io.seatkeeper.core.state.RoomEntry;
-import io.seatkeeper.core.state.RoomImage;
-import io.seatkeeper.core.state.SlipBatch;
+import io.seatkeeper.core.state.AdmittedVisitor;
+import io.seatkeeper.core.state.JoinBatch;
+import io.seatkeeper.core.state.QueueDraw;
+import io.seatkeeper.core.state.WaitingRoomImage;
+import io.seatkeeper.core.waitingroom.DrawHashes;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -21,7 +21,7 @@ import java.util.List;
 final class RoomPart {
   private RoomPart() {}
 
-  static RoomPartMessage write(RoomImage room) {
+  static RoomPartMessage write(WaitingRoomImage room) {
     RoomPartMessage.Builder message =
         RoomPartMessage.newBuilder()
             .setPlan(RoomWire.write(room.plan()))
@@ -29,7 +29,7 @@ final class RoomPart {
             .setPerMinute(room.rule().perMinute())
             .setCalled(room.called())
             .setAdmitted(room.admitted());
-    RoomDraw draw = room.draws().getFirst();
+    QueueDraw draw = room.draws().getFirst();
     if (room.draws().size() == 1 && draw.isPlain()) {
       message
           .setClosed(draw.closed())
@@ -41,19 +41,19 @@ final class RoomPart {
       room.draws().forEach(each -> message.addDraws(write(each)));
     }
     ByteString.Output roots = ByteString.newOutput(room.batches().size() * DrawHashes.BYTES);
-    for (SlipBatch batch : room.batches()) {
+    for (JoinBatch batch : room.batches()) {
       byte[] root = batch.root().toArray();
       roots.write(root, 0, root.length);
       message.addPeople(batch.people());
     }
     message.setRoots(roots.toByteString());
-    for (RoomEntry entry : room.entries()) {
-      message.addEntries(write(entry));
+    for (AdmittedVisitor visitor : room.entries()) {
+      message.addEntries(write(visitor));
     }
     return message.build();
   }
 
-  private static RoomDrawMessage write(RoomDraw draw) {
+  private static RoomDrawMessage write(QueueDraw draw) {
     return RoomDrawMessage.newBuilder()
         .setClosed(draw.closed())
         .setFirstBatch(draw.firstBatch())
@@ -67,24 +67,24 @@ final class RoomPart {
         .build();
   }
 
-  private static RoomEntryMessage write(RoomEntry entry) {
+  private static RoomEntryMessage write(AdmittedVisitor visitor) {
     RoomEntryMessage.Builder message =
         RoomEntryMessage.newBuilder()
-            .setToken(entry.token())
-            .setDeadlineLogMillis(entry.deadlineLogMillis());
-    return entry.isGuest()
+            .setToken(visitor.token())
+            .setDeadlineLogMillis(visitor.deadlineLogMillis());
+    return visitor.isGuest()
         ? message.build()
         : message
-            .setSlip(CommandWriter.bytes(entry.slip()))
-            .setProof(RoomWire.write(entry.proof()))
-            .setPosition(entry.position())
+            .setSlip(CommandWriter.bytes(visitor.slip()))
+            .setProof(RoomWire.write(visitor.proof()))
+            .setPosition(visitor.position())
             .build();
   }
 
-  static RoomImage read(RoomPartMessage message) {
-    return new RoomImage(
+  static WaitingRoomImage read(RoomPartMessage message) {
+    return new WaitingRoomImage(
         RoomWire.read(required(message.hasPlan(), message.getPlan())),
-        new DoorRule(message.getPaused(), message.getPerMinute()),
+        new AdmissionPolicy(message.getPaused(), message.getPerMinute()),
         message.getDrawsCount() == 0
             ? List.of(plainDraw(message))
             : message.getDrawsList().stream().map(RoomPart::read).toList(),
@@ -94,8 +94,8 @@ final class RoomPart {
         message.getEntriesList().stream().map(RoomPart::read).toList());
   }
 
-  private static RoomDraw plainDraw(RoomPartMessage message) {
-    return new RoomDraw(
+  private static QueueDraw plainDraw(RoomPartMessage message) {
+    return new QueueDraw(
         message.getClosed(),
         0,
         message.getDrawnBatches(),
@@ -107,9 +107,9 @@ final class RoomPart {
         CommandReader.bytes(message.getMilestones()));
   }
 
-  private static RoomDraw read(RoomDrawMessage message) {
+  private static QueueDraw read(RoomDrawMessage message) {
     known(message);
-    return new RoomDraw(
+    return new QueueDraw(
         message.getClosed(),
         message.getFirstBatch(),
         message.getBatches(),
@@ -121,26 +121,26 @@ final class RoomPart {
         CommandReader.bytes(message.getMilestones()));
   }
 
-  private static List<SlipBatch> batches(RoomPartMessage message) {
+  private static List<JoinBatch> batches(RoomPartMessage message) {
     ByteString roots = message.getRoots();
-    Columns.requireSize("roots", roots.size(), message.getPeopleCount() * DrawHashes.BYTES);
-    List<SlipBatch> batches = new ArrayList<>(message.getPeopleCount());
+    NumberColumns.requireSize("roots", roots.size(), message.getPeopleCount() * DrawHashes.BYTES);
+    List<JoinBatch> batches = new ArrayList<>(message.getPeopleCount());
     for (int at = 0; at < message.getPeopleCount(); at++) {
       ByteString root = roots.substring(at * DrawHashes.BYTES, (at + 1) * DrawHashes.BYTES);
-      batches.add(new SlipBatch(CommandReader.bytes(root), message.getPeople(at)));
+      batches.add(new JoinBatch(CommandReader.bytes(root), message.getPeople(at)));
     }
     return batches;
   }
 
-  private static RoomEntry read(RoomEntryMessage message) {
+  private static AdmittedVisitor read(RoomEntryMessage message) {
     known(message);
     return message.hasProof()
-        ? new RoomEntry(
+        ? new AdmittedVisitor(
             CommandReader.bytes(message.getSlip()),
             RoomWire.read(message.getProof()),
             message.getPosition(),
             message.getToken(),
             message.getDeadlineLogMillis())
-        : RoomEntry.guest(message.getToken(), message.getDeadlineLogMillis());
+        : AdmittedVisitor.guest(message.getToken(), message.getDeadlineLogMillis());
   }
 }

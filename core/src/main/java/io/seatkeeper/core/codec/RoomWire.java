@@ -17,12 +17,12 @@ import io.seatkeeper.core.codec.wire.SetDoorMessage;
 import io.seatkeeper.core.codec.wire.SetRoomMessage;
 import io.seatkeeper.core.codec.wire.SlipProofMessage;
 import io.seatkeeper.core.codec.wire.SlipsLoggedMessage;
+import io.seatkeeper.core.command.AdmissionPolicy;
 import io.seatkeeper.core.command.Command;
-import io.seatkeeper.core.command.DoorRule;
+import io.seatkeeper.core.command.MerkleProof;
 import io.seatkeeper.core.command.RoomCommand;
-import io.seatkeeper.core.command.RoomPlan;
-import io.seatkeeper.core.command.SlipProof;
 import io.seatkeeper.core.command.TokenLease;
+import io.seatkeeper.core.command.WaitingRoomSettings;
 import io.seatkeeper.core.outcome.Outcome;
 
 /** Commands about waiting rooms, and what they led to, to and from their messages. */
@@ -31,14 +31,14 @@ final class RoomWire {
 
   static void write(RoomCommand command, RequestMessage.Builder request) {
     switch (command) {
-      case RoomCommand.SetRoom(int event, RoomPlan plan) ->
-          request.setSetRoom(SetRoomMessage.newBuilder().setEvent(event).setPlan(write(plan)));
-      case RoomCommand.SetDoor(int event, DoorRule rule) ->
+      case RoomCommand.SetRoom(int event, WaitingRoomSettings settings) ->
+          request.setSetRoom(SetRoomMessage.newBuilder().setEvent(event).setPlan(write(settings)));
+      case RoomCommand.SetDoor(int event, AdmissionPolicy policy) ->
           request.setSetDoor(
               SetDoorMessage.newBuilder()
                   .setEvent(event)
-                  .setPaused(rule.paused())
-                  .setPerMinute(rule.perMinute()));
+                  .setPaused(policy.paused())
+                  .setPerMinute(policy.perMinute()));
       case RoomCommand.LogSlips log ->
           request.setLogSlips(
               LogSlipsMessage.newBuilder()
@@ -78,7 +78,7 @@ final class RoomWire {
 
   static Command read(SetDoorMessage message) {
     return new RoomCommand.SetDoor(
-        message.getEvent(), new DoorRule(message.getPaused(), message.getPerMinute()));
+        message.getEvent(), new AdmissionPolicy(message.getPaused(), message.getPerMinute()));
   }
 
   static Command read(LogSlipsMessage message) {
@@ -119,22 +119,22 @@ final class RoomWire {
         message.getEvent(), CommandReader.lease(message.hasLease(), message.getLease()));
   }
 
-  static RoomPlanMessage write(RoomPlan plan) {
+  static RoomPlanMessage write(WaitingRoomSettings settings) {
     return RoomPlanMessage.newBuilder()
-        .setOn(plan.on())
-        .setOpensBeforeMillis(plan.opensBeforeMillis())
-        .setDrawBeforeMillis(plan.drawBeforeMillis())
-        .setInsideMillis(plan.insideMillis())
-        .setPuzzle(CommandWriter.bytes(plan.puzzle()))
-        .setPuzzleBits(plan.puzzleBits())
-        .setChainSteps(plan.chainSteps())
-        .setBeacon(plan.beacon())
+        .setOn(settings.on())
+        .setOpensBeforeMillis(settings.opensBeforeMillis())
+        .setDrawBeforeMillis(settings.drawBeforeMillis())
+        .setInsideMillis(settings.insideMillis())
+        .setPuzzle(CommandWriter.bytes(settings.puzzle()))
+        .setPuzzleBits(settings.puzzleBits())
+        .setChainSteps(settings.chainSteps())
+        .setBeacon(settings.beacon())
         .build();
   }
 
-  static RoomPlan read(RoomPlanMessage message) {
+  static WaitingRoomSettings read(RoomPlanMessage message) {
     known(message);
-    return new RoomPlan(
+    return new WaitingRoomSettings(
         message.getOn(),
         message.getOpensBeforeMillis(),
         message.getDrawBeforeMillis(),
@@ -145,7 +145,7 @@ final class RoomWire {
         message.getBeacon());
   }
 
-  static SlipProofMessage write(SlipProof proof) {
+  static SlipProofMessage write(MerkleProof proof) {
     return SlipProofMessage.newBuilder()
         .setBatch(proof.batch())
         .setLeaf(proof.leaf())
@@ -153,9 +153,9 @@ final class RoomWire {
         .build();
   }
 
-  static SlipProof read(SlipProofMessage message) {
+  static MerkleProof read(SlipProofMessage message) {
     known(message);
-    return new SlipProof(
+    return new MerkleProof(
         message.getBatch(), message.getLeaf(), CommandReader.bytes(message.getPath()));
   }
 

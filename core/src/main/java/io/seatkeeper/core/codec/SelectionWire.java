@@ -8,7 +8,7 @@ import io.seatkeeper.core.codec.wire.PlaceStepMessage;
 import io.seatkeeper.core.codec.wire.SelectionMessage;
 import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.Command.ChangePlaces;
-import io.seatkeeper.core.command.PlaceStep;
+import io.seatkeeper.core.command.ObjectStatusStep;
 import io.seatkeeper.core.command.Selection;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -70,7 +70,7 @@ final class SelectionWire {
         .build();
   }
 
-  private static PlaceStepMessage writeStep(PlaceStep step) {
+  private static PlaceStepMessage writeStep(ObjectStatusStep step) {
     PlaceStepMessage.Builder message =
         PlaceStepMessage.newBuilder()
             .setEvent(step.event())
@@ -95,9 +95,9 @@ final class SelectionWire {
         known(message).getStepsList().stream().map(SelectionWire::readStep).toList());
   }
 
-  private static PlaceStep readStep(PlaceStepMessage message) {
+  private static ObjectStatusStep readStep(PlaceStepMessage message) {
     known(message);
-    return new PlaceStep(
+    return new ObjectStatusStep(
         message.getEvent(),
         message.getObject(),
         message.getQuantity(),

@@ -17,11 +17,11 @@ import io.seatkeeper.core.state.ChartVersion;
 import io.seatkeeper.core.state.EventImage;
 import io.seatkeeper.core.state.GroupImage;
 import io.seatkeeper.core.state.GroupUploadImage;
-import io.seatkeeper.core.state.KeptChart;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.core.state.PaperView;
 import io.seatkeeper.core.state.PlacementImage;
 import io.seatkeeper.core.state.ShardImage;
+import io.seatkeeper.core.state.StoredChart;
+import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.core.state.UploadImage;
 import io.seatkeeper.core.state.WorkspaceView;
 import java.io.IOException;
@@ -36,8 +36,8 @@ public final class SnapshotReader {
   private final Frames.Input in;
   private final int newestBehaviour;
   private final List<WorkspaceView> workspaces = new ArrayList<>();
-  private final List<PaperView> papers = new ArrayList<>();
-  private final Map<VersionedChart, KeptChart> charts = new LinkedHashMap<>();
+  private final List<StoredDocument> papers = new ArrayList<>();
+  private final Map<VersionedChart, StoredChart> charts = new LinkedHashMap<>();
 
   /** Those that events are pinned to: they are there until the events have them. */
   private final Map<VersionedChart, ChartVersion> opened = new LinkedHashMap<>();
@@ -147,8 +147,8 @@ public final class SnapshotReader {
 
   private void take(ChartPartMessage message) {
     Bytes bytes = CommandReader.bytes(message.getVenue());
-    KeptChart chart =
-        new KeptChart(
+    StoredChart chart =
+        new StoredChart(
             message.getWorkspace(),
             message.getChart(),
             message.getVersion(),
@@ -175,7 +175,7 @@ public final class SnapshotReader {
   private EventImage event(EventPartMessage message) {
     VersionedChart name =
         new VersionedChart(message.getWorkspace(), message.getChart(), message.getChartVersion());
-    KeptChart chart = charts.get(name);
+    StoredChart chart = charts.get(name);
     if (chart == null) {
       throw new UnreadableException("event " + message.getKey() + " of the snapshot has no chart");
     }

@@ -15,13 +15,13 @@ import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.state.EventImage;
 import io.seatkeeper.core.state.GroupImage;
 import io.seatkeeper.core.state.GroupUploadImage;
-import io.seatkeeper.core.state.KeptChart;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.core.state.PaperView;
 import io.seatkeeper.core.state.PlacementImage;
 import io.seatkeeper.core.state.RequestsImage;
 import io.seatkeeper.core.state.ShardImage;
-import io.seatkeeper.core.state.TokenUse;
+import io.seatkeeper.core.state.StoredChart;
+import io.seatkeeper.core.state.StoredDocument;
+import io.seatkeeper.core.state.TokenLifecycle;
 import io.seatkeeper.core.state.TokensImage;
 import io.seatkeeper.core.state.UploadImage;
 import io.seatkeeper.core.state.WorkspaceView;
@@ -69,11 +69,11 @@ final class SnapshotWriter {
         part(SnapshotPartMessage.newBuilder().setWorkspaceKeys(KeyWire.write(workspace.keys())));
       }
     }
-    for (PaperView paper : image.papers()) {
-      part(SnapshotPartMessage.newBuilder().setPaper(PaperWire.write(paper)));
+    for (StoredDocument document : image.papers()) {
+      part(SnapshotPartMessage.newBuilder().setPaper(PaperWire.write(document)));
     }
-    Map<VersionedChart, KeptChart> charts = new LinkedHashMap<>();
-    for (KeptChart chart : image.charts()) {
+    Map<VersionedChart, StoredChart> charts = new LinkedHashMap<>();
+    for (StoredChart chart : image.charts()) {
       charts.put(VersionedChart.of(chart), chart);
       part(SnapshotPartMessage.newBuilder().setChart(chart(chart)));
     }
@@ -83,7 +83,7 @@ final class SnapshotWriter {
     writePlacements(image.placements());
     Map<VersionedChart, Venue> venues = new LinkedHashMap<>();
     for (EventImage event : image.events()) {
-      KeptChart chart = charts.get(VersionedChart.of(event));
+      StoredChart chart = charts.get(VersionedChart.of(event));
       if (chart == null) {
         throw new IllegalArgumentException("event " + event.number() + " has no chart");
       }
@@ -124,7 +124,7 @@ final class SnapshotWriter {
         .build();
   }
 
-  private static ChartPartMessage chart(KeptChart chart) {
+  private static ChartPartMessage chart(StoredChart chart) {
     return ChartPartMessage.newBuilder()
         .setWorkspace(chart.workspace())
         .setChart(chart.chart())
@@ -195,7 +195,7 @@ final class SnapshotWriter {
   private static boolean isUsed(TokensImage tokens, int from, int to) {
     boolean used = false;
     for (int token = from; token < to; token++) {
-      used |= !tokens.uses()[token].equals(TokenUse.NONE);
+      used |= !tokens.uses()[token].equals(TokenLifecycle.NONE);
     }
     return used;
   }

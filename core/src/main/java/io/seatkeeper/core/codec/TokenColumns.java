@@ -2,7 +2,7 @@ package io.seatkeeper.core.codec;
 
 import io.seatkeeper.core.codec.wire.TokenUseMessage;
 import io.seatkeeper.core.codec.wire.TokensPartMessage;
-import io.seatkeeper.core.state.TokenUse;
+import io.seatkeeper.core.state.TokenLifecycle;
 import io.seatkeeper.core.state.TokensImage;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +19,7 @@ final class TokenColumns {
   private final List<Boolean> ended = new ArrayList<>();
   private final List<String> workspaces = new ArrayList<>();
   private final List<String> buyers = new ArrayList<>();
-  private final List<TokenUse> uses = new ArrayList<>();
+  private final List<TokenLifecycle> uses = new ArrayList<>();
   private final IntArrayList holdingCounts = new IntArrayList();
   private final IntArrayList holdings = new IntArrayList();
   private String workspace = "";
@@ -31,12 +31,13 @@ final class TokenColumns {
    */
   void add(TokensPartMessage part) {
     int count = part.getTokensCount();
-    Columns.requireSize("deadlines", part.getDeadlinesCount(), count);
-    Columns.requireSize("ended tokens", part.getEndedCount(), count);
-    Columns.requireSize("tokens' workspaces", part.getWorkspacesCount(), count);
-    Columns.requireSize("tokens' buyers", part.getBuyersCount(), count);
-    Columns.requireSize("holding counts", part.getHoldingCountsCount(), count);
-    Columns.requireSize("tokens' uses", part.getUsesCount(), part.getUsesCount() == 0 ? 0 : count);
+    NumberColumns.requireSize("deadlines", part.getDeadlinesCount(), count);
+    NumberColumns.requireSize("ended tokens", part.getEndedCount(), count);
+    NumberColumns.requireSize("tokens' workspaces", part.getWorkspacesCount(), count);
+    NumberColumns.requireSize("tokens' buyers", part.getBuyersCount(), count);
+    NumberColumns.requireSize("holding counts", part.getHoldingCountsCount(), count);
+    NumberColumns.requireSize(
+        "tokens' uses", part.getUsesCount(), part.getUsesCount() == 0 ? 0 : count);
     int held = 0;
     for (int token = 0; token < count; token++) {
       tokens.addLong(part.getTokens(token));
@@ -44,7 +45,7 @@ final class TokenColumns {
       ended.add(part.getEnded(token));
       workspaces.add(shared(part.getWorkspaces(token)));
       buyers.add(part.getBuyers(token));
-      uses.add(part.getUsesCount() == 0 ? TokenUse.NONE : read(part.getUses(token)));
+      uses.add(part.getUsesCount() == 0 ? TokenLifecycle.NONE : read(part.getUses(token)));
       int holdingCount = part.getHoldingCounts(token);
       if (holdingCount < 0 || holdingCount > part.getHoldingsCount()) {
         throw new UnreadableException("a token cannot have " + holdingCount + " holdings");
@@ -52,23 +53,24 @@ final class TokenColumns {
       holdingCounts.addInt(holdingCount);
       held += holdingCount;
     }
-    Columns.requireSize("holdings", part.getHoldingsCount(), NUMBERS_A_HOLDING * held);
+    NumberColumns.requireSize("holdings", part.getHoldingsCount(), NUMBERS_A_HOLDING * held);
     for (int at = 0; at < part.getHoldingsCount(); at++) {
       holdings.addInt(part.getHoldings(at));
     }
   }
 
-  static TokenUseMessage write(TokenUse use) {
+  static TokenUseMessage write(TokenLifecycle lifecycle) {
     return TokenUseMessage.newBuilder()
-        .setExtensions(use.extensions())
-        .setExtendedMillis(use.extendedMillis())
-        .setOrders(use.orders())
+        .setExtensions(lifecycle.extensions())
+        .setExtendedMillis(lifecycle.extendedMillis())
+        .setOrders(lifecycle.orders())
         .build();
   }
 
-  static TokenUse read(TokenUseMessage message) {
+  static TokenLifecycle read(TokenUseMessage message) {
     Wire.known(message);
-    return new TokenUse(message.getExtensions(), message.getExtendedMillis(), message.getOrders());
+    return new TokenLifecycle(
+        message.getExtensions(), message.getExtendedMillis(), message.getOrders());
   }
 
   /** Many tokens have the same workspace: one text is enough for them. */
@@ -90,7 +92,7 @@ final class TokenColumns {
         endedColumn,
         workspaces.toArray(String[]::new),
         buyers.toArray(String[]::new),
-        uses.toArray(TokenUse[]::new),
+        uses.toArray(TokenLifecycle[]::new),
         holdingCounts.toIntArray(),
         holdings.toIntArray());
   }

@@ -2,7 +2,7 @@ package io.seatkeeper.core.codec;
 
 import io.seatkeeper.core.state.ChartView;
 import io.seatkeeper.core.state.EventImage;
-import io.seatkeeper.core.state.KeptChart;
+import io.seatkeeper.core.state.StoredChart;
 
 /** Which version of which chart an event is pinned to. */
 record VersionedChart(String workspace, String chart, int version) {
@@ -10,7 +10,7 @@ record VersionedChart(String workspace, String chart, int version) {
     return new VersionedChart(event.origin().workspace(), event.chart(), event.chartVersion());
   }
 
-  static VersionedChart of(KeptChart chart) {
+  static VersionedChart of(StoredChart chart) {
     return new VersionedChart(chart.workspace(), chart.chart(), chart.version());
   }
 

@@ -320,7 +320,7 @@ public sealed interface Command
    * steps or none. A step finds a seat as the steps before it left it; in an area it cannot count
    * on places that they free or book.
    */
-  record ChangePlaces(List<PlaceStep> steps) implements SaleCommand {
+  record ChangePlaces(List<ObjectStatusStep> steps) implements SaleCommand {
     public ChangePlaces {
       steps = List.copyOf(steps);
     }

@@ -4,17 +4,17 @@ package io.seatkeeper.core.command;
  * Commands about an event's waiting room. Those that add time or people need a request key; the
  * others repeat harmlessly by nature.
  *
- * <p>Whoever joins is known by a slip, the hash of a secret; see {@code core.room}.
+ * <p>Whoever joins is known by a slip, the hash of a secret; see {@code core.waitingroom}.
  */
 public sealed interface RoomCommand extends Command {
   /** The event's number. */
   int event();
 
   /** Replaces how the waiting room works. */
-  record SetRoom(int event, RoomPlan plan) implements RoomCommand {}
+  record SetRoom(int event, WaitingRoomSettings plan) implements RoomCommand {}
 
   /** Replaces how the organiser wants people to be let in. */
-  record SetDoor(int event, DoorRule rule) implements RoomCommand {}
+  record SetDoor(int event, AdmissionPolicy rule) implements RoomCommand {}
 
   /**
    * Lets a batch of people join.
@@ -52,7 +52,7 @@ public sealed interface RoomCommand extends Command {
    * Lets somebody in who was called: from now on the lease's token may hold places. Who asks again
    * gets the token that was let in first.
    */
-  record Enter(int event, TokenLease lease, Bytes slip, SlipProof proof) implements RoomCommand {}
+  record Enter(int event, TokenLease lease, Bytes slip, MerkleProof proof) implements RoomCommand {}
 
   /** Lets a guest of the organiser's in, past the line. */
   record LetIn(int event, TokenLease lease) implements RoomCommand {}

@@ -4,8 +4,8 @@ import io.seatkeeper.core.codec.ExportedGroup;
 import io.seatkeeper.core.codec.ExportedGroup.ChartReference;
 import io.seatkeeper.core.codec.UnknownFormatException;
 import io.seatkeeper.core.codec.VenueCodec;
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Command.ActivateGroupChunk;
+import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.GroupActivated;
@@ -36,10 +36,10 @@ final class ActivationHandler {
   private final ShardState state;
   private final GroupTable groups;
   private final ChangeLog changes;
-  private final EndedTokens endedTokens;
+  private final EndedTokenCleanup endedTokens;
   private @Nullable GroupContent content;
 
-  ActivationHandler(ShardState state, ChangeLog changes, EndedTokens endedTokens) {
+  ActivationHandler(ShardState state, ChangeLog changes, EndedTokenCleanup endedTokens) {
     this.state = state;
     this.groups = state.groups();
     this.changes = changes;
@@ -143,24 +143,25 @@ final class ActivationHandler {
         return refused;
       }
       GroupContent read = exported.content(charts.stream().map(ChartVersion::view).toList());
-      refused = read.sellsWithOrders() ? SelectionCheck.behaviour(state, Behaviour.SELLING) : null;
+      refused =
+          read.sellsWithOrders() ? SelectionCheck.behaviour(state, VersionedFeature.SELLING) : null;
       if (refused == null && read.hasLedgers()) {
-        refused = SelectionCheck.behaviour(state, Behaviour.MONEY);
+        refused = SelectionCheck.behaviour(state, VersionedFeature.MONEY);
       }
       if (refused == null && read.hasLightRequests()) {
-        refused = SelectionCheck.behaviour(state, Behaviour.FORGETTING);
+        refused = SelectionCheck.behaviour(state, VersionedFeature.FORGETTING);
       }
       if (refused == null && read.hasMarks()) {
-        refused = SelectionCheck.behaviour(state, Behaviour.MARKING);
+        refused = SelectionCheck.behaviour(state, VersionedFeature.MARKING);
       }
       if (refused == null && read.hasRooms()) {
-        refused = SelectionCheck.behaviour(state, Behaviour.WAITING);
+        refused = SelectionCheck.behaviour(state, VersionedFeature.WAITING);
       }
       if (refused == null && read.hasDatedDraws()) {
-        refused = SelectionCheck.behaviour(state, Behaviour.FAIR_WAITING);
+        refused = SelectionCheck.behaviour(state, VersionedFeature.FAIR_WAITING);
       }
       if (refused == null && read.hasDeletedEvents()) {
-        refused = SelectionCheck.behaviour(state, Behaviour.KEEPING);
+        refused = SelectionCheck.behaviour(state, VersionedFeature.KEEPING);
       }
       if (refused == null) {
         refused = fits(read);

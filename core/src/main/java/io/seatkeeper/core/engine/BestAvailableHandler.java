@@ -72,10 +72,10 @@ final class BestAvailableHandler implements Handler<HoldBestAvailable> {
   /** The event as the caller may take from it. */
   private static final class Places implements BestAvailable.OpenPlaces {
     private final EventState event;
-    private final Reach reach;
+    private final PurchaseScope reach;
     private final long[] openSeats;
 
-    Places(EventState event, Reach reach) {
+    Places(EventState event, PurchaseScope reach) {
       this.event = event;
       this.reach = reach;
       long[] open = event.objects().openSeats();

@@ -20,14 +20,14 @@ final class BookHandler implements Handler<BookObjects> {
   private final LeaseCheck leaseCheck;
   private final SaleGate saleGate;
   private final TokenTable tokens;
-  private final Transfers transfers;
+  private final OwnershipChanges transfers;
 
   BookHandler(
       SelectionCheck selectionCheck,
       LeaseCheck leaseCheck,
       SaleGate saleGate,
       TokenTable tokens,
-      Transfers transfers) {
+      OwnershipChanges transfers) {
     this.selectionCheck = selectionCheck;
     this.leaseCheck = leaseCheck;
     this.saleGate = saleGate;
@@ -79,7 +79,7 @@ final class BookHandler implements Handler<BookObjects> {
         int object = selection.object(position);
         int quantity = selection.quantity(position);
         if (slot == TokenTable.UNKNOWN) {
-          Reach reach = saleGate.reach(event, command.access());
+          PurchaseScope reach = saleGate.reach(event, command.access());
           transfers.bookFree(event, object, quantity, reach, command.order(), command.buyer());
         } else {
           transfers.bookHeld(event, object, quantity, slot, command.order());

@@ -1,8 +1,8 @@
 package io.seatkeeper.core.engine;
 
 import io.seatkeeper.core.chart.RenewedVenue;
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Command.ChangeChart;
+import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.ChartChanged;
@@ -35,7 +35,7 @@ final class ChartChangeHandler implements Handler<ChangeChart> {
 
   @Override
   public @Nullable Outcome check(ChangeChart command) {
-    Refused refused = selectionCheck.behaviour(Behaviour.RECHARTING);
+    Refused refused = selectionCheck.behaviour(VersionedFeature.RECHARTING);
     if (refused == null) {
       refused = selectionCheck.event(command.event(), null);
     }

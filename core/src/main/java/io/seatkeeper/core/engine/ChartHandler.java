@@ -5,9 +5,9 @@ import io.seatkeeper.core.codec.PackedVenue;
 import io.seatkeeper.core.codec.UnknownFormatException;
 import io.seatkeeper.core.codec.UnreadableException;
 import io.seatkeeper.core.codec.VenueCodec;
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Command.CopyChartChunk;
 import io.seatkeeper.core.command.Command.StoreChartChunk;
+import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.ChartChunkStored;
 import io.seatkeeper.core.outcome.Outcome.ChartStored;
@@ -15,8 +15,8 @@ import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.CatalogueState;
 import io.seatkeeper.core.state.ChartPiece;
-import io.seatkeeper.core.state.KeptChart;
 import io.seatkeeper.core.state.ShardState;
+import io.seatkeeper.core.state.StoredChart;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +52,7 @@ final class ChartHandler {
 
     @Override
     public Outcome carryOut(StoreChartChunk command) {
-      KeptChart newest = catalogue.kept(command.workspace(), command.chart(), 0);
+      StoredChart newest = catalogue.kept(command.workspace(), command.chart(), 0);
       return keep(ChartPiece.of(command), newest == null ? 1 : newest.version() + 1);
     }
   }
@@ -73,7 +73,7 @@ final class ChartHandler {
         return new ChartChunkStored(command.chunk());
       }
       refused = place(piece);
-      KeptChart there = catalogue.kept(command.workspace(), command.chart(), command.version());
+      StoredChart there = catalogue.kept(command.workspace(), command.chart(), command.version());
       if (refused != null) {
         return refused;
       }
@@ -85,7 +85,7 @@ final class ChartHandler {
       return keep(ChartPiece.of(command), command.version());
     }
 
-    private Outcome compare(ChartPiece last, KeptChart there) {
+    private Outcome compare(ChartPiece last, StoredChart there) {
       Refused refused = read(last);
       if (refused != null) {
         return refused;
@@ -156,13 +156,13 @@ final class ChartHandler {
     }
     Refused refused = size(read);
     if (refused == null && (read.hasDisplayedLabels() || read.hasCompanions())) {
-      refused = SelectionCheck.behaviour(state, Behaviour.DISPLAYING);
+      refused = SelectionCheck.behaviour(state, VersionedFeature.DISPLAYING);
     }
     if (refused == null && read.hasRestrictedViewsOrPolygons()) {
-      refused = SelectionCheck.behaviour(state, Behaviour.RESTRICTED_VIEW);
+      refused = SelectionCheck.behaviour(state, VersionedFeature.RESTRICTED_VIEW);
     }
     if (refused == null && read.isRenewed()) {
-      refused = SelectionCheck.behaviour(state, Behaviour.RECHARTING);
+      refused = SelectionCheck.behaviour(state, VersionedFeature.RECHARTING);
     }
     if (refused == null) {
       venue = read;
@@ -192,7 +192,7 @@ final class ChartHandler {
     }
     catalogue.dropUpload(piece);
     catalogue.addChart(
-        new KeptChart(
+        new StoredChart(
             piece.workspace(),
             piece.chart(),
             version,

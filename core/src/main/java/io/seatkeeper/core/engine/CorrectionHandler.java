@@ -1,10 +1,10 @@
 package io.seatkeeper.core.engine;
 
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Caller;
 import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
 import io.seatkeeper.core.command.OrderCommand.NewPlace;
 import io.seatkeeper.core.command.OrderItem;
+import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.OrderCorrected;
@@ -26,13 +26,13 @@ final class CorrectionHandler {
   private final ShardState state;
   private final SelectionCheck selectionCheck;
   private final SaleGate saleGate;
-  private final OrderTransfers transfers;
+  private final OrderTransitions transfers;
 
   CorrectionHandler(
       ShardState state,
       SelectionCheck selectionCheck,
       SaleGate saleGate,
-      OrderTransfers transfers) {
+      OrderTransitions transfers) {
     this.state = state;
     this.selectionCheck = selectionCheck;
     this.saleGate = saleGate;
@@ -118,7 +118,7 @@ final class CorrectionHandler {
 
   /** Nothing was paid, so nothing can be kept or refunded. */
   private boolean isPossibleUnpaid(CorrectOrder command, OrderView order) {
-    return Behaviour.UNPAID_CORRECTIONS.isIn(state.behaviourVersion())
+    return VersionedFeature.UNPAID_CORRECTIONS.isIn(state.behaviourVersion())
         && command.kept() == 0
         && command.allowance() == 0
         && order.ledger().secondPayments().isEmpty();
@@ -156,7 +156,9 @@ final class CorrectionHandler {
     for (OrderItem returned : command.returned()) {
       more -= isSame(returned, item) ? returned.quantity() : 0;
     }
-    return more > 0 ? selectionCheck.takeable(event, item.object(), more, Reach.EVERY) : null;
+    return more > 0
+        ? selectionCheck.takeable(event, item.object(), more, PurchaseScope.EVERY)
+        : null;
   }
 
   private static boolean isSame(OrderItem one, OrderItem other) {
@@ -235,7 +237,7 @@ final class CorrectionHandler {
     }
 
     private @Nullable Refused take(NewPlace place) {
-      PlacePrice price = new PlacePrice(selectionCheck, order.currency());
+      AddedSeatPricer price = new AddedSeatPricer(selectionCheck, order.currency());
       Refused refused = price.refused(place);
       if (refused == null) {
         taken.add(price.line());
@@ -280,7 +282,7 @@ final class CorrectionHandler {
       if (order.awaitsPayment()) {
         corrected = corrected.charging(corrected.total());
       }
-      boolean follows = Behaviour.CAPTURING.isIn(state.behaviourVersion());
+      boolean follows = VersionedFeature.CAPTURING.isIn(state.behaviourVersion());
       return follows && order.saved() > 0 ? corrected.saving(saved()) : corrected;
     }
 
@@ -297,7 +299,7 @@ final class CorrectionHandler {
 
     private long savedBy(List<OrderLine> lines) {
       return lines.stream()
-          .mapToLong(line -> PlacePrice.savedBy(line, selectionCheck.event(line.event())))
+          .mapToLong(line -> AddedSeatPricer.savedBy(line, selectionCheck.event(line.event())))
           .sum();
     }
   }

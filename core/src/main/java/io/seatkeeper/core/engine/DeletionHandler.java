@@ -1,11 +1,11 @@
 package io.seatkeeper.core.engine;
 
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Command.BringEventBack;
 import io.seatkeeper.core.command.Command.DeleteEvent;
 import io.seatkeeper.core.command.Command.ForgetEvent;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.command.SaleState;
+import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.EventDeleted;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * Deletes events, brings them back, and forgets them.
  *
  * <p>A deleted event sells nothing and has no key, but everything else that it had: the money of
- * its orders goes on. Before {@link Behaviour#KEEPING} an event was forgotten at once.
+ * its orders goes on. Before {@link VersionedFeature#KEEPING} an event was forgotten at once.
  */
 final class DeletionHandler {
   private final ShardState state;
@@ -47,7 +47,7 @@ final class DeletionHandler {
   final class Delete implements Handler<DeleteEvent> {
     @Override
     public @Nullable Outcome check(DeleteEvent command) {
-      Refused tooOld = selectionCheck.behaviour(Behaviour.MONEY);
+      Refused tooOld = selectionCheck.behaviour(VersionedFeature.MONEY);
       Refused refused =
           command.over() && tooOld != null ? tooOld : selectionCheck.isThere(command.event());
       if (refused != null) {
@@ -155,11 +155,11 @@ final class DeletionHandler {
   }
 
   private boolean keepsDeleted() {
-    return Behaviour.KEEPING.isIn(state.behaviourVersion());
+    return VersionedFeature.KEEPING.isIn(state.behaviourVersion());
   }
 
   private @Nullable Refused deleted(int event) {
-    Refused refused = selectionCheck.behaviour(Behaviour.KEEPING);
+    Refused refused = selectionCheck.behaviour(VersionedFeature.KEEPING);
     return refused == null ? selectionCheck.isThere(event) : refused;
   }
 

@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 final class EndTokenHandler implements Handler<EndToken> {
   private final LeaseCheck leaseCheck;
   private final TokenTable tokens;
-  private final Transfers transfers;
+  private final OwnershipChanges transfers;
 
-  EndTokenHandler(LeaseCheck leaseCheck, TokenTable tokens, Transfers transfers) {
+  EndTokenHandler(LeaseCheck leaseCheck, TokenTable tokens, OwnershipChanges transfers) {
     this.leaseCheck = leaseCheck;
     this.tokens = tokens;
     this.transfers = transfers;

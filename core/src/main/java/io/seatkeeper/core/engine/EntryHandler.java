@@ -1,25 +1,25 @@
 package io.seatkeeper.core.engine;
 
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Caller;
+import io.seatkeeper.core.command.MerkleProof;
 import io.seatkeeper.core.command.RoomCommand;
 import io.seatkeeper.core.command.RoomCommand.AddTime;
 import io.seatkeeper.core.command.RoomCommand.Enter;
 import io.seatkeeper.core.command.RoomCommand.LetIn;
-import io.seatkeeper.core.command.SlipProof;
 import io.seatkeeper.core.command.TokenLease;
+import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.Entered;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.room.DrawHashes;
-import io.seatkeeper.core.room.SeedChain;
+import io.seatkeeper.core.state.AdmittedVisitor;
 import io.seatkeeper.core.state.EventState;
-import io.seatkeeper.core.state.RoomDraw;
-import io.seatkeeper.core.state.RoomEntry;
-import io.seatkeeper.core.state.RoomState;
+import io.seatkeeper.core.state.QueueDraw;
 import io.seatkeeper.core.state.ShardState;
 import io.seatkeeper.core.state.TokenTable;
+import io.seatkeeper.core.state.WaitingRoomState;
+import io.seatkeeper.core.waitingroom.DrawHashes;
+import io.seatkeeper.core.waitingroom.DrawSeedChain;
 import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -52,14 +52,14 @@ final class EntryHandler {
   }
 
   @Nullable Outcome check(Enter command, EventState event) {
-    RoomState room = event.room();
+    WaitingRoomState room = event.room();
     if (command.slip().length() != DrawHashes.BYTES) {
       return new Refused(Rejection.MALFORMED_COMMAND, "slip");
     }
     if (room == null || !room.plan().on()) {
-      return RoomHandler.notOpen(event);
+      return WaitingRoomHandler.notOpen(event);
     }
-    RoomEntry known = room.entryOf(command.slip());
+    AdmittedVisitor known = room.entryOf(command.slip());
     if (known != null && known.deadlineLogMillis() > state.logMillis()) {
       return entered(event, known);
     }
@@ -80,17 +80,18 @@ final class EntryHandler {
   }
 
   Outcome carryOut(Enter command, EventState event) {
-    RoomState room = Objects.requireNonNull(event.room());
+    WaitingRoomState room = Objects.requireNonNull(event.room());
     long position = position(command, room);
     TokenLease lease = command.lease();
-    RoomEntry entry =
-        new RoomEntry(
+    AdmittedVisitor entry =
+        new AdmittedVisitor(
             command.slip(), command.proof(), position, lease.token(), deadline(lease, room));
     return add(entry, lease, event, room);
   }
 
   /** The shard learns the token at once, so that more time reaches those who hold nothing yet. */
-  private Outcome add(RoomEntry entry, TokenLease lease, EventState event, RoomState room) {
+  private Outcome add(
+      AdmittedVisitor entry, TokenLease lease, EventState event, WaitingRoomState room) {
     room.add(entry);
     if (isFair()) {
       leaseCheck.learn(lease);
@@ -99,33 +100,33 @@ final class EntryHandler {
   }
 
   @Nullable Outcome check(LetIn command, EventState event) {
-    RoomState room = event.room();
+    WaitingRoomState room = event.room();
     if (room == null || !room.plan().on()) {
-      return RoomHandler.notOpen(event);
+      return WaitingRoomHandler.notOpen(event);
     }
-    RoomEntry known = room.entryOf(command.lease().token());
+    AdmittedVisitor known = room.entryOf(command.lease().token());
     return known == null ? lease(command.lease(), event, room) : entered(event, known);
   }
 
   Outcome carryOut(LetIn command, EventState event) {
-    RoomState room = Objects.requireNonNull(event.room());
+    WaitingRoomState room = Objects.requireNonNull(event.room());
     TokenLease lease = command.lease();
-    return add(RoomEntry.guest(lease.token(), deadline(lease, room)), lease, event, room);
+    return add(AdmittedVisitor.guest(lease.token(), deadline(lease, room)), lease, event, room);
   }
 
   @Nullable Outcome check(AddTime command, EventState event) {
     if (command.millis() < 1 || command.millis() > Limits.LONGEST_HOLD_MILLIS) {
       return new Refused(Rejection.MALFORMED_COMMAND, "millis");
     }
-    RoomState room = event.room();
-    return room == null || !room.plan().on() ? RoomHandler.notOpen(event) : null;
+    WaitingRoomState room = event.room();
+    return room == null || !room.plan().on() ? WaitingRoomHandler.notOpen(event) : null;
   }
 
   Outcome carryOut(AddTime command, EventState event) {
-    RoomState room = Objects.requireNonNull(event.room());
+    WaitingRoomState room = Objects.requireNonNull(event.room());
     TokenTable tokens = state.tokens();
     for (int number = 0; number < room.entries().size(); number++) {
-      RoomEntry entry = room.entries().get(number);
+      AdmittedVisitor entry = room.entries().get(number);
       if (entry.deadlineLogMillis() > state.logMillis()) {
         room.setDeadline(number, later(entry.deadlineLogMillis(), command, event));
       }
@@ -144,7 +145,7 @@ final class EntryHandler {
   }
 
   private boolean isFair() {
-    return Behaviour.FAIR_WAITING.isIn(state.behaviourVersion());
+    return VersionedFeature.FAIR_WAITING.isIn(state.behaviourVersion());
   }
 
   private boolean hasOneTurn(TokenLease lease) {
@@ -152,12 +153,13 @@ final class EntryHandler {
   }
 
   /** Whoever was in before, and has joined again since, stands behind as everybody who is late. */
-  private static boolean hasJoinedAgain(SlipProof proof, RoomEntry known, RoomState room) {
+  private static boolean hasJoinedAgain(
+      MerkleProof proof, AdmittedVisitor known, WaitingRoomState room) {
     return proof.batch() > known.proof().batch() && proof.batch() >= room.draw().batches();
   }
 
   /** The slip is in line, and its place is called. */
-  private @Nullable Refused called(Enter command, EventState event, RoomState room) {
+  private @Nullable Refused called(Enter command, EventState event, WaitingRoomState room) {
     Refused notYet = new Refused(Rejection.NOT_YOUR_TURN, Long.toString(room.called()));
     if (!room.view().isDrawn()) {
       return notYet;
@@ -169,7 +171,7 @@ final class EntryHandler {
     return position < room.called() ? null : notYet;
   }
 
-  private @Nullable Refused lease(TokenLease lease, EventState event, RoomState room) {
+  private @Nullable Refused lease(TokenLease lease, EventState event, WaitingRoomState room) {
     Refused refused = LeaseCheck.shape(lease);
     if (refused == null && room.entryOf(lease.token()) != null) {
       refused = new Refused(Rejection.MALFORMED_COMMAND, "token");
@@ -185,8 +187,8 @@ final class EntryHandler {
         : refused;
   }
 
-  private long position(Enter command, RoomState room) {
-    SlipProof proof = command.proof();
+  private long position(Enter command, WaitingRoomState room) {
+    MerkleProof proof = command.proof();
     if (proof.batch() < 0 || proof.batch() >= room.batches().size()) {
       return NOWHERE;
     }
@@ -196,19 +198,19 @@ final class EntryHandler {
     if (root == null || !Arrays.equals(root, batch.root().toArray())) {
       return NOWHERE;
     }
-    RoomDraw draw = room.view().drawOf(proof.batch());
+    QueueDraw draw = room.view().drawOf(proof.batch());
     if (draw == null) {
       return room.peopleBefore(proof.batch()) + proof.leaf();
     }
-    byte[] seed = SeedChain.seed(draw.milestones().toArray());
+    byte[] seed = DrawSeedChain.seed(draw.milestones().toArray());
     return room.peopleBefore(draw.firstBatch()) + hashes.position(seed, slip, draw.people());
   }
 
-  private long deadline(TokenLease lease, RoomState room) {
+  private long deadline(TokenLease lease, WaitingRoomState room) {
     return Math.min(lease.deadlineLogMillis(), state.logMillis() + room.plan().insideMillis());
   }
 
-  private static Outcome entered(EventState event, RoomEntry entry) {
+  private static Outcome entered(EventState event, AdmittedVisitor entry) {
     return new Entered(event.number(), entry.token(), entry.deadlineLogMillis());
   }
 }

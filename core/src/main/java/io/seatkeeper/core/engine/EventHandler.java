@@ -1,9 +1,9 @@
 package io.seatkeeper.core.engine;
 
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Command.CreateEvent;
 import io.seatkeeper.core.command.Command.UpdateEvent;
 import io.seatkeeper.core.command.EventSettings;
+import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.EventCreated;
@@ -46,7 +46,7 @@ final class EventHandler {
         return refused;
       }
       if (command.draft()) {
-        refused = selectionCheck.behaviour(Behaviour.SELLING);
+        refused = selectionCheck.behaviour(VersionedFeature.SELLING);
         if (refused != null) {
           return refused;
         }

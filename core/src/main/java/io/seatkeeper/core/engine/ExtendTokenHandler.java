@@ -1,16 +1,16 @@
 package io.seatkeeper.core.engine;
 
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Command.ExtendToken;
 import io.seatkeeper.core.command.EventSettings;
+import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Outcome.TokenExtended;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventState;
 import io.seatkeeper.core.state.ShardState;
+import io.seatkeeper.core.state.TokenLifecycle;
 import io.seatkeeper.core.state.TokenTable;
-import io.seatkeeper.core.state.TokenUse;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +30,7 @@ final class ExtendTokenHandler implements Handler<ExtendToken> {
 
   @Override
   public @Nullable Outcome check(ExtendToken command) {
-    Refused refused = selectionCheck.behaviour(Behaviour.SELLING);
+    Refused refused = selectionCheck.behaviour(VersionedFeature.SELLING);
     if (refused != null) {
       return refused;
     }
@@ -60,12 +60,12 @@ final class ExtendTokenHandler implements Handler<ExtendToken> {
   @Override
   public Outcome carryOut(ExtendToken command) {
     int slot = tokens.slotOf(command.token());
-    TokenUse use = tokens.use(slot);
+    TokenLifecycle use = tokens.use(slot);
     long more = command.deadlineLogMillis() - tokens.deadline(slot);
     tokens.prolong(
         slot,
         command.deadlineLogMillis(),
-        new TokenUse(use.extensions() + 1, use.extendedMillis() + more, use.orders()));
+        new TokenLifecycle(use.extensions() + 1, use.extendedMillis() + more, use.orders()));
     return new TokenExtended(command.token(), command.deadlineLogMillis());
   }
 
@@ -75,7 +75,7 @@ final class ExtendTokenHandler implements Handler<ExtendToken> {
 
   private @Nullable Refused within(
       EventSettings settings, ExtendToken command, int slot, String event) {
-    TokenUse use = tokens.use(slot);
+    TokenLifecycle use = tokens.use(slot);
     if (command.deadlineLogMillis() - state.logMillis() > settings.maxHoldMillis()) {
       return new Refused(Rejection.TOKEN_LEASE_TOO_LONG, event);
     }

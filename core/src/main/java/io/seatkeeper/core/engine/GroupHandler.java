@@ -1,12 +1,12 @@
 package io.seatkeeper.core.engine;
 
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Command.ActivateGroupChunk;
 import io.seatkeeper.core.command.Command.ForgetGroup;
 import io.seatkeeper.core.command.Command.FreezeGroup;
 import io.seatkeeper.core.command.Command.GroupCommand;
 import io.seatkeeper.core.command.Command.UnfreezeGroup;
 import io.seatkeeper.core.command.GroupState;
+import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.GroupForgotten;
@@ -31,10 +31,13 @@ final class GroupHandler implements Handler<GroupCommand> {
   private final GroupMoves moves;
   private final ChangeLog changes;
   private final ActivationHandler activation;
-  private final EndedTokens endedTokens;
+  private final EndedTokenCleanup endedTokens;
 
   GroupHandler(
-      ShardState state, ChangeLog changes, ActivationHandler activation, EndedTokens endedTokens) {
+      ShardState state,
+      ChangeLog changes,
+      ActivationHandler activation,
+      EndedTokenCleanup endedTokens) {
     this.state = state;
     this.moves = state.moves();
     this.changes = changes;
@@ -49,7 +52,7 @@ final class GroupHandler implements Handler<GroupCommand> {
       refused = new Refused(Rejection.MALFORMED_COMMAND, "epoch");
     }
     if (refused == null) {
-      refused = SelectionCheck.behaviour(state, Behaviour.MOVING);
+      refused = SelectionCheck.behaviour(state, VersionedFeature.MOVING);
     }
     if (refused != null) {
       return refused;
@@ -129,7 +132,8 @@ final class GroupHandler implements Handler<GroupCommand> {
       }
       // Frozen for an earlier move, this may be a stale copy of a group that sells elsewhere.
       case FROZEN ->
-          command.epoch() > latest && Behaviour.UNFREEZE_FENCING.isIn(state.behaviourVersion())
+          command.epoch() > latest
+                  && VersionedFeature.UNFREEZE_FENCING.isIn(state.behaviourVersion())
               ? new Refused(Rejection.MOVE_UNDER_WAY, command.group())
               : null;
       case MOVED ->

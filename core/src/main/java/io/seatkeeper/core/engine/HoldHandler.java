@@ -18,13 +18,13 @@ final class HoldHandler implements Handler<HoldObjects> {
   private final SelectionCheck selectionCheck;
   private final LeaseCheck leaseCheck;
   private final SaleGate saleGate;
-  private final Transfers transfers;
+  private final OwnershipChanges transfers;
 
   HoldHandler(
       SelectionCheck selectionCheck,
       LeaseCheck leaseCheck,
       SaleGate saleGate,
-      Transfers transfers) {
+      OwnershipChanges transfers) {
     this.selectionCheck = selectionCheck;
     this.leaseCheck = leaseCheck;
     this.saleGate = saleGate;
@@ -94,7 +94,7 @@ final class HoldHandler implements Handler<HoldObjects> {
     for (int at = 0; at < selections.size(); at++) {
       Selection selection = selections.get(at);
       EventState event = selectionCheck.event(selection);
-      Reach reach = saleGate.reach(event, access);
+      PurchaseScope reach = saleGate.reach(event, access);
       for (int position = 0; position < selection.size(); position++) {
         int object = selection.object(position);
         transfers.hold(event, object, selection.quantity(position), reach, slot);
@@ -109,9 +109,9 @@ final class HoldHandler implements Handler<HoldObjects> {
       EventState event = selectionCheck.event(command.selections().get(at));
       if (event.settings().refusesLoneSeats()
           && command.access().caller() instanceof Caller.Buyer) {
-        Reach reach = saleGate.reach(event, command.access());
-        int lone = new LoneSeats(event, reach, command.selections()).first();
-        if (lone != LoneSeats.NONE) {
+        PurchaseScope reach = saleGate.reach(event, command.access());
+        int lone = new OrphanSeats(event, reach, command.selections()).first();
+        if (lone != OrphanSeats.NONE) {
           return new Refused(Rejection.SEAT_LEFT_ALONE, SelectionCheck.label(event, lone));
         }
       }
@@ -123,7 +123,7 @@ final class HoldHandler implements Handler<HoldObjects> {
     for (int at = 0; at < command.selections().size(); at++) {
       Selection selection = command.selections().get(at);
       EventState event = selectionCheck.event(selection);
-      Reach reach = saleGate.reach(event, command.access());
+      PurchaseScope reach = saleGate.reach(event, command.access());
       for (int position = 0; position < selection.size(); position++) {
         int object = selection.object(position);
         int quantity = selection.quantity(position);

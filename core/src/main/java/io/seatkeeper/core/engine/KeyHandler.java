@@ -1,10 +1,10 @@
 package io.seatkeeper.core.engine;
 
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Command.AddKey;
 import io.seatkeeper.core.command.Command.KeyCommand;
 import io.seatkeeper.core.command.Command.RevokeKey;
 import io.seatkeeper.core.command.KeyRole;
+import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.KeyAdded;
 import io.seatkeeper.core.outcome.Outcome.KeyRevoked;
@@ -28,7 +28,7 @@ final class KeyHandler implements Handler<KeyCommand> {
   @Override
   public @Nullable Outcome check(KeyCommand command) {
     boolean hasRole = command instanceof AddKey add && add.role() != KeyRole.OWNER;
-    Refused refused = check.behaviour(hasRole ? Behaviour.ROLES : Behaviour.KEYS);
+    Refused refused = check.behaviour(hasRole ? VersionedFeature.ROLES : VersionedFeature.KEYS);
     if (refused != null) {
       return refused;
     }

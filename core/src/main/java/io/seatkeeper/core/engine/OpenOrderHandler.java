@@ -1,10 +1,10 @@
 package io.seatkeeper.core.engine;
 
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.OrderCode;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.OrderCommand.ShopNote;
 import io.seatkeeper.core.command.OrderItem;
+import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.OrderOpened;
@@ -16,8 +16,8 @@ import io.seatkeeper.core.state.OrderLine;
 import io.seatkeeper.core.state.OrderMarks;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardState;
+import io.seatkeeper.core.state.TokenLifecycle;
 import io.seatkeeper.core.state.TokenTable;
-import io.seatkeeper.core.state.TokenUse;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -92,13 +92,13 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
             OrderLedger.EMPTY,
             marks(command));
     quote = Quote.NOTHING;
-    TokenUse use = tokens.use(slot);
+    TokenLifecycle use = tokens.use(slot);
     // The orders of a basket count as one.
     int orders = use.orders() + (state.orders().openOf(command.token()).isEmpty() ? 1 : 0);
     tokens.prolong(
         slot,
         Math.max(tokens.deadline(slot), command.payByLogMillis() + Limits.AFTER_ORDER_MILLIS),
-        new TokenUse(use.extensions(), use.extendedMillis(), orders));
+        new TokenLifecycle(use.extensions(), use.extendedMillis(), orders));
     state.orders().put(order);
     changes.order(event, order);
     return opened(order);
@@ -113,9 +113,11 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
   }
 
   private @Nullable Refused shape(OpenOrder command) {
-    Behaviour needed = command.code().isNone() ? Behaviour.SELLING : Behaviour.MARKING;
-    needed = command.withoutFees() ? Behaviour.WAIVING : needed;
-    Refused refused = selectionCheck.behaviour(command.note().isNone() ? needed : Behaviour.NOTING);
+    VersionedFeature needed =
+        command.code().isNone() ? VersionedFeature.SELLING : VersionedFeature.MARKING;
+    needed = command.withoutFees() ? VersionedFeature.WAIVING : needed;
+    Refused refused =
+        selectionCheck.behaviour(command.note().isNone() ? needed : VersionedFeature.NOTING);
     if (refused != null) {
       return refused;
     }
@@ -277,7 +279,7 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
     if (!held) {
       return new Refused(Rejection.NOT_HELD_BY_TOKEN, SelectionCheck.label(event, item.object()));
     }
-    boolean mayBeWithdrawn = selectionCheck.behaviour(Behaviour.WITHDRAWING) == null;
+    boolean mayBeWithdrawn = selectionCheck.behaviour(VersionedFeature.WITHDRAWING) == null;
     return mayBeWithdrawn ? selectionCheck.onSale(event, item.object()) : null;
   }
 
@@ -291,8 +293,8 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
 
   /** Works out what it costs, and looks for room and time. */
   private @Nullable Refused quoted(List<OrderItem> items, OpenOrder command) {
-    QuoteMaker maker =
-        new QuoteMaker(selectionCheck, command.code(), command.event(), command.withoutFees());
+    OrderPricer maker =
+        new OrderPricer(selectionCheck, command.code(), command.event(), command.withoutFees());
     Refused refused = maker.add(items);
     if (refused != null) {
       return refused;

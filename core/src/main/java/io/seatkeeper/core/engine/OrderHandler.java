@@ -1,6 +1,5 @@
 package io.seatkeeper.core.engine;
 
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.OrderCommand;
 import io.seatkeeper.core.command.OrderCommand.CancelOrder;
 import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
@@ -12,6 +11,7 @@ import io.seatkeeper.core.command.OrderCommand.RecordPayment;
 import io.seatkeeper.core.command.OrderCommand.RecordRefund;
 import io.seatkeeper.core.command.OrderCommand.RecordRefundFailure;
 import io.seatkeeper.core.command.OrderCommand.VoidOrder;
+import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.OrderCancelled;
@@ -45,14 +45,14 @@ final class OrderHandler implements Handler<OrderCommand> {
   private final OpenOrderHandler open;
   private final CorrectionHandler corrections;
   private final ProlongOrderHandler prolonging;
-  private final OrderTransfers transfers;
+  private final OrderTransitions transfers;
 
   OrderHandler(
       ShardState state,
       SelectionCheck selectionCheck,
       OpenOrderHandler open,
       CorrectionHandler corrections,
-      OrderTransfers transfers) {
+      OrderTransitions transfers) {
     this.state = state;
     this.selectionCheck = selectionCheck;
     this.open = open;
@@ -95,15 +95,15 @@ final class OrderHandler implements Handler<OrderCommand> {
   }
 
   /** The first behaviour version that has a command, with all that it says. */
-  private static Behaviour needed(OrderCommand command) {
+  private static VersionedFeature needed(OrderCommand command) {
     return switch (command) {
-      case ProlongOrder prolong -> Behaviour.MARKING;
-      case RecordRefundFailure failure -> Behaviour.MARKING;
-      case CorrectOrder correct -> Behaviour.CORRECTING;
-      case RecordPayment payment when payment.taken() != 0 -> Behaviour.CORRECTING;
-      case RecordPayment payment when payment.evenSecond() -> Behaviour.MONEY;
-      case RecordRefund refund when refund.isOfPart() -> Behaviour.MONEY;
-      default -> Behaviour.SELLING;
+      case ProlongOrder prolong -> VersionedFeature.MARKING;
+      case RecordRefundFailure failure -> VersionedFeature.MARKING;
+      case CorrectOrder correct -> VersionedFeature.CORRECTING;
+      case RecordPayment payment when payment.taken() != 0 -> VersionedFeature.CORRECTING;
+      case RecordPayment payment when payment.evenSecond() -> VersionedFeature.MONEY;
+      case RecordRefund refund when refund.isOfPart() -> VersionedFeature.MONEY;
+      default -> VersionedFeature.SELLING;
     };
   }
 
@@ -186,7 +186,7 @@ final class OrderHandler implements Handler<OrderCommand> {
    * otherwise than what they reserved. An order of which nothing was taken has no second payment.
    */
   private boolean isCapture(RecordPayment command, OrderView order) {
-    return Behaviour.CAPTURING.isIn(state.behaviourVersion())
+    return VersionedFeature.CAPTURING.isIn(state.behaviourVersion())
         && command.evenSecond()
         && !order.isTaken()
         && order.taken(command.payment()) == 0

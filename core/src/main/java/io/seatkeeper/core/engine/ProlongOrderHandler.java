@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 final class ProlongOrderHandler {
   private final ShardState state;
   private final SelectionCheck selectionCheck;
-  private final OrderTransfers transfers;
+  private final OrderTransitions transfers;
 
-  ProlongOrderHandler(ShardState state, SelectionCheck selectionCheck, OrderTransfers transfers) {
+  ProlongOrderHandler(ShardState state, SelectionCheck selectionCheck, OrderTransitions transfers) {
     this.state = state;
     this.selectionCheck = selectionCheck;
     this.transfers = transfers;

@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 final class ReleaseHandler implements Handler<ReleaseObjects> {
   private final SelectionCheck selectionCheck;
   private final TokenTable tokens;
-  private final Transfers transfers;
+  private final OwnershipChanges transfers;
 
-  ReleaseHandler(SelectionCheck selectionCheck, TokenTable tokens, Transfers transfers) {
+  ReleaseHandler(SelectionCheck selectionCheck, TokenTable tokens, OwnershipChanges transfers) {
     this.selectionCheck = selectionCheck;
     this.tokens = tokens;
     this.transfers = transfers;

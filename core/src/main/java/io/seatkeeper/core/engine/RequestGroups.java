@@ -1,10 +1,10 @@
 package io.seatkeeper.core.engine;
 
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.CreateEvent;
 import io.seatkeeper.core.command.Command.EndToken;
 import io.seatkeeper.core.command.Command.ExtendToken;
+import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.state.EventOrigin;
 import io.seatkeeper.core.state.EventState;
 import io.seatkeeper.core.state.ShardState;
@@ -29,8 +29,8 @@ final class RequestGroups {
     if (command instanceof ExtendToken extend) {
       return ofToken(extend.token());
     }
-    int event = Fence.firstEventOf(command);
-    return event == Fence.NO_EVENT ? "" : ofEvent(event);
+    int event = EventFence.firstEventOf(command);
+    return event == EventFence.NO_EVENT ? "" : ofEvent(event);
   }
 
   /**
@@ -38,7 +38,7 @@ final class RequestGroups {
    * with each group that leaves. Before version 15, the group of its oldest hold.
    */
   private String ofToken(long token) {
-    if (Behaviour.TOKEN_RETRIES.isIn(state.behaviourVersion())) {
+    if (VersionedFeature.TOKEN_RETRIES.isIn(state.behaviourVersion())) {
       return "";
     }
     TokenTable tokens = state.tokens();

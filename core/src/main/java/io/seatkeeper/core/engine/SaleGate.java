@@ -8,8 +8,8 @@ import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventState;
-import io.seatkeeper.core.state.RoomState;
 import io.seatkeeper.core.state.ShardState;
+import io.seatkeeper.core.state.WaitingRoomState;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +60,7 @@ final class SaleGate {
    * @param token the hold token; 0 for none
    */
   @Nullable Refused lets(EventState event, Caller caller, long token) {
-    RoomState room = event.room();
+    WaitingRoomState room = event.room();
     if (room == null
         || !room.plan().on()
         || !(caller instanceof Caller.Buyer buyer)
@@ -81,13 +81,13 @@ final class SaleGate {
   }
 
   /** What of an event that is on sale to the caller the caller may take. */
-  Reach reach(EventState event, ChannelAccess access) {
+  PurchaseScope reach(EventState event, ChannelAccess access) {
     if (!(access.caller() instanceof Caller.Buyer buyer)) {
-      return Reach.of(access);
+      return PurchaseScope.of(access);
     }
     boolean onSale = event.sale().state() == SaleState.ON_SALE;
     if (onSale && (buyer.codeHash().isEmpty() || event.sale().schedule().presales().isEmpty())) {
-      return Reach.of(access);
+      return PurchaseScope.of(access);
     }
     boolean general = onSale;
     List<String> channels = onSale ? new ArrayList<>(access.channels()) : new ArrayList<>();
@@ -97,7 +97,7 @@ final class SaleGate {
         channels.add(window.channel());
       }
     }
-    return new Reach(general, onSale && access.everyChannel(), channels);
+    return new PurchaseScope(general, onSale && access.everyChannel(), channels);
   }
 
   private @Nullable Rejection presale(EventState event, Caller.Buyer buyer) {

@@ -1,11 +1,11 @@
 package io.seatkeeper.core.engine;
 
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Command.ScheduleSale;
 import io.seatkeeper.core.command.Command.SetPrices;
 import io.seatkeeper.core.command.Command.SetSaleState;
 import io.seatkeeper.core.command.Command.StopSale;
 import io.seatkeeper.core.command.SaleState;
+import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.PricesSet;
@@ -15,8 +15,8 @@ import io.seatkeeper.core.outcome.Outcome.SaleStateSet;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventSale;
 import io.seatkeeper.core.state.EventState;
-import io.seatkeeper.core.state.RoomState;
 import io.seatkeeper.core.state.ShardState;
+import io.seatkeeper.core.state.WaitingRoomState;
 import org.jspecify.annotations.Nullable;
 
 /** Sets what an event's tickets cost and when it is on sale. */
@@ -24,9 +24,10 @@ final class SaleHandler {
   private final ShardState state;
   private final ChangeLog changes;
   private final SelectionCheck selectionCheck;
-  private final Draws draws;
+  private final WaitingRoomDraws draws;
 
-  SaleHandler(ShardState state, ChangeLog changes, SelectionCheck selectionCheck, Draws draws) {
+  SaleHandler(
+      ShardState state, ChangeLog changes, SelectionCheck selectionCheck, WaitingRoomDraws draws) {
     this.state = state;
     this.changes = changes;
     this.selectionCheck = selectionCheck;
@@ -128,7 +129,7 @@ final class SaleHandler {
   final class Stop implements Handler<StopSale> {
     @Override
     public @Nullable Outcome check(StopSale command) {
-      Refused refused = selectionCheck.behaviour(Behaviour.STOPPING);
+      Refused refused = selectionCheck.behaviour(VersionedFeature.STOPPING);
       if (refused == null) {
         refused = selectionCheck.event(command.event(), null);
       }
@@ -151,7 +152,7 @@ final class SaleHandler {
   void openWhatIsDue() {
     while (state.hasOpenings() && state.nextOpeningWallMillis() <= state.wallMillis()) {
       EventState event = state.nextToOpen();
-      RoomState room = event.room();
+      WaitingRoomState room = event.room();
       if (room != null && event.drawClosesAtWallMillis() <= state.wallMillis()) {
         draws.close(event, room);
       } else {
@@ -169,7 +170,7 @@ final class SaleHandler {
   }
 
   private @Nullable Refused event(int number) {
-    Refused refused = selectionCheck.behaviour(Behaviour.SELLING);
+    Refused refused = selectionCheck.behaviour(VersionedFeature.SELLING);
     return refused == null ? selectionCheck.event(number, null) : refused;
   }
 }

@@ -1,6 +1,5 @@
 package io.seatkeeper.core.engine;
 
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.BookObjects;
 import io.seatkeeper.core.command.Command.BringEventBack;
@@ -33,15 +32,16 @@ import io.seatkeeper.core.command.OrderCommand;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.RoomCommand;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.command.VersionedFeature;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.CachedOutcome;
 import io.seatkeeper.core.state.DeletedEvent;
 import io.seatkeeper.core.state.GroupContent;
 import io.seatkeeper.core.state.InvariantBrokenException;
-import io.seatkeeper.core.state.RememberedRequest;
-import io.seatkeeper.core.state.RequestLog;
+import io.seatkeeper.core.state.OutcomeCache;
 import io.seatkeeper.core.state.ShardImage;
 import io.seatkeeper.core.state.ShardState;
 import io.seatkeeper.core.state.ShardView;
@@ -59,16 +59,16 @@ public final class SeatEngine {
   public static final int OLDEST_BEHAVIOUR = 1;
 
   /** The newest behaviour version this build knows. */
-  public static final int NEWEST_BEHAVIOUR = Behaviour.newest();
+  public static final int NEWEST_BEHAVIOUR = VersionedFeature.newest();
 
   private final ShardState state;
   private final ChangeLog changes = new ChangeLog();
-  private final PastHashes pastHashes = new PastHashes();
-  private final Fence fence;
-  private final Expiry expiry;
+  private final RecentStateHashes pastHashes = new RecentStateHashes();
+  private final EventFence fence;
+  private final DeadlineExpiry expiry;
   private final HoldHandler hold;
   private final BestAvailableHandler holdBestAvailable;
-  private final TakenCheck taken;
+  private final EarlyRejection taken;
   private final BookHandler book;
   private final ReleaseHandler release;
   private final StatusHandler changeStatus;
@@ -89,10 +89,10 @@ public final class SeatEngine {
   private final SaleHandler.Turn setSaleState;
   private final SaleHandler.Stop stopSale;
   private final OrderHandler order;
-  private final RoomHandler room;
+  private final WaitingRoomHandler room;
   private final WorkspaceHandler createWorkspace;
   private final KeyHandler keys;
-  private final PaperHandler papers;
+  private final DocumentHandler papers;
   private final ChartHandler.Store storeChart;
   private final ChartHandler.Copy copyChart;
   private final PlacementHandler placement;
@@ -107,20 +107,20 @@ public final class SeatEngine {
 
   private SeatEngine(ShardState state) {
     this.state = state;
-    fence = new Fence(state, changes);
-    Transfers transfers = new Transfers(state, changes, fence);
+    fence = new EventFence(state, changes);
+    OwnershipChanges transfers = new OwnershipChanges(state, changes, fence);
     SelectionCheck selectionCheck = new SelectionCheck(state);
     LeaseCheck leaseCheck = new LeaseCheck(state);
     EventHandler events = new EventHandler(state, changes, selectionCheck);
     ChartHandler charts = new ChartHandler(state);
-    EndedTokens endedTokens = new EndedTokens(state.tokens(), transfers);
+    EndedTokenCleanup endedTokens = new EndedTokenCleanup(state.tokens(), transfers);
     ActivationHandler activation = new ActivationHandler(state, changes, endedTokens);
-    OrderTransfers orderTransfers = new OrderTransfers(state, transfers, changes, fence);
+    OrderTransitions orderTransfers = new OrderTransitions(state, transfers, changes, fence);
     SaleGate saleGate = new SaleGate(state);
-    expiry = new Expiry(state, transfers, orderTransfers);
+    expiry = new DeadlineExpiry(state, transfers, orderTransfers);
     hold = new HoldHandler(selectionCheck, leaseCheck, saleGate, transfers);
     holdBestAvailable = new BestAvailableHandler(selectionCheck, leaseCheck, saleGate, hold);
-    taken = new TakenCheck(state, hold, holdBestAvailable);
+    taken = new EarlyRejection(state, hold, holdBestAvailable);
     book = new BookHandler(selectionCheck, leaseCheck, saleGate, state.tokens(), transfers);
     release = new ReleaseHandler(selectionCheck, state.tokens(), transfers);
     changeStatus = new StatusHandler(selectionCheck, transfers);
@@ -135,7 +135,7 @@ public final class SeatEngine {
     bringEventBack = deletions.new BringBack();
     forgetEvent = deletions.new Forget();
     changeChart = new ChartChangeHandler(state, changes, selectionCheck);
-    Draws draws = new Draws(state, changes);
+    WaitingRoomDraws draws = new WaitingRoomDraws(state, changes);
     sales = new SaleHandler(state, changes, selectionCheck, draws);
     setPrices = sales.new Price();
     scheduleSale = sales.new Schedule();
@@ -149,11 +149,11 @@ public final class SeatEngine {
             new CorrectionHandler(state, selectionCheck, saleGate, orderTransfers),
             orderTransfers);
     room =
-        new RoomHandler(
+        new WaitingRoomHandler(
             state, changes, selectionCheck, draws, new EntryHandler(state, leaseCheck, saleGate));
     createWorkspace = new WorkspaceHandler(state.catalogue());
     keys = new KeyHandler(state, selectionCheck);
-    papers = new PaperHandler(state, selectionCheck);
+    papers = new DocumentHandler(state, selectionCheck);
     storeChart = charts.new Store();
     copyChart = charts.new Copy();
     placement = new PlacementHandler(state.placements());
@@ -202,7 +202,7 @@ public final class SeatEngine {
    * @throws StateDivergedException when a checkpoint names another state hash, or the log asks for
    *     a behaviour this build does not know: the replica must stop
    */
-  public Applied apply(long index, long logMillis, long wallMillis, Request request) {
+  public ApplyResult apply(long index, long logMillis, long wallMillis, Request request) {
     state.advance(index, logMillis, wallMillis);
     expiry.run();
     deletions.forgetWhatIsDue();
@@ -221,7 +221,7 @@ public final class SeatEngine {
       outcome = new Refused(Rejection.REQUEST_KEY_REUSED, "");
     }
     pastHashes.remember(state.position(), state.stateHash());
-    return new Applied(outcome, repeated, changes.take());
+    return new ApplyResult(outcome, repeated, changes.take());
   }
 
   /**
@@ -337,7 +337,7 @@ public final class SeatEngine {
       if (key != null && state.requests().firmSize() >= state.requestCapacity()) {
         return new Refused(Rejection.REQUEST_LOG_FULL, "");
       }
-      if (key != null && Behaviour.MOVING.isIn(state.behaviourVersion())) {
+      if (key != null && VersionedFeature.MOVING.isIn(state.behaviourVersion())) {
         about = requestGroups.of(command);
       }
       outcome = handler.carryOut(command);
@@ -348,10 +348,11 @@ public final class SeatEngine {
     }
     if (key != null) {
       boolean light =
-          Behaviour.FORGETTING.isIn(state.behaviourVersion()) && LightRequests.isLight(command);
-      RequestLog requests = state.requests();
+          VersionedFeature.FORGETTING.isIn(state.behaviourVersion())
+              && EvictableRequests.isLight(command);
+      OutcomeCache requests = state.requests();
       requests.makeRoom(state.requestCapacity());
-      requests.remember(new RememberedRequest(key, state.logMillis(), about, light, outcome));
+      requests.remember(new CachedOutcome(key, state.logMillis(), about, light, outcome));
     }
     return outcome;
   }

@@ -1,7 +1,7 @@
 package io.seatkeeper.core.engine;
 
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Selection;
+import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventState;
@@ -21,12 +21,12 @@ final class SelectionCheck {
   }
 
   /** The shard's behaviour knows the command. */
-  @Nullable Refused behaviour(Behaviour needed) {
+  @Nullable Refused behaviour(VersionedFeature needed) {
     return behaviour(state, needed);
   }
 
   /** A shard's behaviour is at least the one in which something was new. */
-  static @Nullable Refused behaviour(ShardState state, Behaviour needed) {
+  static @Nullable Refused behaviour(ShardState state, VersionedFeature needed) {
     return needed.isIn(state.behaviourVersion())
         ? null
         : new Refused(Rejection.BEHAVIOUR_TOO_OLD, Integer.toString(needed.since()));
@@ -168,7 +168,7 @@ final class SelectionCheck {
   }
 
   /** Nobody has the object, and the caller may take it; an area has room for the quantity. */
-  @Nullable Refused takeable(EventState event, int object, int quantity, Reach reach) {
+  @Nullable Refused takeable(EventState event, int object, int quantity, PurchaseScope reach) {
     Refused refused = onSale(event, object);
     if (refused != null) {
       return refused;

@@ -20,16 +20,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * Carries out what the node itself writes. Time has passed already when a tick comes here.
  *
- * <p>A checkpoint is compared when its position is one of the latest {@link PastHashes#REACH} this
- * engine has applied itself; one further back, or from before a restore, passes unseen.
+ * <p>A checkpoint is compared when its position is one of the latest {@link
+ * RecentStateHashes#REACH} this engine has applied itself; one further back, or from before a
+ * restore, passes unseen.
  */
 final class ShardHandler implements Handler<ShardCommand> {
   private static final long SHORTEST_WINDOW_MILLIS = 1000;
 
   private final ShardState state;
-  private final PastHashes pastHashes;
+  private final RecentStateHashes pastHashes;
 
-  ShardHandler(ShardState state, PastHashes pastHashes) {
+  ShardHandler(ShardState state, RecentStateHashes pastHashes) {
     this.state = state;
     this.pastHashes = pastHashes;
   }

@@ -16,9 +16,9 @@ final class StatusHandler implements Handler<ChangeObjectStatus> {
   private static final Pattern CUSTOM = Pattern.compile("[A-Za-z0-9_-]{1,32}");
 
   private final SelectionCheck selectionCheck;
-  private final Transfers transfers;
+  private final OwnershipChanges transfers;
 
-  StatusHandler(SelectionCheck selectionCheck, Transfers transfers) {
+  StatusHandler(SelectionCheck selectionCheck, OwnershipChanges transfers) {
     this.selectionCheck = selectionCheck;
     this.transfers = transfers;
   }

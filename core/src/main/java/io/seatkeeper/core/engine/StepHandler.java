@@ -2,10 +2,10 @@ package io.seatkeeper.core.engine;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Caller;
 import io.seatkeeper.core.command.Command.ChangePlaces;
-import io.seatkeeper.core.command.PlaceStep;
+import io.seatkeeper.core.command.ObjectStatusStep;
+import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.Change.Reason;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.Refused;
@@ -23,14 +23,14 @@ final class StepHandler implements Handler<ChangePlaces> {
   private final SelectionCheck selectionCheck;
   private final SaleGate saleGate;
   private final TokenTable tokens;
-  private final Transfers transfers;
+  private final OwnershipChanges transfers;
   private final ChangeLog changes;
 
   StepHandler(
       SelectionCheck selectionCheck,
       SaleGate saleGate,
       TokenTable tokens,
-      Transfers transfers,
+      OwnershipChanges transfers,
       ChangeLog changes) {
     this.selectionCheck = selectionCheck;
     this.saleGate = saleGate;
@@ -41,11 +41,11 @@ final class StepHandler implements Handler<ChangePlaces> {
 
   @Override
   public @Nullable Outcome check(ChangePlaces command) {
-    Refused refused = selectionCheck.behaviour(Behaviour.STEPPING);
+    Refused refused = selectionCheck.behaviour(VersionedFeature.STEPPING);
     if (refused != null) {
       return refused;
     }
-    List<PlaceStep> steps = command.steps();
+    List<ObjectStatusStep> steps = command.steps();
     if (steps.isEmpty()) {
       return new Refused(Rejection.NOTHING_SELECTED, "");
     }
@@ -58,7 +58,7 @@ final class StepHandler implements Handler<ChangePlaces> {
     return refused;
   }
 
-  private @Nullable Refused step(PlaceStep step, List<PlaceStep> before) {
+  private @Nullable Refused step(ObjectStatusStep step, List<ObjectStatusStep> before) {
     Refused refused = selectionCheck.event(step.event(), null);
     if (refused != null) {
       return refused;
@@ -79,7 +79,7 @@ final class StepHandler implements Handler<ChangePlaces> {
         : seat(event, step, before);
   }
 
-  private @Nullable Refused shape(EventState event, PlaceStep step) {
+  private @Nullable Refused shape(EventState event, ObjectStatusStep step) {
     if (step.quantity() < 1) {
       return refused(Rejection.QUANTITY_INVALID, event, step);
     }
@@ -100,15 +100,16 @@ final class StepHandler implements Handler<ChangePlaces> {
   }
 
   /** What a token holds is paid for by now: that no sale's state stops. */
-  private @Nullable Refused mayTake(EventState event, PlaceStep step) {
+  private @Nullable Refused mayTake(EventState event, ObjectStatusStep step) {
     Refused refused = step.token() == 0 ? saleGate.open(event, Caller.ORGANISER) : null;
     return refused == null ? selectionCheck.onSale(event, step.object()) : refused;
   }
 
-  private @Nullable Refused seat(EventState event, PlaceStep step, List<PlaceStep> before) {
+  private @Nullable Refused seat(
+      EventState event, ObjectStatusStep step, List<ObjectStatusStep> before) {
     String now = event.statuses().name(event.objects().status(step.object()));
     long token = event.tokenOf(step.object());
-    for (PlaceStep earlier : before) {
+    for (ObjectStatusStep earlier : before) {
       if (isSamePlace(earlier, step)) {
         now = earlier.status();
         token = 0;
@@ -126,7 +127,7 @@ final class StepHandler implements Handler<ChangePlaces> {
     }
     if (!step.frees()
         && step.token() == 0
-        && !Reach.of(step.access()).admits(event, step.object())) {
+        && !PurchaseScope.of(step.access()).admits(event, step.object())) {
       return refused(Rejection.CHANNEL_NOT_ALLOWED, event, step);
     }
     Refused refused = selectionCheck.inNoOrder(event, step.object());
@@ -134,14 +135,14 @@ final class StepHandler implements Handler<ChangePlaces> {
   }
 
   private static @Nullable Refused roomForStatus(
-      EventState event, PlaceStep step, List<PlaceStep> before) {
+      EventState event, ObjectStatusStep step, List<ObjectStatusStep> before) {
     if (event.statuses().numberOf(step.status()) >= 0) {
       return null;
     }
     long fresh =
         Stream.concat(before.stream(), Stream.of(step))
             .filter(each -> each.event() == step.event())
-            .map(PlaceStep::status)
+            .map(ObjectStatusStep::status)
             .filter(status -> event.statuses().numberOf(status) < 0)
             .distinct()
             .count();
@@ -150,12 +151,13 @@ final class StepHandler implements Handler<ChangePlaces> {
         : null;
   }
 
-  private @Nullable Refused area(EventState event, PlaceStep step, List<PlaceStep> before) {
+  private @Nullable Refused area(
+      EventState event, ObjectStatusStep step, List<ObjectStatusStep> before) {
     if (!step.books() && !step.frees()) {
       return refused(Rejection.AREA_HAS_NO_STATUS, event, step);
     }
     long sum = step.quantity();
-    for (PlaceStep earlier : before) {
+    for (ObjectStatusStep earlier : before) {
       sum += isSamePlace(earlier, step) && isSameSource(earlier, step) ? earlier.quantity() : 0;
     }
     int people = (int) Math.min(sum, Integer.MAX_VALUE);
@@ -166,7 +168,7 @@ final class StepHandler implements Handler<ChangePlaces> {
           : selectionCheck.notKept(event, object, people, step.token());
     }
     if (step.books()) {
-      return selectionCheck.takeable(event, object, people, Reach.of(step.access()));
+      return selectionCheck.takeable(event, object, people, PurchaseScope.of(step.access()));
     }
     if (step.order().isEmpty()) {
       return refused(Rejection.AREA_OWNER_NEEDED, event, step);
@@ -179,26 +181,26 @@ final class StepHandler implements Handler<ChangePlaces> {
         : null;
   }
 
-  private static boolean isSamePlace(PlaceStep one, PlaceStep other) {
+  private static boolean isSamePlace(ObjectStatusStep one, ObjectStatusStep other) {
     return one.event() == other.event() && one.object() == other.object();
   }
 
   /** Whether two steps take people of an area from the same token, order or free room. */
-  private static boolean isSameSource(PlaceStep one, PlaceStep other) {
+  private static boolean isSameSource(ObjectStatusStep one, ObjectStatusStep other) {
     if (one.token() != 0 || other.token() != 0) {
       return one.token() == other.token();
     }
     return one.books() ? other.books() : other.frees() && one.order().equals(other.order());
   }
 
-  private static Refused refused(Rejection why, EventState event, PlaceStep step) {
+  private static Refused refused(Rejection why, EventState event, ObjectStatusStep step) {
     return new Refused(why, SelectionCheck.label(event, step.object()));
   }
 
   @Override
   public Outcome carryOut(ChangePlaces command) {
     int changed = 0;
-    for (PlaceStep step : command.steps()) {
+    for (ObjectStatusStep step : command.steps()) {
       EventState event = selectionCheck.event(step.event());
       int moves = move(event, step);
       changed += moves;
@@ -216,7 +218,7 @@ final class StepHandler implements Handler<ChangePlaces> {
   }
 
   /** Gives an object its status; says how many changes that made. */
-  private int move(EventState event, PlaceStep step) {
+  private int move(EventState event, ObjectStatusStep step) {
     int object = step.object();
     if (step.token() != 0 && step.books()) {
       transfers.bookHeld(event, object, step.quantity(), tokens.slotOf(step.token()), step.order());
@@ -225,7 +227,8 @@ final class StepHandler implements Handler<ChangePlaces> {
     boolean area = event.objects().isArea(object);
     if (step.books()) {
       int freed = area ? 0 : mark(event, object, EventView.FREE);
-      transfers.bookFree(event, object, step.quantity(), Reach.of(step.access()), step.order(), "");
+      transfers.bookFree(
+          event, object, step.quantity(), PurchaseScope.of(step.access()), step.order(), "");
       return freed + 1;
     }
     if (!area) {

@@ -135,6 +135,6 @@ final class AreaShares {
 
   private long term(long owner, Share share) {
     long owned = ownerHash.of(owner, share.buyer);
-    return StateTerms.share(salt, object, share.channel, owned, share.quantity);
+    return StateHashTerms.share(salt, object, share.channel, owned, share.quantity);
   }
 }

@@ -25,8 +25,8 @@ public final class AreaState {
 
   private final StateHash hash;
   private final long salt;
-  private final CountedNames orders;
-  private final CountedNames buyers;
+  private final RefCountedNames orders;
+  private final RefCountedNames buyers;
   private final int object;
   private final AreaShares holds;
   private final AreaShares bookings;
@@ -43,8 +43,8 @@ public final class AreaState {
   AreaState(
       StateHash hash,
       long salt,
-      CountedNames orders,
-      CountedNames buyers,
+      RefCountedNames orders,
+      RefCountedNames buyers,
       int object,
       int capacity) {
     this.hash = hash;
@@ -53,14 +53,15 @@ public final class AreaState {
     this.buyers = buyers;
     this.object = object;
     this.capacities = new int[] {capacity};
-    this.holds = new AreaShares(hash, salt, object, (token, buyer) -> StateTerms.tokenOwner(token));
+    this.holds =
+        new AreaShares(hash, salt, object, (token, buyer) -> StateHashTerms.tokenOwner(token));
     this.bookings =
         new AreaShares(
             hash,
             salt,
             object,
             (order, buyer) ->
-                StateTerms.orderOwner(orders.nameHash((int) order), buyers.nameHash(buyer)));
+                StateHashTerms.orderOwner(orders.nameHash((int) order), buyers.nameHash(buyer)));
     hash.add(allotmentTerm(0));
   }
 
@@ -193,7 +194,7 @@ public final class AreaState {
     setAllotments(Arrays.copyOf(channels, sizes.length), sizes);
   }
 
-  List<AllotmentView> allotments(NumberedNames names) {
+  List<AllotmentView> allotments(InternedNames names) {
     List<AllotmentView> views = new ArrayList<>();
     for (int place = 0; place < channels.length; place++) {
       views.add(
@@ -204,7 +205,7 @@ public final class AreaState {
   }
 
   /** By place, holds before bookings, tokens by number, orders by reference. */
-  List<AreaShareView> shares(NumberedNames names) {
+  List<AreaShareView> shares(InternedNames names) {
     List<AreaShareView> views = new ArrayList<>();
     for (int channel : channels) {
       List<AreaShareView> here = new ArrayList<>();
@@ -343,7 +344,7 @@ public final class AreaState {
   }
 
   private long allotmentTerm(int place) {
-    return StateTerms.allotment(
+    return StateHashTerms.allotment(
         salt, object, place, channels[place], capacities[place], held[place], booked[place]);
   }
 

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 public final class CatalogueState {
   private final StateHash hash;
   private final TreeMap<String, WorkspaceView> workspaces = new TreeMap<>();
-  private final TreeMap<ChartName, List<KeptChart>> charts = new TreeMap<>();
-  private final TreeMap<ChartName, Upload> uploads = new TreeMap<>();
+  private final TreeMap<ChartName, List<StoredChart>> charts = new TreeMap<>();
+  private final TreeMap<ChartName, ChunkedUpload> uploads = new TreeMap<>();
   private int chartVersions;
   private long chartObjects;
 
@@ -48,7 +48,7 @@ public final class CatalogueState {
 
   public void addWorkspace(WorkspaceView workspace) {
     workspaces.put(workspace.workspace(), workspace);
-    hash.add(StateTerms.workspace(workspace));
+    hash.add(StateHashTerms.workspace(workspace));
   }
 
   /** Takes a workspace's place, which has another key now, or one less. */
@@ -57,18 +57,18 @@ public final class CatalogueState {
     if (before == null) {
       throw new IllegalArgumentException("no workspace " + workspace.workspace());
     }
-    hash.replace(StateTerms.workspace(before), StateTerms.workspace(workspace));
+    hash.replace(StateHashTerms.workspace(before), StateHashTerms.workspace(workspace));
   }
 
   /** The same as {@link #kept}, with its venue. */
   public @Nullable ChartVersion chart(String workspace, String chart, int version) {
-    KeptChart kept = kept(workspace, chart, version);
+    StoredChart kept = kept(workspace, chart, version);
     return kept == null ? null : kept.open();
   }
 
   /** A version of a chart, the newest when 0 is asked for; null when there is none. */
-  public @Nullable KeptChart kept(String workspace, String chart, int version) {
-    List<KeptChart> versions = versions(workspace, chart);
+  public @Nullable StoredChart kept(String workspace, String chart, int version) {
+    List<StoredChart> versions = versions(workspace, chart);
     if (version == 0) {
       return versions.isEmpty() ? null : versions.getLast();
     }
@@ -77,13 +77,13 @@ public final class CatalogueState {
   }
 
   /** The versions of a chart that are here, the oldest first. */
-  List<KeptChart> versions(String workspace, String chart) {
-    List<KeptChart> versions = charts.get(new ChartName(workspace, chart, 0));
+  List<StoredChart> versions(String workspace, String chart) {
+    List<StoredChart> versions = charts.get(new ChartName(workspace, chart, 0));
     return versions == null ? List.of() : versions;
   }
 
   /** Where a version is in its list, or belongs. */
-  private static int place(List<KeptChart> versions, int version) {
+  private static int place(List<StoredChart> versions, int version) {
     int at = versions.size();
     while (at > 0 && versions.get(at - 1).version() >= version) {
       at--;
@@ -104,7 +104,7 @@ public final class CatalogueState {
   /** Bytes of all charts on their way that were touched at a log time or later. */
   public long uploadBytes(long sinceLogMillis) {
     long bytes = 0;
-    for (Upload upload : uploads.values()) {
+    for (ChunkedUpload upload : uploads.values()) {
       bytes += upload.touchedLogMillis() >= sinceLogMillis ? upload.bytes() : 0;
     }
     return bytes;
@@ -112,7 +112,7 @@ public final class CatalogueState {
 
   /** Bytes of a piece's chart on its way, if it was touched at a log time or later. */
   public long uploadBytes(ChartPiece piece, long sinceLogMillis) {
-    Upload upload = uploads.get(ChartName.of(piece));
+    ChunkedUpload upload = uploads.get(ChartName.of(piece));
     return upload == null || upload.touchedLogMillis() < sinceLogMillis ? 0 : upload.bytes();
   }
 
@@ -121,7 +121,7 @@ public final class CatalogueState {
    * a log time or later.
    */
   public boolean expects(ChartPiece piece, long sinceLogMillis) {
-    Upload upload = uploads.get(ChartName.of(piece));
+    ChunkedUpload upload = uploads.get(ChartName.of(piece));
     return piece.chunk() == 0
         || (upload != null
             && upload.touchedLogMillis() >= sinceLogMillis
@@ -130,7 +130,7 @@ public final class CatalogueState {
 
   /** Whether a piece is one that came already. */
   public boolean has(ChartPiece piece) {
-    Upload upload = uploads.get(ChartName.of(piece));
+    ChunkedUpload upload = uploads.get(ChartName.of(piece));
     return upload != null
         && upload.has(piece.upload(), piece.chunk(), piece.chunks(), piece.bytes());
   }
@@ -140,11 +140,11 @@ public final class CatalogueState {
     ChartName name = ChartName.of(piece);
     if (piece.chunk() == 0) {
       drop(name);
-      Upload fresh = new Upload(piece.upload(), piece.chunks());
+      ChunkedUpload fresh = new ChunkedUpload(piece.upload(), piece.chunks());
       uploads.put(name, fresh);
       hash.add(term(name, fresh));
     }
-    Upload upload = uploads.get(name);
+    ChunkedUpload upload = uploads.get(name);
     if (upload == null) {
       throw new IllegalArgumentException("no upload of " + name);
     }
@@ -155,19 +155,19 @@ public final class CatalogueState {
 
   /** The bytes of a chart whose last piece is at hand. */
   public byte[] joinWith(ChartPiece last) {
-    Upload upload = last.chunk() == 0 ? null : uploads.get(ChartName.of(last));
-    return Upload.join(upload == null ? List.of() : upload.pieces(), last.bytes());
+    ChunkedUpload upload = last.chunk() == 0 ? null : uploads.get(ChartName.of(last));
+    return ChunkedUpload.join(upload == null ? List.of() : upload.pieces(), last.bytes());
   }
 
   /** The hash of a chart's bytes. */
   public static long contentHash(byte[] bytes) {
-    return Upload.foldPiece(0, Bytes.copyOf(bytes));
+    return ChunkedUpload.foldPiece(0, Bytes.copyOf(bytes));
   }
 
   /** Makes a version of a chart, which must not be there yet. */
-  public void addChart(KeptChart version) {
+  public void addChart(StoredChart version) {
     ChartName name = new ChartName(version.workspace(), version.chart(), 0);
-    List<KeptChart> versions = charts.computeIfAbsent(name, key -> new ArrayList<>());
+    List<StoredChart> versions = charts.computeIfAbsent(name, key -> new ArrayList<>());
     versions.add(place(versions, version.version()), version);
     chartVersions++;
     chartObjects += version.drawing().facts().objects();
@@ -182,7 +182,7 @@ public final class CatalogueState {
   /** Drops uploads of which no piece has come since a log time. */
   public void dropUploadsUntouchedSince(long logMillis) {
     for (ChartName name : List.copyOf(uploads.keySet())) {
-      Upload upload = uploads.get(name);
+      ChunkedUpload upload = uploads.get(name);
       if (upload != null && upload.touchedLogMillis() < logMillis) {
         drop(name);
       }
@@ -207,14 +207,14 @@ public final class CatalogueState {
   /** The sum of all terms, from the content. */
   long terms() {
     long[] sum = new long[1];
-    workspaces.values().forEach(workspace -> sum[0] += StateTerms.workspace(workspace));
+    workspaces.values().forEach(workspace -> sum[0] += StateHashTerms.workspace(workspace));
     charts.values().forEach(all -> all.forEach(version -> sum[0] += term(version)));
     uploads.forEach((name, upload) -> sum[0] += term(name, upload.counted()));
     return sum[0];
   }
 
   /** All versions by workspace, key and version. */
-  List<KeptChart> charts() {
+  List<StoredChart> charts() {
     return charts.values().stream().flatMap(List::stream).toList();
   }
 
@@ -250,18 +250,18 @@ public final class CatalogueState {
   }
 
   private void drop(ChartName name) {
-    Upload upload = uploads.remove(name);
+    ChunkedUpload upload = uploads.remove(name);
     if (upload != null) {
       hash.remove(term(name, upload));
     }
   }
 
-  private static long term(KeptChart version) {
-    return StateTerms.chart(
+  private static long term(StoredChart version) {
+    return StateHashTerms.chart(
         version.workspace(), version.chart(), version.version(), version.contentHash());
   }
 
-  private static long term(ChartName name, Upload upload) {
-    return StateTerms.upload(name.workspace(), name.chart(), name.version(), upload);
+  private static long term(ChartName name, ChunkedUpload upload) {
+    return StateHashTerms.upload(name.workspace(), name.chart(), name.version(), upload);
   }
 }

@@ -9,7 +9,7 @@ import io.seatkeeper.core.chart.Venue;
  * @param kept what the catalogue has of it
  * @param drawn is there for as long as somebody has it
  */
-public record ChartVersion(KeptChart kept, DrawnVenue drawn) {
+public record ChartVersion(StoredChart kept, IndexedVenue drawn) {
   public String workspace() {
     return kept.workspace();
   }

@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
  * @param drawing gives the venue
  */
 public record ChartView(
-    String workspace, String chart, int version, VenueFacts facts, Supplier<Venue> drawing) {
+    String workspace, String chart, int version, VenueSummary facts, Supplier<Venue> drawing) {
   /** A version whose venue is at hand. */
   public ChartView(String workspace, String chart, int version, Venue venue) {
-    this(workspace, chart, version, VenueFacts.of(venue), () -> venue);
+    this(workspace, chart, version, VenueSummary.of(venue), () -> venue);
   }
 
   /** The venue. It may have to be read: not under a shard's lock, and not on an event loop. */

@@ -47,7 +47,7 @@ public record EventImage(
     Texts blockReasons,
     Texts extraData,
     List<AreaImage> areas,
-    RoomImage room,
+    WaitingRoomImage room,
     Deletion deletion) {
   /** Where an object's properties say its kind. */
   static final int KIND_SHIFT = 24;
@@ -86,7 +86,7 @@ public record EventImage(
     for (AreaState area : event.areas()) {
       areas.add(area.image());
     }
-    RoomState room = event.room();
+    WaitingRoomState room = event.room();
     return new EventImage(
         event.number(),
         event.origin(),
@@ -108,7 +108,7 @@ public record EventImage(
         Texts.of(event.blockReasons()),
         Texts.of(event.extraData()),
         areas,
-        room == null ? RoomImage.NONE : room.image(),
+        room == null ? WaitingRoomImage.NONE : room.image(),
         event.deletion());
   }
 
@@ -119,7 +119,7 @@ public record EventImage(
         : with(room.delayed(millis), deletion.delayed(millis));
   }
 
-  private EventImage with(RoomImage otherRoom, Deletion otherDeletion) {
+  private EventImage with(WaitingRoomImage otherRoom, Deletion otherDeletion) {
     return new EventImage(
         number,
         origin,
@@ -163,7 +163,7 @@ public record EventImage(
     }
     event.setSale(sale);
     event.setPrices(prices);
-    if (!room.equals(RoomImage.NONE)) {
+    if (!room.equals(WaitingRoomImage.NONE)) {
       event.openRoom().restore(room);
     }
     event.setVersion(version, fenced);

@@ -72,8 +72,8 @@ final class EventReader implements EventView {
   }
 
   @Override
-  public @Nullable RoomView room() {
-    RoomState room = event.room();
+  public @Nullable WaitingRoomView room() {
+    WaitingRoomState room = event.room();
     return room == null ? null : room.view();
   }
 

@@ -29,10 +29,10 @@ public final class EventState {
   private final int number;
   private final EventOrigin origin;
   private final String group;
-  private final CountedNames orders;
-  private final CountedNames buyers;
-  private final NumberedNames statuses;
-  private final NumberedNames channels;
+  private final RefCountedNames orders;
+  private final RefCountedNames buyers;
+  private final InternedNames statuses;
+  private final InternedNames channels;
   private final Int2ObjectHashMap<String> blockReasons = new Int2ObjectHashMap<>();
   private final Int2ObjectHashMap<String> extraData = new Int2ObjectHashMap<>();
   private final EventView view;
@@ -43,7 +43,7 @@ public final class EventState {
   private EventSettings settings;
   private EventSale sale = EventSale.OPEN;
   private Prices prices = Prices.FREE;
-  private @Nullable RoomState room;
+  private @Nullable WaitingRoomState room;
   private long version;
   private boolean fenced;
   private boolean frozen;
@@ -60,7 +60,7 @@ public final class EventState {
       EventSettings settings) {
     this.hash = hash;
     this.view = new EventReader(this, allOrders);
-    this.salt = StateTerms.eventSalt(number);
+    this.salt = StateHashTerms.eventSalt(number);
     this.number = number;
     this.origin = origin;
     this.group = origin.group();
@@ -68,15 +68,16 @@ public final class EventState {
     this.name = name;
     this.settings = settings;
     this.orders =
-        new CountedNames(hash, StateTerms.orders(salt), "orders count what they have booked");
+        new RefCountedNames(
+            hash, StateHashTerms.orders(salt), "orders count what they have booked");
     this.buyers =
-        new CountedNames(hash, StateTerms.buyers(salt), "buyers count what they have taken");
+        new RefCountedNames(hash, StateHashTerms.buyers(salt), "buyers count what they have taken");
     this.statuses =
-        new NumberedNames(
-            hash, (code, status) -> StateTerms.status(salt, code, status), GIVEN_STATUSES);
+        new InternedNames(
+            hash, (code, status) -> StateHashTerms.status(salt, code, status), GIVEN_STATUSES);
     this.channels =
-        new NumberedNames(
-            hash, (code, channel) -> StateTerms.channel(salt, code, channel), GIVEN_CHANNELS);
+        new InternedNames(
+            hash, (code, channel) -> StateHashTerms.channel(salt, code, channel), GIVEN_CHANNELS);
     Venue venue = chart.venue();
     this.objects = new ObjectTable(hash, salt, orders, buyers, venue);
     this.areas = new AreaState[venue.areaCount()];
@@ -152,7 +153,7 @@ public final class EventState {
   }
 
   public void setSale(EventSale newSale) {
-    hash.replace(StateTerms.sale(salt, sale), StateTerms.sale(salt, newSale));
+    hash.replace(StateHashTerms.sale(salt, sale), StateHashTerms.sale(salt, newSale));
     sale = newSale;
   }
 
@@ -161,19 +162,19 @@ public final class EventState {
   }
 
   public void setPrices(Prices newPrices) {
-    hash.replace(StateTerms.prices(salt, prices), StateTerms.prices(salt, newPrices));
+    hash.replace(StateHashTerms.prices(salt, prices), StateHashTerms.prices(salt, newPrices));
     prices = newPrices;
   }
 
   /** Its waiting room; null when it has none, and nothing is left of an earlier one. */
-  public @Nullable RoomState room() {
+  public @Nullable WaitingRoomState room() {
     return room == null || room.isUnused() ? null : room;
   }
 
   /** Its waiting room, which is there from now on. */
-  RoomState openRoom() {
+  WaitingRoomState openRoom() {
     if (room == null) {
-      room = new RoomState(hash, salt);
+      room = new WaitingRoomState(hash, salt);
     }
     return room;
   }
@@ -216,11 +217,11 @@ public final class EventState {
     return objects;
   }
 
-  public NumberedNames statuses() {
+  public InternedNames statuses() {
     return statuses;
   }
 
-  public NumberedNames channels() {
+  public InternedNames channels() {
     return channels;
   }
 
@@ -288,10 +289,10 @@ public final class EventState {
   }
 
   public void describe(String newName, EventSettings newSettings) {
-    long before = StateTerms.eventFacts(salt, name, settings);
+    long before = StateHashTerms.eventFacts(salt, name, settings);
     name = newName;
     settings = newSettings;
-    hash.replace(before, StateTerms.eventFacts(salt, name, settings));
+    hash.replace(before, StateHashTerms.eventFacts(salt, name, settings));
   }
 
   public void hold(int object, long token, String buyer) {
@@ -370,16 +371,16 @@ public final class EventState {
   /** Blocks an object for a reason, or unblocks it when the reason is empty. */
   public void setBlockReason(int object, String reason) {
     hash.replace(
-        StateTerms.blockReason(salt, object, blockReason(object)),
-        StateTerms.blockReason(salt, object, reason));
+        StateHashTerms.blockReason(salt, object, blockReason(object)),
+        StateHashTerms.blockReason(salt, object, reason));
     put(blockReasons, object, reason);
     objects.setBlocked(object, !reason.isEmpty());
   }
 
   public void setExtraData(int object, String text) {
     hash.replace(
-        StateTerms.extraData(salt, object, extraData(object)),
-        StateTerms.extraData(salt, object, text));
+        StateHashTerms.extraData(salt, object, extraData(object)),
+        StateHashTerms.extraData(salt, object, text));
     put(extraData, object, text);
   }
 
@@ -396,11 +397,11 @@ public final class EventState {
     return areas;
   }
 
-  CountedNames orders() {
+  RefCountedNames orders() {
     return orders;
   }
 
-  CountedNames buyers() {
+  RefCountedNames buyers() {
     return buyers;
   }
 
@@ -413,10 +414,10 @@ public final class EventState {
   }
 
   void setVersion(long newVersion, boolean newFenced) {
-    long before = StateTerms.eventVersion(salt, version, fenced);
+    long before = StateHashTerms.eventVersion(salt, version, fenced);
     version = newVersion;
     fenced = newFenced;
-    hash.replace(before, StateTerms.eventVersion(salt, version, fenced));
+    hash.replace(before, StateHashTerms.eventVersion(salt, version, fenced));
   }
 
   void setFrozen(boolean newFrozen) {
@@ -424,7 +425,8 @@ public final class EventState {
   }
 
   void setDeletion(Deletion newDeletion) {
-    hash.replace(StateTerms.deletion(salt, deletion), StateTerms.deletion(salt, newDeletion));
+    hash.replace(
+        StateHashTerms.deletion(salt, deletion), StateHashTerms.deletion(salt, newDeletion));
     deletion = newDeletion;
   }
 
@@ -440,22 +442,23 @@ public final class EventState {
     }
     long[] texts = new long[1];
     blockReasons.forEachInt(
-        (object, reason) -> texts[0] += StateTerms.blockReason(salt, object, reason));
-    extraData.forEachInt((object, text) -> texts[0] += StateTerms.extraData(salt, object, text));
+        (object, reason) -> texts[0] += StateHashTerms.blockReason(salt, object, reason));
+    extraData.forEachInt(
+        (object, text) -> texts[0] += StateHashTerms.extraData(salt, object, text));
     return sum + texts[0] + (room == null ? 0 : room.terms());
   }
 
   private long ownTerms() {
     return identityTerm()
-        + StateTerms.eventFacts(salt, name, settings)
-        + StateTerms.sale(salt, sale)
-        + StateTerms.prices(salt, prices)
-        + StateTerms.deletion(salt, deletion)
-        + StateTerms.eventVersion(salt, version, fenced);
+        + StateHashTerms.eventFacts(salt, name, settings)
+        + StateHashTerms.sale(salt, sale)
+        + StateHashTerms.prices(salt, prices)
+        + StateHashTerms.deletion(salt, deletion)
+        + StateHashTerms.eventVersion(salt, version, fenced);
   }
 
   private long identityTerm() {
-    return StateTerms.eventIdentity(
+    return StateHashTerms.eventIdentity(
         salt,
         origin.key(),
         origin.workspace(),

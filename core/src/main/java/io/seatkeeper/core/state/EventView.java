@@ -46,7 +46,7 @@ public interface EventView {
   Prices prices();
 
   /** Its waiting room; null when it has none, and nothing is left of an earlier one. */
-  @Nullable RoomView room();
+  @Nullable WaitingRoomView room();
 
   /** Raised by one with every change. */
   long version();

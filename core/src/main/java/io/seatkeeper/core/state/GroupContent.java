@@ -44,8 +44,8 @@ public record GroupContent(
             .anyMatch(
                 event ->
                     !event.sale().equals(EventSale.OPEN) || !event.prices().equals(Prices.FREE))
-        || parked.stream().anyMatch(token -> !token.use().equals(TokenUse.NONE))
-        || ended.stream().anyMatch(token -> !token.use().equals(TokenUse.NONE));
+        || parked.stream().anyMatch(token -> !token.use().equals(TokenLifecycle.NONE))
+        || ended.stream().anyMatch(token -> !token.use().equals(TokenLifecycle.NONE));
   }
 
   /** Whether it tells of outcomes that may be forgotten early. */
@@ -55,7 +55,7 @@ public record GroupContent(
 
   /** Whether an event has, or had, a waiting room. */
   public boolean hasRooms() {
-    return events.stream().anyMatch(event -> !event.room().equals(RoomImage.NONE));
+    return events.stream().anyMatch(event -> !event.room().equals(WaitingRoomImage.NONE));
   }
 
   /** Whether a waiting room has a beacon, several draws, or knows when one closed. */

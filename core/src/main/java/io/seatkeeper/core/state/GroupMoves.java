@@ -1,7 +1,7 @@
 package io.seatkeeper.core.state;
 
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.GroupState;
+import io.seatkeeper.core.command.VersionedFeature;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -51,7 +51,7 @@ public final class GroupMoves {
     for (EventState event : events(group)) {
       state.setDeletion(event, event.deletion().delayed(frozenMillis));
       state.setFrozen(event, false);
-      RoomState room = event.room();
+      WaitingRoomState room = event.room();
       if (room != null) {
         room.delay(frozenMillis);
       }
@@ -111,7 +111,7 @@ public final class GroupMoves {
     for (ParkedToken ended : content.ended()) {
       state.tokens().markEnded(state.tokens().slotOf(ended.token()));
     }
-    boolean keepOwn = Behaviour.TOKEN_RETRIES.isIn(state.behaviourVersion());
+    boolean keepOwn = VersionedFeature.TOKEN_RETRIES.isIn(state.behaviourVersion());
     state.requests().merge(content.requests(), state.logMillis(), keepOwn);
     return tokens;
   }

@@ -23,9 +23,9 @@ public final class GroupTable {
   }
 
   /** A group of which some pieces are there. */
-  private record GroupUpload(String group, long epoch, Upload pieces) {
+  private record GroupUpload(String group, long epoch, ChunkedUpload pieces) {
     long term() {
-      return StateTerms.groupUpload(group, epoch, pieces);
+      return StateHashTerms.groupUpload(group, epoch, pieces);
     }
   }
 
@@ -120,7 +120,7 @@ public final class GroupTable {
   /** The bytes of a group whose last piece is at hand. */
   public byte[] joinWith(ActivateGroupChunk last) {
     GroupUpload upload = last.chunk() == 0 ? null : uploads.get(last.group());
-    return Upload.join(upload == null ? List.of() : upload.pieces().pieces(), last.bytes());
+    return ChunkedUpload.join(upload == null ? List.of() : upload.pieces().pieces(), last.bytes());
   }
 
   /** Drops what came of a group on its way. */
@@ -144,13 +144,13 @@ public final class GroupTable {
   void put(GroupImage group) {
     GroupImage before = groups.put(group.group(), group);
     if (before != null) {
-      hash.remove(StateTerms.group(before));
+      hash.remove(StateHashTerms.group(before));
       parkedTokens -= before.parked().size();
       for (int event : before.movedEvents()) {
         groupOfMovedEvent.remove(event);
       }
     }
-    hash.add(StateTerms.group(group));
+    hash.add(StateHashTerms.group(group));
     parkedTokens += group.parked().size();
     for (int event : group.movedEvents()) {
       groupOfMovedEvent.put(event, group.group());
@@ -183,16 +183,16 @@ public final class GroupTable {
   }
 
   void restoreUpload(GroupUploadImage image) {
-    Upload pieces = upload(image.upload(), image.chunks());
+    ChunkedUpload pieces = upload(image.upload(), image.chunks());
     image.pieces().forEach(piece -> pieces.add(piece, image.touchedLogMillis()));
     add(new GroupUpload(image.group(), image.epoch(), pieces));
   }
 
   /** The sum of all terms, from the content. */
   long terms() {
-    long sum = groups.values().stream().mapToLong(StateTerms::group).sum();
+    long sum = groups.values().stream().mapToLong(StateHashTerms::group).sum();
     for (GroupUpload upload : uploads.values()) {
-      sum += StateTerms.groupUpload(upload.group(), upload.epoch(), upload.pieces().counted());
+      sum += StateHashTerms.groupUpload(upload.group(), upload.epoch(), upload.pieces().counted());
     }
     return sum;
   }
@@ -202,7 +202,7 @@ public final class GroupTable {
     hash.add(upload.term());
   }
 
-  private static Upload upload(long number, int chunks) {
-    return new Upload(number, chunks);
+  private static ChunkedUpload upload(long number, int chunks) {
+    return new ChunkedUpload(number, chunks);
   }
 }

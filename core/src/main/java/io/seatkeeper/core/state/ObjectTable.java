@@ -27,8 +27,8 @@ public final class ObjectTable {
 
   private final StateHash hash;
   private final long salt;
-  private final CountedNames orders;
-  private final CountedNames buyers;
+  private final RefCountedNames orders;
+  private final RefCountedNames buyers;
   private final Venue venue;
   private final int size;
   private final long[] cells;
@@ -38,7 +38,8 @@ public final class ObjectTable {
   private int counted;
   private int withdrawnFree;
 
-  ObjectTable(StateHash hash, long salt, CountedNames orders, CountedNames buyers, Venue venue) {
+  ObjectTable(
+      StateHash hash, long salt, RefCountedNames orders, RefCountedNames buyers, Venue venue) {
     this.hash = hash;
     this.salt = salt;
     this.orders = orders;
@@ -230,10 +231,10 @@ public final class ObjectTable {
     long owner = owner(object);
     long ownerHash =
         status(object) == EventView.BOOKED
-            ? StateTerms.orderOwner(
+            ? StateHashTerms.orderOwner(
                 orders.nameHash(orderOf(owner)), buyers.nameHash(buyerOf(owner)))
-            : StateTerms.tokenOwner(owner);
-    return StateTerms.object(salt, object, properties, ownerHash);
+            : StateHashTerms.tokenOwner(owner);
+    return StateHashTerms.object(salt, object, properties, ownerHash);
   }
 
   /** Word and owner of each object, as {@link #restore} takes them. */

@@ -170,7 +170,7 @@ public final class OrderTable {
       if (order.state() == OrderState.OPEN) {
         OrderView later = order.payableUntil(order.payByLogMillis() + stoodMillis);
         var _ = replace(later);
-        hash.replace(StateTerms.order(order), StateTerms.order(later));
+        hash.replace(StateHashTerms.order(order), StateHashTerms.order(later));
         open(later);
       }
     }
@@ -203,7 +203,7 @@ public final class OrderTable {
 
   /** The sum of all terms, from the content. */
   long terms() {
-    return all().stream().mapToLong(StateTerms::order).sum();
+    return all().stream().mapToLong(StateHashTerms::order).sum();
   }
 
   private List<OrderView> ofGroup(String group) {
@@ -228,7 +228,7 @@ public final class OrderTable {
   }
 
   private void enter(OrderView order) {
-    hash.add(StateTerms.order(order));
+    hash.add(StateHashTerms.order(order));
     for (int event : order.events()) {
       money.put(event, money(event).plus(order, event));
     }
@@ -246,7 +246,7 @@ public final class OrderTable {
   }
 
   private void leave(OrderView order) {
-    hash.remove(StateTerms.order(order));
+    hash.remove(StateHashTerms.order(order));
     for (int event : order.events()) {
       money.put(event, money(event).minus(order, event));
     }

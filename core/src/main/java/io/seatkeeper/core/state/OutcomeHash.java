@@ -91,8 +91,8 @@ final class OutcomeHash {
       case TokenExtended extended -> hash(28, extended.token(), extended.deadlineLogMillis());
       case PricesSet set -> hash(29, set.event(), 0);
       case SaleScheduled scheduled ->
-          hash(30, scheduled.event(), StateTerms.number(scheduled.state()));
-      case SaleStateSet set -> hash(31, set.event(), StateTerms.number(set.state()));
+          hash(30, scheduled.event(), StateHashTerms.number(scheduled.state()));
+      case SaleStateSet set -> hash(31, set.event(), StateHashTerms.number(set.state()));
       case OrderOpened opened ->
           StateHash.fold(
               hash(32, StateHash.of(opened.order()), opened.payByLogMillis()),
@@ -103,19 +103,19 @@ final class OutcomeHash {
       case OrderCancelled cancelled ->
           StateHash.fold(
               hash(35, StateHash.of(cancelled.order()), cancelled.objects()),
-              StateTerms.number(cancelled.state()));
+              StateHashTerms.number(cancelled.state()));
       case OrderVoided voided -> hash(36, StateHash.of(voided.order()), voided.objects());
       case PaymentRecorded recorded ->
-          hash(37, StateHash.of(recorded.order()), StateTerms.number(recorded.state()));
+          hash(37, StateHash.of(recorded.order()), StateHashTerms.number(recorded.state()));
       case RefundRecorded recorded -> hash(38, StateHash.of(recorded.order()), 0);
       case OrderCorrected corrected ->
           StateHash.fold(
               StateHash.fold(
                   hash(70, StateHash.of(corrected.order()), corrected.objects()),
-                  16 * corrected.total() + StateTerms.number(corrected.state())),
+                  16 * corrected.total() + StateHashTerms.number(corrected.state())),
               corrected.refundDue() - corrected.owed());
       case RefundFailureRecorded recorded ->
-          hash(71, StateHash.of(recorded.order()), StateTerms.number(recorded.state()));
+          hash(71, StateHash.of(recorded.order()), StateHashTerms.number(recorded.state()));
       case KeyAdded added -> hash(39, StateHash.of(added.name()), 0);
       case PaperStored stored -> hash(50, StateHash.of(stored.name()), stored.revision());
       case PaperRemoved removed -> hash(51, StateHash.of(removed.name()), 0);

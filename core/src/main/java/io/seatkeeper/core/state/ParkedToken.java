@@ -13,5 +13,5 @@ public record ParkedToken(
     String workspace,
     String buyer,
     long remainingMillis,
-    TokenUse use,
+    TokenLifecycle use,
     int[] holdings) {}

@@ -69,7 +69,7 @@ public final class PlacementTable {
 
   /** The sum of all terms, from the content. */
   long terms() {
-    return placements.values().stream().mapToLong(StateTerms::placement).sum();
+    return placements.values().stream().mapToLong(StateHashTerms::placement).sum();
   }
 
   private PlacementImage placed(String group) {
@@ -83,6 +83,6 @@ public final class PlacementTable {
   private void put(PlacementImage placement) {
     PlacementImage before = placements.put(placement.group(), placement);
     hash.replace(
-        before == null ? 0 : StateTerms.placement(before), StateTerms.placement(placement));
+        before == null ? 0 : StateHashTerms.placement(before), StateHashTerms.placement(placement));
   }
 }

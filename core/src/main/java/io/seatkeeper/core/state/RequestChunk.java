@@ -192,12 +192,12 @@ final class RequestChunk {
   }
 
   /** What is remembered at a place. */
-  RememberedRequest get(int at, boolean light) {
+  CachedOutcome get(int at, boolean light) {
     PackedNumbers.Reader read = numbers.from(places[at]);
     long logMillis = sinceLogMillis + read.number();
     String group = groups.get(read.integer());
     int from = KEY * at;
-    return new RememberedRequest(
+    return new CachedOutcome(
         new RequestKey(keys[from], keys[from + 1], keys[from + 2], keys[from + 3]),
         logMillis,
         group,

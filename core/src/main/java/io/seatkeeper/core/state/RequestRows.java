@@ -59,13 +59,13 @@ final class RequestRows {
   }
 
   /** Adds a request that was answered now; returns its number. */
-  int add(RememberedRequest request) {
+  int add(CachedOutcome request) {
     int kind = request.light() ? LIGHT : 0;
     add(rows[kind], request);
     return last(kind);
   }
 
-  private static void add(RequestRow row, RememberedRequest request) {
+  private static void add(RequestRow row, CachedOutcome request) {
     row.next(request.logMillis())
         .add(request.key(), request.logMillis(), request.group(), request.outcome());
   }
@@ -109,7 +109,7 @@ final class RequestRows {
     return (number >>> RequestRow.POSITION_BITS & LIGHT) != 0;
   }
 
-  RememberedRequest get(int number) {
+  CachedOutcome get(int number) {
     return chunk(number).get(RequestRow.in(number), isLight(number));
   }
 

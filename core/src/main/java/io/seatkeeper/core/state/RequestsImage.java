@@ -7,14 +7,14 @@ import java.util.NoSuchElementException;
  * Remembered requests, for snapshots and exports: first those that are never forgotten early, then
  * light ones; of each kind the oldest first.
  */
-public record RequestsImage(RequestRows rows) implements Iterable<RememberedRequest> {
+public record RequestsImage(RequestRows rows) implements Iterable<CachedOutcome> {
   /** Nothing yet. */
   public RequestsImage() {
     this(new RequestRows());
   }
 
   /** Adds one behind all others of its kind, while the image is made. */
-  public void add(RememberedRequest request) {
+  public void add(CachedOutcome request) {
     rows.add(request);
   }
 
@@ -29,12 +29,12 @@ public record RequestsImage(RequestRows rows) implements Iterable<RememberedRequ
   }
 
   @Override
-  public Iterator<RememberedRequest> iterator() {
+  public Iterator<CachedOutcome> iterator() {
     return new Each();
   }
 
   /** Unpacks one after the other. */
-  private final class Each implements Iterator<RememberedRequest> {
+  private final class Each implements Iterator<CachedOutcome> {
     private final RequestRows.Walk firm = rows.walk(false);
     private final RequestRows.Walk light = rows.walk(true);
     private int left = rows.size();
@@ -45,7 +45,7 @@ public record RequestsImage(RequestRows rows) implements Iterable<RememberedRequ
     }
 
     @Override
-    public RememberedRequest next() {
+    public CachedOutcome next() {
       if (left == 0) {
         throw new NoSuchElementException();
       }

@@ -67,7 +67,7 @@ final class ShardReader implements ShardView {
   }
 
   @Override
-  public @Nullable PaperView paper(String workspace, String name) {
+  public @Nullable StoredDocument paper(String workspace, String name) {
     return state.papers().paper(workspace, name);
   }
 
@@ -77,7 +77,7 @@ final class ShardReader implements ShardView {
   }
 
   @Override
-  public List<PaperView> papers(String workspace, String beginning) {
+  public List<StoredDocument> papers(String workspace, String beginning) {
     return state.papers().papers(workspace, beginning);
   }
 
@@ -88,13 +88,13 @@ final class ShardReader implements ShardView {
 
   @Override
   public @Nullable ChartView chart(String workspace, String chart, int version) {
-    KeptChart found = state.catalogue().kept(workspace, chart, version);
+    StoredChart found = state.catalogue().kept(workspace, chart, version);
     return found == null ? null : found.view();
   }
 
   @Override
   public List<ChartView> chartVersions(String workspace, String chart) {
-    return state.catalogue().versions(workspace, chart).stream().map(KeptChart::view).toList();
+    return state.catalogue().versions(workspace, chart).stream().map(StoredChart::view).toList();
   }
 
   @Override
@@ -129,7 +129,7 @@ final class ShardReader implements ShardView {
   public List<EventView> eventsWithRooms() {
     List<EventView> views = new ArrayList<>();
     for (EventState event : state.events()) {
-      RoomState room = event.room();
+      WaitingRoomState room = event.room();
       if (room != null && room.plan().on() && !event.isDeleted()) {
         views.add(event.view());
       }
@@ -140,10 +140,10 @@ final class ShardReader implements ShardView {
   @Override
   public int choosing(int event) {
     EventState found = state.event(event);
-    RoomState room = found == null ? null : found.room();
+    WaitingRoomState room = found == null ? null : found.room();
     int choosing = 0;
     if (found != null && room != null) {
-      for (RoomEntry entry : room.entries()) {
+      for (AdmittedVisitor entry : room.entries()) {
         choosing += isChoosing(found, entry) ? 1 : 0;
       }
     }
@@ -151,7 +151,7 @@ final class ShardReader implements ShardView {
   }
 
   /** A token that has held nothing yet is not known. */
-  private boolean isChoosing(EventState event, RoomEntry entry) {
+  private boolean isChoosing(EventState event, AdmittedVisitor entry) {
     TokenTable tokens = state.tokens();
     int slot = tokens.slotOf(entry.token());
     return slot == TokenTable.UNKNOWN
@@ -258,7 +258,7 @@ final class ShardReader implements ShardView {
 
   @Override
   public @Nullable Outcome outcomeOf(RequestKey key) {
-    RequestLog requests = state.requests();
+    OutcomeCache requests = state.requests();
     int number = requests.find(key);
     return number < 0 || !requests.hasDigestOf(number, key) ? null : requests.outcome(number);
   }

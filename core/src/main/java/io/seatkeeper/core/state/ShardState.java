@@ -1,8 +1,8 @@
 package io.seatkeeper.core.state;
 
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.EventSettings;
-import io.seatkeeper.core.command.RoomPlan;
+import io.seatkeeper.core.command.VersionedFeature;
+import io.seatkeeper.core.command.WaitingRoomSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -20,15 +20,15 @@ public final class ShardState {
 
   private final StateHash hash = new StateHash();
   private final CatalogueState catalogue = new CatalogueState(hash);
-  private final PaperTable papers = new PaperTable(hash);
+  private final DocumentTable papers = new DocumentTable(hash);
   private final TokenTable tokens = new TokenTable(hash);
-  private final RequestLog requests = new RequestLog(hash);
+  private final OutcomeCache requests = new OutcomeCache(hash);
   private final PlacementTable placements = new PlacementTable(hash);
   private final GroupTable groups = new GroupTable(hash);
   private final OrderTable orders = new OrderTable(hash, groups);
   private final GroupMoves moves = new GroupMoves(this);
-  private final SaleTimes saleTimes = new SaleTimes();
-  private final DeletionTimes deletionTimes = new DeletionTimes();
+  private final OpeningSchedule saleTimes = new OpeningSchedule();
+  private final PurgeSchedule deletionTimes = new PurgeSchedule();
   private final Int2ObjectHashMap<EventState> eventByNumber = new Int2ObjectHashMap<>();
   private final Object2ObjectHashMap<String, EventState> eventByKey = new Object2ObjectHashMap<>();
   private final List<EventState> events = new ArrayList<>();
@@ -38,8 +38,8 @@ public final class ShardState {
   private long logMillis;
   private long wallMillis;
   private int behaviourVersion = 1;
-  private int requestCapacity = RequestLog.DEFAULT_CAPACITY;
-  private long requestWindowMillis = RequestLog.DEFAULT_WINDOW_MILLIS;
+  private int requestCapacity = OutcomeCache.DEFAULT_CAPACITY;
+  private long requestWindowMillis = OutcomeCache.DEFAULT_WINDOW_MILLIS;
   private int firstEvent = FIRST_EVENT;
   private int lastEvent = LAST_EVENT;
   private int nextEvent = FIRST_EVENT;
@@ -56,7 +56,7 @@ public final class ShardState {
     return catalogue;
   }
 
-  public PaperTable papers() {
+  public DocumentTable papers() {
     return papers;
   }
 
@@ -64,7 +64,7 @@ public final class ShardState {
     return tokens;
   }
 
-  public RequestLog requests() {
+  public OutcomeCache requests() {
     return requests;
   }
 
@@ -214,12 +214,12 @@ public final class ShardState {
   }
 
   /** Changes how an event's waiting room works. */
-  public void setRoom(EventState event, RoomPlan plan) {
+  public void setRoom(EventState event, WaitingRoomSettings plan) {
     saleTimes.change(event, () -> event.openRoom().setPlan(plan));
   }
 
   /** Replaces a draw of an event's waiting room, or adds one after the last. */
-  public void setDraw(EventState event, int number, RoomDraw draw) {
+  public void setDraw(EventState event, int number, QueueDraw draw) {
     saleTimes.change(event, () -> event.openRoom().setDraw(number, draw));
   }
 
@@ -252,7 +252,7 @@ public final class ShardState {
 
   /** From some behaviour on, wall time never falls, so that no sale shuts again. */
   private boolean isWallSteady() {
-    return Behaviour.SELLING.isIn(behaviourVersion);
+    return VersionedFeature.SELLING.isIn(behaviourVersion);
   }
 
   public void switchBehaviour(int version) {
@@ -314,7 +314,7 @@ public final class ShardState {
 
   /** The state hash from scratch, for checks; equal to {@link #stateHash()}. */
   public long computeStateHash() {
-    return FullHash.of(this);
+    return FullStateHash.of(this);
   }
 
   /**
@@ -324,12 +324,12 @@ public final class ShardState {
    * @throws InvariantBrokenException when something does not fit
    */
   public void verify() {
-    new StateCheck(this).run();
+    new StateInvariants(this).run();
   }
 
   /** Makes the incremental hash what the state has become, when an event broke halfway. */
   public void rehash() {
-    hash.set(FullHash.of(this));
+    hash.set(FullStateHash.of(this));
   }
 
   /** A copy of the whole state. */
@@ -399,12 +399,12 @@ public final class ShardState {
   }
 
   long clockTerm() {
-    return StateTerms.clocks(index, position, logMillis, wallMillis);
+    return StateHashTerms.clocks(index, position, logMillis, wallMillis);
   }
 
   long boundsTerm() {
-    return StateTerms.bounds(behaviourVersion, requestCapacity, requestWindowMillis, nextEvent)
-        + StateTerms.numbering(firstEvent, lastEvent);
+    return StateHashTerms.bounds(behaviourVersion, requestCapacity, requestWindowMillis, nextEvent)
+        + StateHashTerms.numbering(firstEvent, lastEvent);
   }
 
   /** The next number that no event has here or left with. */

@@ -49,10 +49,10 @@ public interface ShardView {
   List<WorkspaceView> workspaces();
 
   /** A workspace's paper with a name, or null. */
-  @Nullable PaperView paper(String workspace, String name);
+  @Nullable StoredDocument paper(String workspace, String name);
 
   /** A workspace's papers whose names begin with a text, by name. */
-  List<PaperView> papers(String workspace, String beginning);
+  List<StoredDocument> papers(String workspace, String beginning);
 
   /** No paper has a higher revision. Cheap, for who follows papers. */
   default long paperRevision() {

@@ -5,7 +5,8 @@ package io.seatkeeper.core.state;
  *
  * <p>It is the wrapping sum of one well-mixed term for each thing the state consists of, so it
  * depends neither on the order in which things came nor on where tables keep them. {@link
- * StateTerms} defines the terms; {@link FullHash} lists what is covered and computes the sum anew.
+ * StateHashTerms} defines the terms; {@link FullStateHash} lists what is covered and computes the
+ * sum anew.
  */
 final class StateHash {
   private long sum;

@@ -33,7 +33,7 @@ public final class TokenTable {
   private boolean[] ended = new boolean[16];
   private String[] workspaces = new String[16];
   private String[] buyers = new String[16];
-  private TokenUse[] uses = new TokenUse[16];
+  private TokenLifecycle[] uses = new TokenLifecycle[16];
   private long[] ownHashes = new long[16];
   private int[][] holdings = new int[16][];
   private int[] holdingCounts = new int[16];
@@ -44,7 +44,7 @@ public final class TokenTable {
     Arrays.fill(holdings, NOTHING);
     Arrays.fill(workspaces, "");
     Arrays.fill(buyers, "");
-    Arrays.fill(uses, TokenUse.NONE);
+    Arrays.fill(uses, TokenLifecycle.NONE);
   }
 
   /** The slot of a token, or {@link #UNKNOWN}. */
@@ -79,7 +79,7 @@ public final class TokenTable {
   }
 
   /** What was done to the token's life. */
-  public TokenUse use(int slot) {
+  public TokenLifecycle use(int slot) {
     return uses[slot];
   }
 
@@ -133,7 +133,7 @@ public final class TokenTable {
     ended[slot] = false;
     workspaces[slot] = workspace;
     buyers[slot] = buyer;
-    uses[slot] = TokenUse.NONE;
+    uses[slot] = TokenLifecycle.NONE;
     ownHashes[slot] = ownHash(slot);
     holdingCounts[slot] = 0;
     slots.put(token, slot);
@@ -190,7 +190,7 @@ public final class TokenTable {
   }
 
   /** Gives a token a deadline that is not earlier, and notes what was done to its life. */
-  public void prolong(int slot, long deadline, TokenUse use) {
+  public void prolong(int slot, long deadline, TokenLifecycle use) {
     deadlines[slot] = deadline;
     uses[slot] = use;
     ownHashes[slot] = ownHash(slot);
@@ -289,7 +289,7 @@ public final class TokenTable {
   }
 
   /** Takes in what another shard knows of a token's life. */
-  void merge(int slot, TokenUse use) {
+  void merge(int slot, TokenLifecycle use) {
     uses[slot] = uses[slot].merged(use);
     ownHashes[slot] = ownHash(slot);
     rehash(slot);
@@ -387,14 +387,14 @@ public final class TokenTable {
     long hash = ownHash;
     int[] held = holdings[slot];
     for (int at = 0; at < HOLDING * holdingCounts[slot]; at += HOLDING) {
-      hash = StateTerms.holding(hash, held[at], held[at + 1], held[at + 2]);
+      hash = StateHashTerms.holding(hash, held[at], held[at + 1], held[at + 2]);
     }
     return StateHash.mix(hash);
   }
 
   /** The ordered hash of everything about a token but its holdings. */
   private long ownHash(int slot) {
-    return StateTerms.token(
+    return StateHashTerms.token(
         tokens[slot],
         deadlines[slot],
         ended[slot],
@@ -416,7 +416,7 @@ public final class TokenTable {
       buyers = Arrays.copyOf(buyers, length);
       Arrays.fill(buyers, before, length, "");
       uses = Arrays.copyOf(uses, length);
-      Arrays.fill(uses, before, length, TokenUse.NONE);
+      Arrays.fill(uses, before, length, TokenLifecycle.NONE);
       ownHashes = Arrays.copyOf(ownHashes, length);
       holdings = Arrays.copyOf(holdings, length);
       Arrays.fill(holdings, before, length, NOTHING);

@@ -17,5 +17,5 @@ public record TokenView(
     String buyer,
     long deadlineLogMillis,
     boolean ended,
-    TokenUse use,
+    TokenLifecycle use,
     List<Selection> selections) {}

@@ -16,7 +16,7 @@ public record TokensImage(
     boolean[] ended,
     String[] workspaces,
     String[] buyers,
-    TokenUse[] uses,
+    TokenLifecycle[] uses,
     int[] holdingCounts,
     int[] holdings) {
 
@@ -27,7 +27,7 @@ public record TokensImage(
         new boolean[tokens],
         new String[tokens],
         new String[tokens],
-        new TokenUse[tokens],
+        new TokenLifecycle[tokens],
         new int[tokens],
         new int[holdingNumbers]);
   }

@@ -19,7 +19,7 @@ import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.command.SettingsChange;
 import io.seatkeeper.core.command.TokenLease;
 import io.seatkeeper.core.engine.SeatEngine;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -49,7 +49,7 @@ final class RandomSales {
 
   /** One step of log time, the same for every engine it is given to. */
   record Step(long index, long logMillis, Request request) {
-    Applied applyTo(SeatEngine engine) {
+    ApplyResult applyTo(SeatEngine engine) {
       return engine.apply(index, logMillis, 1_700_000_000_000L + logMillis, request);
     }
   }

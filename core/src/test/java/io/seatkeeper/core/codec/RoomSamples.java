@@ -5,12 +5,12 @@ import static io.seatkeeper.core.codec.Samples.lease;
 import static io.seatkeeper.core.codec.Samples.number;
 import static io.seatkeeper.core.codec.Samples.token;
 
+import io.seatkeeper.core.command.AdmissionPolicy;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command;
-import io.seatkeeper.core.command.DoorRule;
+import io.seatkeeper.core.command.MerkleProof;
 import io.seatkeeper.core.command.RoomCommand;
-import io.seatkeeper.core.command.RoomPlan;
-import io.seatkeeper.core.command.SlipProof;
+import io.seatkeeper.core.command.WaitingRoomSettings;
 import io.seatkeeper.core.outcome.Outcome;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -29,7 +29,7 @@ final class RoomSamples {
         RoomCommand.SetDoor.class,
         random ->
             new RoomCommand.SetDoor(
-                number(random), new DoorRule(random.nextBoolean(), number(random))));
+                number(random), new AdmissionPolicy(random.nextBoolean(), number(random))));
     kinds.put(
         RoomCommand.LogSlips.class,
         random -> new RoomCommand.LogSlips(number(random), bytes(random), number(random)));
@@ -51,7 +51,7 @@ final class RoomSamples {
                 number(random),
                 lease(random),
                 bytes(random),
-                new SlipProof(number(random), number(random), bytes(random))));
+                new MerkleProof(number(random), number(random), bytes(random))));
     kinds.put(
         RoomCommand.LetIn.class, random -> new RoomCommand.LetIn(number(random), lease(random)));
     kinds.put(
@@ -63,8 +63,8 @@ final class RoomSamples {
     return kinds;
   }
 
-  private static RoomPlan plan(Random random) {
-    return new RoomPlan(
+  private static WaitingRoomSettings plan(Random random) {
+    return new WaitingRoomSettings(
         random.nextBoolean(),
         random.nextLong(),
         random.nextLong(),

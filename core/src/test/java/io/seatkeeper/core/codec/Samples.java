@@ -6,9 +6,9 @@ import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.EventSettings;
 import io.seatkeeper.core.command.KeyRole;
+import io.seatkeeper.core.command.ObjectStatusStep;
 import io.seatkeeper.core.command.ObjectUpdate;
 import io.seatkeeper.core.command.ObjectUpdate.ChannelCapacity;
-import io.seatkeeper.core.command.PlaceStep;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.Selection;
@@ -461,8 +461,8 @@ final class Samples {
     return values[random.nextInt(values.length)];
   }
 
-  private static PlaceStep step(Random random) {
-    return new PlaceStep(
+  private static ObjectStatusStep step(Random random) {
+    return new ObjectStatusStep(
         number(random),
         number(random),
         number(random),

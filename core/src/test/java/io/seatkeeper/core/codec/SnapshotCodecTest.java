@@ -7,7 +7,7 @@ import io.seatkeeper.core.codec.wire.SnapshotHeadMessage;
 import io.seatkeeper.core.codec.wire.SnapshotPartMessage;
 import io.seatkeeper.core.codec.wire.WorkspaceKeysPartMessage;
 import io.seatkeeper.core.engine.SeatEngine;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Outcome.Done;
 import io.seatkeeper.core.snapshot.SnapshotCodec;
 import io.seatkeeper.core.state.ShardView;
@@ -41,7 +41,7 @@ class SnapshotCodecTest {
           restored.verify();
           for (int step = 0; step < 300; step++) {
             RandomSales.Step next = sales.next();
-            Applied expected = next.applyTo(engine);
+            ApplyResult expected = next.applyTo(engine);
             assertThat(next.applyTo(restored)).as("step %d", step).isEqualTo(expected);
           }
           assertSameState(restored, engine);
@@ -58,7 +58,7 @@ class SnapshotCodecTest {
     int repeated = 0;
     int expired = 0;
     for (int step = 0; step < 3000; step++) {
-      Applied applied = sales.next().applyTo(engine);
+      ApplyResult applied = sales.next().applyTo(engine);
       if (applied.outcome() instanceof Done done) {
         carriedOut.add(done.getClass().getSimpleName());
       }

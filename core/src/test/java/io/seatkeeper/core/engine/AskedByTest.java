@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.Change.ObjectChanged;
 import io.seatkeeper.core.outcome.Change.Reason;
@@ -17,8 +17,8 @@ class AskedByTest {
 
   @Test
   void shouldNameTheKeyInWhatItAskedFor() {
-    Applied applied = house.apply(Request.unkeyed(house.hold(1, event, 2)).by("till 2"));
-    Applied after = house.apply(house.hold(2, event, 3));
+    ApplyResult applied = house.apply(Request.unkeyed(house.hold(1, event, 2)).by("till 2"));
+    ApplyResult after = house.apply(house.hold(2, event, 3));
 
     assertThat(applied.changes()).extracting(Change::by).containsExactly("till 2");
     assertThat(after.changes()).extracting(Change::by).containsExactly("");
@@ -29,7 +29,7 @@ class AskedByTest {
     house.done(house.hold(1, event, 2));
     house.now += EngineFixture.HOLD_MILLIS;
 
-    Applied applied = house.apply(Request.unkeyed(house.hold(2, event, 2)).by("till 2"));
+    ApplyResult applied = house.apply(Request.unkeyed(house.hold(2, event, 2)).by("till 2"));
 
     assertThat(applied.changes())
         .map(ObjectChanged.class::cast)

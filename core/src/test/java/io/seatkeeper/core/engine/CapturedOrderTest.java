@@ -7,12 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.core.Golden;
 import io.seatkeeper.core.codec.CommandCodec;
 import io.seatkeeper.core.codec.OutcomeCodec;
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.SwitchBehaviour;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.command.VersionedFeature;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.OrderState;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -48,7 +48,7 @@ final class CapturedOrderTest {
 
   @Test
   void shouldPayTheOrderOnceWhateverItsReference() {
-    house.done(new SwitchBehaviour(Behaviour.CAPTURING.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.CAPTURING.since()));
 
     house.done(captured("capture-1", 0));
     house.done(captured("capture-1", TOTAL));
@@ -60,7 +60,7 @@ final class CapturedOrderTest {
 
   @Test
   void shouldOweWhatWasTakenAfterTheOrderHadEnded() {
-    house.done(new SwitchBehaviour(Behaviour.CAPTURING.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.CAPTURING.since()));
     house.done(cancel(event, "o1"));
 
     house.done(captured("capture-1", 0));
@@ -70,7 +70,7 @@ final class CapturedOrderTest {
 
   @Test
   void shouldOweItAsBeforeUntilTheWholeClusterIsNewer() {
-    house.done(new SwitchBehaviour(Behaviour.KEEPING.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.KEEPING.since()));
 
     house.done(captured("capture-1", 0));
 
@@ -80,10 +80,10 @@ final class CapturedOrderTest {
   /** The file says what the first build with behaviour version 12 wrote. */
   @Test
   void shouldWriteTheSameBytesAndHashes() {
-    house.done(new SwitchBehaviour(Behaviour.CAPTURING.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.CAPTURING.since()));
     List<String> written = new ArrayList<>();
     for (Command command : List.of(captured("capture-1", TOTAL), captured("capture-2", 0))) {
-      Applied applied = house.apply(command);
+      ApplyResult applied = house.apply(command);
       written.add(
           "%s %s %016x"
               .formatted(

@@ -12,13 +12,13 @@ import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.VenueBuilder;
 import io.seatkeeper.core.chart.VenueObject;
 import io.seatkeeper.core.codec.VenueCodec;
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.CreateWorkspace;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.command.Command.StoreChartChunk;
 import io.seatkeeper.core.command.Command.SwitchBehaviour;
 import io.seatkeeper.core.command.Selection;
+import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.Outcome.ChartChunkStored;
 import io.seatkeeper.core.outcome.Outcome.ChartStored;
 import io.seatkeeper.core.outcome.Rejection;
@@ -147,7 +147,7 @@ class CatalogueTest {
         new VenueObject(
             "S-1", ObjectKind.SEAT, category, section, 0, 0, 0, false, 1, "", false, true));
 
-    assertNeeds(Behaviour.RESTRICTED_VIEW.since(), drawn.build());
+    assertNeeds(VersionedFeature.RESTRICTED_VIEW.since(), drawn.build());
   }
 
   @Test
@@ -160,11 +160,11 @@ class CatalogueTest {
         List.of(new Outline.Point(0, 0), new Outline.Point(4, 0), new Outline.Point(2, 3));
     drawn.decoration(new Decoration("Stage", 0, 0, 4, 3, "", corners));
 
-    assertNeeds(Behaviour.RESTRICTED_VIEW.since(), drawn.build());
+    assertNeeds(VersionedFeature.RESTRICTED_VIEW.since(), drawn.build());
   }
 
   private void assertNeedsDisplayingBehaviour(Venue drawn) {
-    assertNeeds(Behaviour.DISPLAYING.since(), drawn);
+    assertNeeds(VersionedFeature.DISPLAYING.since(), drawn);
   }
 
   private void assertNeeds(int behaviour, Venue drawn) {

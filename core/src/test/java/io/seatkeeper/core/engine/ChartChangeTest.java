@@ -14,7 +14,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.chart.RenewedVenue;
 import io.seatkeeper.core.chart.Venue;
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.Command.ChangeChart;
 import io.seatkeeper.core.command.Command.FreezeGroup;
@@ -23,6 +22,7 @@ import io.seatkeeper.core.command.Command.StoreChartChunk;
 import io.seatkeeper.core.command.Command.SwitchBehaviour;
 import io.seatkeeper.core.command.ObjectUpdate.ChannelCapacity;
 import io.seatkeeper.core.command.Selection;
+import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.Change.EventChanged;
 import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.outcome.OrderState;
@@ -42,7 +42,7 @@ class ChartChangeTest {
   private final int event = house.event("season.show");
 
   ChartChangeTest() {
-    house.done(new SwitchBehaviour(Behaviour.RECHARTING.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.RECHARTING.since()));
   }
 
   /** Stores what the API makes of a drawing; the house itself is version 1. */

@@ -6,7 +6,6 @@ import static io.seatkeeper.core.engine.OrderFixture.paid;
 import static io.seatkeeper.core.engine.OrderFixture.refunded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Command.BringEventBack;
 import io.seatkeeper.core.command.Command.DeleteEvent;
 import io.seatkeeper.core.command.Command.ForgetEvent;
@@ -14,6 +13,7 @@ import io.seatkeeper.core.command.Command.SetSaleState;
 import io.seatkeeper.core.command.Command.SwitchBehaviour;
 import io.seatkeeper.core.command.Command.Tick;
 import io.seatkeeper.core.command.SaleState;
+import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventView;
@@ -28,7 +28,7 @@ final class DeletionTest {
 
   @BeforeEach
   void upgrade() {
-    house.done(new SwitchBehaviour(Behaviour.KEEPING.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.KEEPING.since()));
   }
 
   private int sold(String key) {

@@ -2,7 +2,6 @@ package io.seatkeeper.core.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.BringEventBack;
 import io.seatkeeper.core.command.Command.ChangeChart;
@@ -14,6 +13,7 @@ import io.seatkeeper.core.command.Command.Tick;
 import io.seatkeeper.core.command.Command.UpdateEvent;
 import io.seatkeeper.core.command.SaleSchedule;
 import io.seatkeeper.core.command.SettingsChange;
+import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import java.util.List;
 import java.util.Objects;
@@ -29,7 +29,7 @@ final class DryRunTest {
 
   @Test
   void shouldGiveTheRefusalThatTheCommandGets() {
-    house.done(new SwitchBehaviour(Behaviour.newest()));
+    house.done(new SwitchBehaviour(VersionedFeature.newest()));
 
     for (Command command :
         List.of(
@@ -46,7 +46,7 @@ final class DryRunTest {
 
   @Test
   void shouldChangeNothing() {
-    house.done(new SwitchBehaviour(Behaviour.newest()));
+    house.done(new SwitchBehaviour(VersionedFeature.newest()));
     long hash = house.engine.view().stateHash();
 
     assertThat(house.engine.whyRefused(new DeleteEvent(event, true))).isNull();

@@ -4,7 +4,6 @@ import static io.seatkeeper.core.engine.EngineFixture.WORKSPACE;
 import static io.seatkeeper.core.engine.MoveFixture.GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Command.FreezeGroup;
 import io.seatkeeper.core.command.Command.SwitchBehaviour;
 import io.seatkeeper.core.command.EventSettings;
@@ -12,6 +11,7 @@ import io.seatkeeper.core.command.RoomCommand.AddTime;
 import io.seatkeeper.core.command.RoomCommand.LetIn;
 import io.seatkeeper.core.command.RoomCommand.SetRoom;
 import io.seatkeeper.core.command.TokenLease;
+import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.TokenView;
 import java.util.Objects;
@@ -31,8 +31,8 @@ class EndedTokenMoveTest {
 
   @BeforeEach
   void moveThereAndBack() {
-    here.done(new SwitchBehaviour(Behaviour.FAIR_WAITING.since()));
-    there.done(new SwitchBehaviour(Behaviour.FAIR_WAITING.since()));
+    here.done(new SwitchBehaviour(VersionedFeature.FAIR_WAITING.since()));
+    there.done(new SwitchBehaviour(VersionedFeature.FAIR_WAITING.since()));
     here.done(new SetRoom(event, RoomFixture.PLAN));
     here.done(new LetIn(event, lease(here)));
     there.done(EngineFixture.end(lease(there)));

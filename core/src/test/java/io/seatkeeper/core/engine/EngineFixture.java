@@ -30,7 +30,7 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.command.TokenLease;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.Change.ObjectChanged;
 import io.seatkeeper.core.outcome.Outcome;
@@ -208,13 +208,13 @@ final class EngineFixture {
   }
 
   /** Applies a command under a fresh idempotency key. */
-  Applied apply(Command command) {
+  ApplyResult apply(Command command) {
     keys++;
     return apply(new Request(command, new RequestKey(keys, keys, keys, keys)));
   }
 
-  Applied apply(Request request) {
-    Applied applied = engine.apply(++index, now, 1_000_000 + now, request);
+  ApplyResult apply(Request request) {
+    ApplyResult applied = engine.apply(++index, now, 1_000_000 + now, request);
     assertThat(engine.view().stateHash())
         .as("the incremental hash after %s", request.command())
         .isEqualTo(engine.computeStateHash());
@@ -223,7 +223,7 @@ final class EngineFixture {
   }
 
   /** Like {@link #apply(Command)}, but leaves the check of the whole state to the next command. */
-  Applied applyUnchecked(Command command) {
+  ApplyResult applyUnchecked(Command command) {
     keys++;
     Request request = new Request(command, new RequestKey(keys, keys, keys, keys));
     return engine.apply(++index, now, 1_000_000 + now, request);
@@ -239,7 +239,7 @@ final class EngineFixture {
   /** Applies a command that must be refused without a change; returns the refusal's subject. */
   String refused(Command command, Rejection rejection) {
     long content = engine.view().contentHash();
-    Applied applied = apply(command);
+    ApplyResult applied = apply(command);
     assertThat(applied.outcome()).isInstanceOf(Refused.class);
     Refused refused = (Refused) applied.outcome();
     assertThat(refused.rejection()).as("%s", refused.explanation()).isEqualTo(rejection);

@@ -11,7 +11,7 @@ import io.seatkeeper.core.command.EventSettings;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.command.SettingsChange;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Change.EventChanged;
 import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.outcome.Outcome.EventCreated;
@@ -181,8 +181,8 @@ class EventTest {
     EngineFixture old =
         new EngineFixture(SeatEngine.fromImage(withNextEvent(last, Integer.MAX_VALUE - 1, hash)));
 
-    Applied numbered = old.apply(Request.unkeyed(create("last")));
-    Applied refused = old.apply(Request.unkeyed(create("one-more")));
+    ApplyResult numbered = old.apply(Request.unkeyed(create("last")));
+    ApplyResult refused = old.apply(Request.unkeyed(create("one-more")));
 
     assertThat(numbered.outcome()).isEqualTo(new EventCreated(Integer.MAX_VALUE - 1, "last"));
     assertThat(refused.outcome()).isEqualTo(new Refused(Rejection.TOO_MUCH_STATE, "events"));

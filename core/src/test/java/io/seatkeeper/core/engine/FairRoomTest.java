@@ -3,11 +3,10 @@ package io.seatkeeper.core.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.Golden;
-import io.seatkeeper.core.command.Behaviour;
+import io.seatkeeper.core.command.AdmissionPolicy;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.ScheduleSale;
 import io.seatkeeper.core.command.Command.SwitchBehaviour;
-import io.seatkeeper.core.command.DoorRule;
 import io.seatkeeper.core.command.RoomCommand.AddTime;
 import io.seatkeeper.core.command.RoomCommand.CallMore;
 import io.seatkeeper.core.command.RoomCommand.Enter;
@@ -16,16 +15,17 @@ import io.seatkeeper.core.command.RoomCommand.MoveDoor;
 import io.seatkeeper.core.command.RoomCommand.RecordSeed;
 import io.seatkeeper.core.command.RoomCommand.SetDoor;
 import io.seatkeeper.core.command.RoomCommand.SetRoom;
-import io.seatkeeper.core.command.RoomPlan;
 import io.seatkeeper.core.command.SaleSchedule;
 import io.seatkeeper.core.command.TokenLease;
+import io.seatkeeper.core.command.VersionedFeature;
+import io.seatkeeper.core.command.WaitingRoomSettings;
 import io.seatkeeper.core.engine.RoomFixture.Joined;
 import io.seatkeeper.core.outcome.Outcome.DoorMoved;
 import io.seatkeeper.core.outcome.Outcome.Entered;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.snapshot.SnapshotCodec;
 import io.seatkeeper.core.state.ImageVariants;
-import io.seatkeeper.core.state.RoomDraw;
+import io.seatkeeper.core.state.QueueDraw;
 import io.seatkeeper.core.state.ShardImage;
 import io.seatkeeper.core.state.ShardState;
 import java.io.IOException;
@@ -44,7 +44,7 @@ class FairRoomTest {
   private static final Bytes VALUE = Bytes.copyOf(new byte[48]);
 
   private final EngineFixture house = new EngineFixture();
-  private final RoomFixture room = new RoomFixture(house, Behaviour.FAIR_WAITING);
+  private final RoomFixture room = new RoomFixture(house, VersionedFeature.FAIR_WAITING);
   private final int event = room.scheduled("gala");
 
   private void open() {
@@ -58,11 +58,12 @@ class FairRoomTest {
   }
 
   private void name(String beacon) {
-    RoomPlan plan = RoomFixture.PLAN;
+    WaitingRoomSettings settings = RoomFixture.PLAN;
     house.done(
         new SetRoom(
             event,
-            new RoomPlan(true, 60_000, 5000, 30_000, plan.puzzle(), 0, plan.chainSteps(), beacon)));
+            new WaitingRoomSettings(
+                true, 60_000, 5000, 30_000, settings.puzzle(), 0, settings.chainSteps(), beacon)));
   }
 
   private RecordSeed seedWith(Bytes value) {
@@ -136,7 +137,7 @@ class FairRoomTest {
     room.join(event, 5);
     house.pass(60_000);
     room.draw(event);
-    house.done(new SetDoor(event, new DoorRule(true, 0)));
+    house.done(new SetDoor(event, new AdmissionPolicy(true, 0)));
 
     assertThat(house.done(new CallMore(event, 3))).isEqualTo(new DoorMoved(event, 3, 3));
     assertThat(house.done(new CallMore(event, 3))).isEqualTo(new DoorMoved(event, 5, 5));
@@ -171,7 +172,7 @@ class FairRoomTest {
     house.done(enter(lease(3, "c"), newcomers));
 
     assertThat(newcomers.answer().late()).isFalse();
-    assertThat(room.room(event).draws()).extracting(RoomDraw::people).containsExactly(3L, 40L);
+    assertThat(room.room(event).draws()).extracting(QueueDraw::people).containsExactly(3L, 40L);
     assertThat(IntStream.range(0, 3).mapToObj(entry -> room.room(event).entry(entry).position()))
         .containsExactly(drawn, 3L, 5 + room.position(event, newcomers, 0));
   }
@@ -197,7 +198,7 @@ class FairRoomTest {
 
     postpone();
 
-    assertThat(room.room(event).draws()).containsExactly(RoomDraw.OPEN);
+    assertThat(room.room(event).draws()).containsExactly(QueueDraw.OPEN);
   }
 
   @Test
@@ -207,7 +208,7 @@ class FairRoomTest {
 
     postpone();
 
-    assertThat(room.room(event).draws()).extracting(RoomDraw::firstBatch).containsExactly(0, 1);
+    assertThat(room.room(event).draws()).extracting(QueueDraw::firstBatch).containsExactly(0, 1);
   }
 
   @Test

@@ -4,7 +4,6 @@ import static io.seatkeeper.core.engine.EngineFixture.bookHeld;
 import static io.seatkeeper.core.engine.EngineFixture.releaseHeld;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.ConfigureShard;
 import io.seatkeeper.core.command.Command.ExtendToken;
@@ -12,10 +11,11 @@ import io.seatkeeper.core.command.Command.SwitchBehaviour;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.Selection;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.command.VersionedFeature;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.state.RequestLog;
+import io.seatkeeper.core.state.OutcomeCache;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,7 +32,7 @@ class ForgettingTest {
 
   @BeforeEach
   void switchBehaviour() {
-    house.apply(Request.unkeyed(new SwitchBehaviour(Behaviour.FORGETTING.since())));
+    house.apply(Request.unkeyed(new SwitchBehaviour(VersionedFeature.FORGETTING.since())));
   }
 
   @Test
@@ -84,7 +84,7 @@ class ForgettingTest {
     old.apply(keyed(1, old.hold(1, show, 0)));
     int remembered = old.engine.view().requestCount();
 
-    old.apply(Request.unkeyed(new SwitchBehaviour(Behaviour.FORGETTING.since())));
+    old.apply(Request.unkeyed(new SwitchBehaviour(VersionedFeature.FORGETTING.since())));
     old.apply(Request.unkeyed(new ConfigureShard(remembered, WINDOW)));
 
     assertThat(old.engine.view().firmRequestCount()).isEqualTo(remembered);
@@ -93,7 +93,7 @@ class ForgettingTest {
 
   @Test
   void shouldForgetAFewAtATimeWhenTheMemoryBecameSmaller() {
-    int many = 3 * RequestLog.DRIVEN_OUT_AT_ONCE;
+    int many = 3 * OutcomeCache.DRIVEN_OUT_AT_ONCE;
     for (int hold = 0; hold < many; hold++) {
       house.done(house.hold(1, event, 0));
       house.done(releaseHeld(1, Selection.of(event, 0)));
@@ -103,7 +103,7 @@ class ForgettingTest {
     house.done(house.hold(1, event, 1));
 
     assertThat(house.engine.view().requestCount())
-        .isEqualTo(before + 2 * many + 1 - RequestLog.DRIVEN_OUT_AT_ONCE);
+        .isEqualTo(before + 2 * many + 1 - OutcomeCache.DRIVEN_OUT_AT_ONCE);
   }
 
   @Test
@@ -146,7 +146,7 @@ class ForgettingTest {
       taken.add(step);
       long content = house.engine.view().contentHash();
       for (Command earlier : taken) {
-        Applied again = house.apply(Request.unkeyed(earlier));
+        ApplyResult again = house.apply(Request.unkeyed(earlier));
         assertThat(again.changes()).as("what %s changes again", earlier).isEmpty();
       }
       assertThat(house.engine.view().contentHash()).isEqualTo(content);

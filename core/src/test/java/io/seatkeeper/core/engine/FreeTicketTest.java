@@ -3,12 +3,12 @@ package io.seatkeeper.core.engine;
 import static io.seatkeeper.core.engine.OrderFixture.seat;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Command.SetPrices;
 import io.seatkeeper.core.command.Command.SwitchBehaviour;
 import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.Prices.Price;
+import io.seatkeeper.core.command.VersionedFeature;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -45,7 +45,7 @@ final class FreeTicketTest {
 
   @Test
   void shouldTakeNoFeeForATicketThatCostsNothing() {
-    house.done(new SwitchBehaviour(Behaviour.FREE_TICKETS.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.FREE_TICKETS.since()));
 
     assertThat(total("o", seat(event, 0, "adult"), seat(event, 1, "child")))
         .isEqualTo(ADULT + TICKET_FEE + ORDER_FEE);
@@ -53,7 +53,7 @@ final class FreeTicketTest {
 
   @Test
   void shouldGiveFreeTicketsAwayWithoutAnyFee() {
-    house.done(new SwitchBehaviour(Behaviour.FREE_TICKETS.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.FREE_TICKETS.since()));
 
     assertThat(total("o", seat(event, 0, "child"))).isZero();
     house.done(OrderFixture.confirmFree(event, "o"));

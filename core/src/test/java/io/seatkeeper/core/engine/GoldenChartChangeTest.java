@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.core.Golden;
 import io.seatkeeper.core.chart.RenewedVenue;
 import io.seatkeeper.core.chart.Venue;
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Command.ChangeChart;
 import io.seatkeeper.core.command.Command.SwitchBehaviour;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.Selection;
+import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.GroupActivated;
 import io.seatkeeper.core.outcome.Outcome.Refused;
@@ -35,7 +35,7 @@ class GoldenChartChangeTest {
       RenewedVenue.of(EngineFixture.house(), new NewerHouse().withRowA(7).withoutBooth().venue());
 
   GoldenChartChangeTest() {
-    house.done(new SwitchBehaviour(Behaviour.RECHARTING.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.RECHARTING.since()));
     house.done(house.hold(1, event, 2));
     house.storeChart("hall", renewed);
     house.done(new ChangeChart(event, 2));
@@ -60,7 +60,7 @@ class GoldenChartChangeTest {
   @Test
   void shouldMoveWithItsChart() {
     EngineFixture there = shards.there;
-    there.done(new SwitchBehaviour(Behaviour.RECHARTING.since()));
+    there.done(new SwitchBehaviour(VersionedFeature.RECHARTING.since()));
     shards.freeze(2);
     Request arrival = Request.unkeyed(MoveFixture.whole(2, shards.export(2)));
     Outcome early = there.apply(arrival).outcome();

@@ -6,11 +6,11 @@ import static io.seatkeeper.core.engine.OrderFixture.seat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.Golden;
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Command.SwitchBehaviour;
 import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
 import io.seatkeeper.core.command.OrderCommand.NewPlace;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
+import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.snapshot.SnapshotCodec;
 import io.seatkeeper.core.state.MoneyView;
 import java.io.IOException;
@@ -30,7 +30,7 @@ class GoldenCorrectionTest {
     OrderFixture orders = new OrderFixture();
     EngineFixture house = orders.house;
     int event = orders.priced("show");
-    house.done(new SwitchBehaviour(Behaviour.CORRECTING.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.CORRECTING.since()));
     orders.openTwoSeats(event, "o1", 1, 0, 1);
     house.done(confirm(event, "o1"));
     house.done(paid(event, "o1"));

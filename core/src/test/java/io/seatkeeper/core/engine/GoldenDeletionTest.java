@@ -3,9 +3,9 @@ package io.seatkeeper.core.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.Golden;
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Command.DeleteEvent;
 import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.snapshot.SnapshotCodec;
 import io.seatkeeper.core.state.EventView;
 import java.io.IOException;
@@ -23,7 +23,7 @@ class GoldenDeletionTest {
   @Test
   void shouldWriteAndRestoreTheSnapshotOfThen() throws IOException {
     EngineFixture house = new EngineFixture();
-    house.done(new SwitchBehaviour(Behaviour.KEEPING.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.KEEPING.since()));
     int event = house.event("show");
     house.done(new DeleteEvent(event));
     int next = house.event("show");

@@ -9,7 +9,7 @@ import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.Selection;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.snapshot.GroupExport;
 import io.seatkeeper.core.snapshot.SnapshotCodec;
 import java.io.IOException;
@@ -71,7 +71,7 @@ class GoldenForgettingTest {
     index++;
     house.now += 7;
     Request request = new Request(command, new RequestKey(index, -index, 1000 + index, 1L << 60));
-    Applied applied = house.engine.apply(index, house.now, house.now, request);
+    ApplyResult applied = house.engine.apply(index, house.now, house.now, request);
     lines.add(
         String.join(
             " ",

@@ -8,7 +8,7 @@ import io.seatkeeper.core.codec.CommandCodec;
 import io.seatkeeper.core.codec.OutcomeCodec;
 import io.seatkeeper.core.codec.VenueCodec;
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.snapshot.SnapshotCodec;
 import java.io.IOException;
@@ -43,7 +43,7 @@ class GoldenLogTest {
 
     for (String line : Golden.lines("log.txt")) {
       GoldenSale.Step step = step(line);
-      Applied applied = apply(engine, step);
+      ApplyResult applied = apply(engine, step);
       replayed.add(line(step, applied, engine.view().stateHash()));
       assertThat(engine.computeStateHash()).isEqualTo(engine.view().stateHash());
     }
@@ -81,7 +81,7 @@ class GoldenLogTest {
     return engine;
   }
 
-  static Applied apply(SeatEngine engine, GoldenSale.Step step) {
+  static ApplyResult apply(SeatEngine engine, GoldenSale.Step step) {
     return engine.apply(step.index(), step.logMillis(), step.wallMillis(), step.request());
   }
 
@@ -93,7 +93,7 @@ class GoldenLogTest {
         Long.parseLong(fields[0]), Long.parseLong(fields[1]), Long.parseLong(fields[2]), request);
   }
 
-  private static String line(GoldenSale.Step step, Applied applied, long hash) {
+  private static String line(GoldenSale.Step step, ApplyResult applied, long hash) {
     String changes =
         applied.changes().stream().map(GoldenLogTest::hex).collect(Collectors.joining(","));
     return String.join(

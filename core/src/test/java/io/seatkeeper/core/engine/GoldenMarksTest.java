@@ -7,13 +7,13 @@ import static io.seatkeeper.core.engine.OrderFixture.refunded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.Golden;
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Caller;
 import io.seatkeeper.core.command.Command.SwitchBehaviour;
 import io.seatkeeper.core.command.OrderCode;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
 import io.seatkeeper.core.command.OrderCommand.RecordRefundFailure;
+import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.snapshot.SnapshotCodec;
 import io.seatkeeper.core.state.CodeUse;
 import java.io.IOException;
@@ -33,7 +33,7 @@ class GoldenMarksTest {
     OrderFixture orders = new OrderFixture();
     EngineFixture house = orders.house;
     int event = orders.priced("show");
-    house.done(new SwitchBehaviour(Behaviour.MARKING.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.MARKING.since()));
     OrderCode code = new OrderCode("friends", 5, 10, 0, List.of());
     long payBy = house.now + OrderFixture.PAY_MILLIS;
     house.done(house.hold(1, event, 0));

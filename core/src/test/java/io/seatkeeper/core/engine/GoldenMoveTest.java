@@ -9,7 +9,7 @@ import io.seatkeeper.core.codec.OutcomeCodec;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.snapshot.GroupExport;
 import io.seatkeeper.core.snapshot.SnapshotCodec;
 import java.io.IOException;
@@ -107,7 +107,7 @@ class GoldenMoveTest {
 
   private void step(int shard, long index, long logMillis, Request request) throws IOException {
     SeatEngine engine = shards[shard - 1];
-    Applied applied = engine.apply(index, logMillis, logMillis, request);
+    ApplyResult applied = engine.apply(index, logMillis, logMillis, request);
     long hash = engine.view().stateHash();
     assertThat(engine.computeStateHash()).isEqualTo(hash);
     replayed.add(

@@ -22,7 +22,7 @@ import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.command.SettingsChange;
 import io.seatkeeper.core.command.TokenLease;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.snapshot.GroupExport;
 import io.seatkeeper.core.snapshot.SnapshotCodec;
 import java.io.IOException;
@@ -180,7 +180,7 @@ class GoldenOrdersTest {
   }
 
   private void step(Request request) throws IOException {
-    Applied applied = engine.apply(++index, logMillis, WALL + logMillis, request);
+    ApplyResult applied = engine.apply(++index, logMillis, WALL + logMillis, request);
     long hash = engine.view().stateHash();
     assertThat(engine.computeStateHash()).isEqualTo(hash);
     engine.verify();

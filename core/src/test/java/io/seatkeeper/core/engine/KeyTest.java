@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.core.Golden;
 import io.seatkeeper.core.codec.CommandCodec;
 import io.seatkeeper.core.codec.OutcomeCodec;
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.AddKey;
@@ -16,7 +15,8 @@ import io.seatkeeper.core.command.Command.RevokeKey;
 import io.seatkeeper.core.command.Command.SwitchBehaviour;
 import io.seatkeeper.core.command.KeyRole;
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.command.VersionedFeature;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Outcome.KeyAdded;
 import io.seatkeeper.core.outcome.Outcome.KeyRevoked;
 import io.seatkeeper.core.outcome.Rejection;
@@ -37,7 +37,7 @@ class KeyTest {
   private final EngineFixture house = new EngineFixture();
 
   private void switchBehaviour() {
-    house.done(new SwitchBehaviour(Behaviour.KEYS.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.KEYS.since()));
   }
 
   @Test
@@ -53,7 +53,7 @@ class KeyTest {
 
   @Test
   void shouldKeepWhatAKeyIsFor() throws IOException {
-    house.done(new SwitchBehaviour(Behaviour.ROLES.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.ROLES.since()));
     house.done(new AddKey(WORKSPACE, "till-2", true, HASH, KeyRole.BOX_OFFICE));
 
     assertThat(keys().getLast().role()).isEqualTo(KeyRole.BOX_OFFICE);
@@ -127,14 +127,14 @@ class KeyTest {
     Bytes tokenSecret = Bytes.copyOf(new byte[] {1, 2, 3});
     List<Command> commands =
         List.of(
-            new SwitchBehaviour(Behaviour.KEYS.since()),
+            new SwitchBehaviour(VersionedFeature.KEYS.since()),
             new CreateWorkspace("hall", Mode.LIVE, "a".repeat(64), "b".repeat(64), tokenSecret),
             new AddKey("hall", "shop", true, HASH),
             new AddKey("hall", "door", false, "c".repeat(64)),
             new RevokeKey("hall", "secret"));
     for (int index = 1; index <= commands.size(); index++) {
       Request request = Request.unkeyed(commands.get(index - 1));
-      Applied applied = engine.apply(index, 10L * index, 1_700_000_000_000L + index, request);
+      ApplyResult applied = engine.apply(index, 10L * index, 1_700_000_000_000L + index, request);
       written.add(
           "%s %s %016x"
               .formatted(

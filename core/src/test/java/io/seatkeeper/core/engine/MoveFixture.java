@@ -2,14 +2,14 @@ package io.seatkeeper.core.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.ActivateGroupChunk;
 import io.seatkeeper.core.command.Command.ForgetGroup;
 import io.seatkeeper.core.command.Command.FreezeGroup;
 import io.seatkeeper.core.command.Command.SwitchBehaviour;
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.command.VersionedFeature;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Outcome.GroupActivated;
 import io.seatkeeper.core.snapshot.GroupExport;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ final class MoveFixture {
     there.now = 5_000_000;
     there.keys = 1_000_000;
     for (EngineFixture shard : List.of(here, there)) {
-      shard.apply(Request.unkeyed(new SwitchBehaviour(Behaviour.MOVING.since())));
+      shard.apply(Request.unkeyed(new SwitchBehaviour(VersionedFeature.MOVING.since())));
     }
   }
 
@@ -62,9 +62,9 @@ final class MoveFixture {
   }
 
   /** Moves the group from here to there. */
-  Applied move(long epoch) {
+  ApplyResult move(long epoch) {
     freeze(epoch);
-    Applied activated = there.apply(Request.unkeyed(whole(epoch, export(epoch))));
+    ApplyResult activated = there.apply(Request.unkeyed(whole(epoch, export(epoch))));
     assertThat(activated.outcome()).isEqualTo(new GroupActivated(GROUP, epoch));
     here.done(new ForgetGroup(GROUP, epoch));
     return activated;

@@ -7,7 +7,6 @@ import static io.seatkeeper.core.engine.MoveFixture.GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.codec.ExportedGroup;
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.ActivateGroupChunk;
 import io.seatkeeper.core.command.Command.ConfigureShard;
@@ -22,7 +21,8 @@ import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.Selection;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.command.VersionedFeature;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Change.EventChanged;
 import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.outcome.Change.Reason;
@@ -57,7 +57,7 @@ class MoveTest {
     here.done(EngineFixture.update(event, EngineFixture.extraData(7, "aisle")));
     long version = here.view(event).version();
 
-    Applied activated = shards.move(2);
+    ApplyResult activated = shards.move(2);
 
     assertThat(activated.changes())
         .containsExactly(
@@ -115,7 +115,7 @@ class MoveTest {
     shards.freeze(2);
     there.done(MoveFixture.whole(2, shards.export(2)));
 
-    Applied forgotten = here.apply(Request.unkeyed(new ForgetGroup(GROUP, 2)));
+    ApplyResult forgotten = here.apply(Request.unkeyed(new ForgetGroup(GROUP, 2)));
 
     assertThat(forgotten.changes())
         .containsExactly(
@@ -185,7 +185,7 @@ class MoveTest {
     here.pass(50);
     shards.move(2);
 
-    Applied again = there.apply(hold);
+    ApplyResult again = there.apply(hold);
 
     assertThat(again.repeated()).isTrue();
     assertThat(again.outcome())
@@ -228,7 +228,7 @@ class MoveTest {
     here.done(here.hold(1, event, 0));
     there.done(EngineFixture.end(there.lease(1)));
 
-    Applied activated = shards.move(2);
+    ApplyResult activated = shards.move(2);
 
     assertThat(EngineFixture.objects(activated.changes())).containsExactly(0);
     assertThat(activated.changes().getLast().toString()).contains(Reason.RELEASED.name());
@@ -313,7 +313,7 @@ class MoveTest {
     shards.freeze(2);
     byte[] bytes = shards.export(2);
     EngineFixture empty = new EngineFixture(new SeatEngine());
-    empty.done(new Command.SwitchBehaviour(Behaviour.MOVING.since()));
+    empty.done(new Command.SwitchBehaviour(VersionedFeature.MOVING.since()));
     EngineFixture other = new MoveFixture().there;
     here.done(new UnfreezeGroup(GROUP, 2));
     here.storeChart("hall", GoldenSale.hall());

@@ -9,7 +9,6 @@ import static io.seatkeeper.core.engine.OrderFixture.paid;
 import static io.seatkeeper.core.engine.OrderFixture.seat;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Caller;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.DeleteEvent;
@@ -20,6 +19,7 @@ import io.seatkeeper.core.command.OrderCommand.NewPlace;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.OrderCommand.ShopNote;
 import io.seatkeeper.core.command.OrderItem;
+import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.CodeUse;
@@ -38,7 +38,7 @@ final class OrderCodeTest {
 
   @BeforeEach
   void switchBehaviour() {
-    house.done(new SwitchBehaviour(Behaviour.MARKING.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.MARKING.since()));
   }
 
   private Command open(String order, long token, OrderCode code, OrderItem... items) {
@@ -66,7 +66,7 @@ final class OrderCodeTest {
 
   @Test
   void shouldLeaveAllFeesOutAtACounter() {
-    house.done(new SwitchBehaviour(Behaviour.WAIVING.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.WAIVING.since()));
     house.done(withoutFees(TENTH));
 
     OrderView order = orders.order(event, "o1");
@@ -77,7 +77,7 @@ final class OrderCodeTest {
 
   @Test
   void shouldLeaveNoFeesOutBeforeItsVersion() {
-    house.done(new SwitchBehaviour(Behaviour.WAIVING.since() - 1));
+    house.done(new SwitchBehaviour(VersionedFeature.WAIVING.since() - 1));
 
     assertThat(house.apply(withoutFees(OrderCode.NONE)).outcome())
         .isEqualTo(new Refused(Rejection.BEHAVIOUR_TOO_OLD, "13"));
@@ -96,7 +96,7 @@ final class OrderCodeTest {
 
   @Test
   void shouldSaveLessOncePlacesAreGivenBack() {
-    house.done(new SwitchBehaviour(Behaviour.CAPTURING.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.CAPTURING.since()));
     opened("o1", 1, TENTH, 0, 1);
     house.done(confirm(event, "o1"));
     house.done(paid(event, "o1"));
@@ -110,7 +110,7 @@ final class OrderCodeTest {
 
   @Test
   void shouldSaveAsMuchWithAnotherPlaceAtTheSamePrice() {
-    house.done(new SwitchBehaviour(Behaviour.CAPTURING.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.CAPTURING.since()));
     opened("o1", 1, TENTH, 0, 1);
     house.done(confirm(event, "o1"));
     house.done(paid(event, "o1"));

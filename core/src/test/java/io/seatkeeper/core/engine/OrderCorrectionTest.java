@@ -7,7 +7,6 @@ import static io.seatkeeper.core.engine.OrderFixture.paid;
 import static io.seatkeeper.core.engine.OrderFixture.seat;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.DeleteEvent;
 import io.seatkeeper.core.command.Command.SwitchBehaviour;
@@ -16,6 +15,7 @@ import io.seatkeeper.core.command.OrderCommand.NewPlace;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
 import io.seatkeeper.core.command.OrderCommand.RecordRefund;
 import io.seatkeeper.core.command.OrderItem;
+import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.MoneyView;
@@ -40,7 +40,7 @@ final class OrderCorrectionTest {
 
   @BeforeEach
   void sell() {
-    house.done(new SwitchBehaviour(Behaviour.CORRECTING.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.CORRECTING.since()));
     sell("o1", 1, 0, 1);
   }
 

@@ -2,7 +2,6 @@ package io.seatkeeper.core.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Caller;
 import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.Command;
@@ -23,6 +22,7 @@ import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.Prices.Price;
 import io.seatkeeper.core.command.Prices.TicketType;
 import io.seatkeeper.core.command.Selection;
+import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome.EventCreated;
 import io.seatkeeper.core.state.OrderView;
@@ -49,7 +49,7 @@ final class OrderFixture {
 
   OrderFixture() {
     this(new EngineFixture());
-    house.done(new SwitchBehaviour(Behaviour.SELLING.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.SELLING.since()));
   }
 
   OrderFixture(EngineFixture house) {

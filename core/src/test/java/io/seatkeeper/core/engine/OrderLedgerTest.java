@@ -9,14 +9,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.core.Golden;
 import io.seatkeeper.core.codec.CommandCodec;
 import io.seatkeeper.core.codec.OutcomeCodec;
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.DeleteEvent;
 import io.seatkeeper.core.command.Command.SwitchBehaviour;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
 import io.seatkeeper.core.command.OrderCommand.RecordRefund;
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.command.VersionedFeature;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.snapshot.SnapshotCodec;
@@ -40,7 +40,7 @@ final class OrderLedgerTest {
 
   @BeforeEach
   void sell() {
-    house.done(new SwitchBehaviour(Behaviour.MONEY.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.MONEY.since()));
     orders.openTwoSeats(event, "o1", 1, 0, 1);
     house.done(confirm(event, "o1"));
     house.done(paid(event, "o1"));
@@ -141,7 +141,7 @@ final class OrderLedgerTest {
       if (command.equals(new DeleteEvent(event, true))) {
         SnapshotCodec.capture(house.engine).frames(frame -> written.add(HEX.formatHex(frame)));
       }
-      Applied applied = house.apply(command);
+      ApplyResult applied = house.apply(command);
       written.add(
           "%s %s %016x"
               .formatted(

@@ -5,7 +5,6 @@ import static io.seatkeeper.core.engine.OrderFixture.confirm;
 import static io.seatkeeper.core.engine.OrderFixture.paid;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Command.ForgetGroup;
 import io.seatkeeper.core.command.Command.ScheduleSale;
 import io.seatkeeper.core.command.Command.SwitchBehaviour;
@@ -14,6 +13,7 @@ import io.seatkeeper.core.command.Command.UnfreezeGroup;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.SaleSchedule;
 import io.seatkeeper.core.command.SaleState;
+import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome.OrderOpened;
 import io.seatkeeper.core.outcome.Rejection;
@@ -33,7 +33,7 @@ class OrderMoveTest {
   @BeforeEach
   void sellWithOrders() {
     for (OrderFixture shard : List.of(here, there)) {
-      shard.house.apply(Request.unkeyed(new SwitchBehaviour(Behaviour.SELLING.since())));
+      shard.house.apply(Request.unkeyed(new SwitchBehaviour(VersionedFeature.SELLING.since())));
     }
   }
 
@@ -113,7 +113,7 @@ class OrderMoveTest {
   void shouldRefuseOrdersOnAShardThatDoesNotKnowThem() {
     MoveFixture old = new MoveFixture();
     OrderFixture newer = new OrderFixture(old.here);
-    newer.house.apply(Request.unkeyed(new SwitchBehaviour(Behaviour.SELLING.since())));
+    newer.house.apply(Request.unkeyed(new SwitchBehaviour(VersionedFeature.SELLING.since())));
     int event = newer.priced("season.gala");
     newer.openTwoSeats(event, "open", 1, 0, 1);
     old.freeze(2);

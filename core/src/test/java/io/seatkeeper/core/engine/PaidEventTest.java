@@ -6,9 +6,9 @@ import static io.seatkeeper.core.engine.OrderFixture.paid;
 import static io.seatkeeper.core.engine.OrderFixture.refunded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Command.DeleteEvent;
 import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.Rejection;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -30,7 +30,7 @@ final class PaidEventTest {
   }
 
   private void upgrade() {
-    house.done(new SwitchBehaviour(Behaviour.MONEY.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.MONEY.since()));
   }
 
   @Test

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.seatkeeper.core.Golden;
 import io.seatkeeper.core.codec.CommandCodec;
 import io.seatkeeper.core.codec.OutcomeCodec;
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.CreateWorkspace;
@@ -17,12 +16,13 @@ import io.seatkeeper.core.command.Command.RemovePaper;
 import io.seatkeeper.core.command.Command.StorePaper;
 import io.seatkeeper.core.command.Command.SwitchBehaviour;
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.command.VersionedFeature;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Outcome.PaperRemoved;
 import io.seatkeeper.core.outcome.Outcome.PaperStored;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.snapshot.SnapshotCodec;
-import io.seatkeeper.core.state.PaperView;
+import io.seatkeeper.core.state.StoredDocument;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -42,7 +42,7 @@ class PaperTest {
 
   @BeforeEach
   void switchBehaviour() {
-    house.done(new SwitchBehaviour(Behaviour.PAPERS.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.PAPERS.since()));
   }
 
   private long store(String name, long revision, Bytes bytes) {
@@ -55,7 +55,7 @@ class PaperTest {
 
     assertThat(revision).isPositive();
     assertThat(house.engine.view().papers(WORKSPACE, NAME))
-        .extracting(PaperView::revision, PaperView::bytes)
+        .extracting(StoredDocument::revision, StoredDocument::bytes)
         .containsExactly(tuple(revision, FIRST));
     assertThat(house.engine.view().paper(WORKSPACE, NAME)).isNotNull();
     assertThat(house.engine.view().paper(WORKSPACE, "drawing/other")).isNull();
@@ -93,7 +93,7 @@ class PaperTest {
     store("drawing/club", 0, FIRST);
 
     assertThat(house.engine.view().papers(WORKSPACE, "drawing/"))
-        .extracting(PaperView::name)
+        .extracting(StoredDocument::name)
         .containsExactly("drawing/club", "drawing/hall");
     assertThat(house.engine.view().papers("nobody", "drawing/")).isEmpty();
   }
@@ -140,7 +140,7 @@ class PaperTest {
     List<String> written = new ArrayList<>();
     List<Command> commands =
         List.of(
-            new SwitchBehaviour(Behaviour.PAPERS.since()),
+            new SwitchBehaviour(VersionedFeature.PAPERS.since()),
             new CreateWorkspace("hall", Mode.LIVE, "a".repeat(64), "b".repeat(64), FIRST),
             new StorePaper("hall", "drawing/hall", 0, FIRST),
             new StorePaper("hall", "show/gig", PaperCommand.ANY_REVISION, SECOND),
@@ -148,7 +148,7 @@ class PaperTest {
             new RemovePaper("hall", "drawing/club", 5));
     for (int index = 1; index <= commands.size(); index++) {
       Request request = Request.unkeyed(commands.get(index - 1));
-      Applied applied = engine.apply(index, 10L * index, 1_700_000_000_000L + index, request);
+      ApplyResult applied = engine.apply(index, 10L * index, 1_700_000_000_000L + index, request);
       written.add(
           "%s %s %016x"
               .formatted(

@@ -5,13 +5,13 @@ import static io.seatkeeper.core.engine.EngineFixture.bookFree;
 import static io.seatkeeper.core.engine.EngineFixture.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.ChangePlaces;
 import io.seatkeeper.core.command.Command.SwitchBehaviour;
-import io.seatkeeper.core.command.PlaceStep;
+import io.seatkeeper.core.command.ObjectStatusStep;
 import io.seatkeeper.core.command.Selection;
+import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Rejection;
 import java.util.Arrays;
@@ -22,8 +22,8 @@ final class PlaceStepsTest {
   private final EngineFixture house = new EngineFixture();
   private final int event = house.event("gala");
 
-  private PlaceStep step(int object, int quantity, String status, long token, String order) {
-    return new PlaceStep(
+  private ObjectStatusStep step(int object, int quantity, String status, long token, String order) {
+    return new ObjectStatusStep(
         event,
         object,
         quantity,
@@ -36,8 +36,8 @@ final class PlaceStepsTest {
         null);
   }
 
-  private Command steps(PlaceStep... steps) {
-    house.done(new SwitchBehaviour(Behaviour.STEPPING.since()));
+  private Command steps(ObjectStatusStep... steps) {
+    house.done(new SwitchBehaviour(VersionedFeature.STEPPING.since()));
     return new ChangePlaces(List.of(steps));
   }
 
@@ -87,14 +87,14 @@ final class PlaceStepsTest {
     house.refused(steps(step(0, 1, "free", 2, "")), Rejection.NOT_HELD_BY_TOKEN);
   }
 
-  private PlaceStep freeing(List<String> allowed, List<String> rejected, String extraData) {
-    return new PlaceStep(
+  private ObjectStatusStep freeing(List<String> allowed, List<String> rejected, String extraData) {
+    return new ObjectStatusStep(
         event, 0, 1, "free", 0, "", ChannelAccess.GENERAL, allowed, rejected, extraData);
   }
 
   @Test
   void shouldRefuseNoStepsAndTooMany() {
-    PlaceStep[] many = new PlaceStep[Limits.STEPS_PER_COMMAND + 1];
+    ObjectStatusStep[] many = new ObjectStatusStep[Limits.STEPS_PER_COMMAND + 1];
     Arrays.fill(many, step(0, 1, "free", 0, ""));
 
     house.refused(steps(), Rejection.NOTHING_SELECTED);
@@ -136,7 +136,7 @@ final class PlaceStepsTest {
 
   @Test
   void shouldCountTheNewStatusesOfAllSteps() {
-    PlaceStep[] many = new PlaceStep[61];
+    ObjectStatusStep[] many = new ObjectStatusStep[61];
     Arrays.setAll(many, at -> step(0, 1, "status-" + at, 0, ""));
 
     house.refused(steps(many), Rejection.EVENT_NAMES_USED_UP);

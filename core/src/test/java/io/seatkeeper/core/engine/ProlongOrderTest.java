@@ -5,11 +5,11 @@ import static io.seatkeeper.core.engine.OrderFixture.confirm;
 import static io.seatkeeper.core.engine.OrderFixture.fail;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.SwitchBehaviour;
 import io.seatkeeper.core.command.EventSettings;
 import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
+import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome.OrderOpened;
 import io.seatkeeper.core.outcome.Rejection;
@@ -28,7 +28,7 @@ final class ProlongOrderTest {
 
   @BeforeEach
   void open() {
-    house.done(new SwitchBehaviour(Behaviour.MARKING.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.MARKING.since()));
     orders.openTwoSeats(event, "o1", 1, 0, 1);
     payBy = house.now + PAY_MILLIS + MORE_MILLIS;
   }

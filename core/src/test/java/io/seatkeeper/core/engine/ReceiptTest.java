@@ -8,9 +8,9 @@ import static io.seatkeeper.core.engine.OrderFixture.refunded;
 import static io.seatkeeper.core.engine.OrderFixture.seat;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Command.SwitchBehaviour;
 import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.Rejection;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +21,7 @@ final class ReceiptTest {
   private final int event = orders.priced("season.first");
 
   private void switchBehaviour() {
-    house.done(new SwitchBehaviour(Behaviour.MARKING.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.MARKING.since()));
   }
 
   private void sell(OrderFixture shard, String order, long token, int seat) {
@@ -103,15 +103,15 @@ final class ReceiptTest {
     MoveFixture move = new MoveFixture();
     OrderFixture here = new OrderFixture(move.here);
     OrderFixture there = new OrderFixture(move.there);
-    here.house.apply(Request.unkeyed(new SwitchBehaviour(Behaviour.MARKING.since())));
+    here.house.apply(Request.unkeyed(new SwitchBehaviour(VersionedFeature.MARKING.since())));
     assertThat(here.priced("season.gala")).isEqualTo(event);
     sell(here, "o1", 1, 0);
-    there.house.apply(Request.unkeyed(new SwitchBehaviour(Behaviour.CORRECTING.since())));
+    there.house.apply(Request.unkeyed(new SwitchBehaviour(VersionedFeature.CORRECTING.since())));
     move.freeze(2);
     assertThat(
             move.there.refused(MoveFixture.whole(2, move.export(2)), Rejection.BEHAVIOUR_TOO_OLD))
         .isEqualTo("10");
-    there.house.apply(Request.unkeyed(new SwitchBehaviour(Behaviour.MARKING.since())));
+    there.house.apply(Request.unkeyed(new SwitchBehaviour(VersionedFeature.MARKING.since())));
     there.house.apply(Request.unkeyed(MoveFixture.whole(2, move.export(2))));
 
     sell(there, "o2", 2, 1);

@@ -6,13 +6,13 @@ import static io.seatkeeper.core.engine.OrderFixture.paid;
 import static io.seatkeeper.core.engine.OrderFixture.seat;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.SwitchBehaviour;
 import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
 import io.seatkeeper.core.command.OrderCommand.RecordRefund;
 import io.seatkeeper.core.command.OrderCommand.RecordRefundFailure;
+import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome.RefundFailureRecorded;
 import io.seatkeeper.core.outcome.Rejection;
@@ -30,7 +30,7 @@ final class RefundFailureTest {
 
   @BeforeEach
   void sell() {
-    house.done(new SwitchBehaviour(Behaviour.MARKING.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.MARKING.since()));
     orders.openTwoSeats(event, "o1", 1, 0, 1);
     house.done(confirm(event, "o1"));
     house.done(paid(event, "o1"));

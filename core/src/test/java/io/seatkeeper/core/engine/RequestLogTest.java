@@ -18,7 +18,7 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.command.SettingsChange;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Outcome.Ticked;
@@ -40,7 +40,7 @@ class RequestLogTest {
     house.done(EngineFixture.release(event, 0));
     long content = house.engine.view().contentHash();
 
-    Applied again = house.apply(request);
+    ApplyResult again = house.apply(request);
 
     assertThat(again.outcome()).isEqualTo(first);
     assertThat(again.repeated()).isTrue();
@@ -53,7 +53,7 @@ class RequestLogTest {
   void shouldRefuseAnotherRequestUnderAUsedKey() {
     house.apply(new Request(house.hold(1, event, 0), key(1, 5)));
 
-    Applied reused = house.apply(new Request(house.hold(1, event, 1), key(1, 6)));
+    ApplyResult reused = house.apply(new Request(house.hold(1, event, 1), key(1, 6)));
 
     assertThat(reused.outcome()).isEqualTo(new Refused(Rejection.REQUEST_KEY_REUSED, ""));
     assertThat(reused.repeated()).isFalse();
@@ -129,7 +129,7 @@ class RequestLogTest {
   void shouldTakeUnkeyedRequestsWhenFull() {
     fill();
 
-    Applied applied = house.apply(Request.unkeyed(house.hold(1, event, 0)));
+    ApplyResult applied = house.apply(Request.unkeyed(house.hold(1, event, 0)));
 
     assertThat(applied.outcome()).isInstanceOf(Outcome.ObjectsHeld.class);
   }

@@ -2,52 +2,52 @@ package io.seatkeeper.core.engine;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.HoldObjects;
 import io.seatkeeper.core.command.Command.ScheduleSale;
 import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.MerkleProof;
 import io.seatkeeper.core.command.RoomCommand.Enter;
 import io.seatkeeper.core.command.RoomCommand.LogSlips;
 import io.seatkeeper.core.command.RoomCommand.RecordSeed;
 import io.seatkeeper.core.command.RoomCommand.SetRoom;
-import io.seatkeeper.core.command.RoomPlan;
 import io.seatkeeper.core.command.SaleSchedule;
 import io.seatkeeper.core.command.Selection;
-import io.seatkeeper.core.command.SlipProof;
 import io.seatkeeper.core.command.TokenLease;
+import io.seatkeeper.core.command.VersionedFeature;
+import io.seatkeeper.core.command.WaitingRoomSettings;
 import io.seatkeeper.core.outcome.Outcome.SlipsLogged;
-import io.seatkeeper.core.room.DrawHashes;
-import io.seatkeeper.core.room.SeedChain;
-import io.seatkeeper.core.room.SlipTree;
-import io.seatkeeper.core.state.RoomView;
+import io.seatkeeper.core.state.WaitingRoomView;
+import io.seatkeeper.core.waitingroom.DrawHashes;
+import io.seatkeeper.core.waitingroom.DrawSeedChain;
+import io.seatkeeper.core.waitingroom.MerkleTree;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
 /** A house with a waiting room: short words for who joins and comes in. */
 final class RoomFixture {
-  static final RoomPlan PLAN =
-      new RoomPlan(true, 60_000, 5000, 30_000, Bytes.copyOf(new byte[16]), 0, 100);
+  static final WaitingRoomSettings PLAN =
+      new WaitingRoomSettings(true, 60_000, 5000, 30_000, Bytes.copyOf(new byte[16]), 0, 100);
 
   final EngineFixture house;
   private final DrawHashes hashes = new DrawHashes();
 
   RoomFixture(EngineFixture house) {
-    this(house, Behaviour.WAITING);
+    this(house, VersionedFeature.WAITING);
   }
 
-  RoomFixture(EngineFixture house, Behaviour behaviour) {
+  RoomFixture(EngineFixture house, VersionedFeature feature) {
     this.house = house;
-    house.done(new SwitchBehaviour(behaviour.since()));
+    house.done(new SwitchBehaviour(feature.since()));
   }
 
   /** People who joined together, with what they were answered. */
-  record Joined(String event, List<byte[]> slips, SlipTree tree, SlipsLogged answer) {
-    SlipProof proof(int leaf) {
-      return new SlipProof(answer.batch(), leaf, Bytes.copyOf(tree.path(leaf)));
+  record Joined(String event, List<byte[]> slips, MerkleTree tree, SlipsLogged answer) {
+    MerkleProof proof(int leaf) {
+      return new MerkleProof(answer.batch(), leaf, Bytes.copyOf(tree.path(leaf)));
     }
 
     Bytes slip(int leaf) {
@@ -74,7 +74,7 @@ final class RoomFixture {
       String secret = "%016d".formatted(++house.keys);
       slips.add(hashes.slip(key, secret.getBytes(UTF_8)));
     }
-    SlipTree tree = new SlipTree(hashes, slips);
+    MerkleTree tree = new MerkleTree(hashes, slips);
     SlipsLogged answer =
         (SlipsLogged) house.done(new LogSlips(event, Bytes.copyOf(tree.root()), people));
     return new Joined(key, slips, tree, answer);
@@ -82,7 +82,7 @@ final class RoomFixture {
 
   /** The same people join once more. */
   Joined joinAgain(Joined earlier) {
-    SlipTree tree = earlier.tree();
+    MerkleTree tree = earlier.tree();
     LogSlips log =
         new LogSlips(earlier.answer().event(), Bytes.copyOf(tree.root()), earlier.slips().size());
     return new Joined(earlier.event(), earlier.slips(), tree, (SlipsLogged) house.done(log));
@@ -95,17 +95,17 @@ final class RoomFixture {
 
   RecordSeed seed(int event) {
     Bytes line = room(event).draw().line();
-    byte[] milestones = SeedChain.milestones(line.toArray(), PLAN.chainSteps(), () -> true);
+    byte[] milestones = DrawSeedChain.milestones(line.toArray(), PLAN.chainSteps(), () -> true);
     return new RecordSeed(event, line, Bytes.copyOf(Objects.requireNonNull(milestones)));
   }
 
-  RoomView room(int event) {
+  WaitingRoomView room(int event) {
     return Objects.requireNonNull(house.view(event).room());
   }
 
   /** Where the draw put somebody. */
   long position(int event, Joined joined, int leaf) {
-    byte[] seed = SeedChain.seed(room(event).draw().milestones().toArray());
+    byte[] seed = DrawSeedChain.seed(room(event).draw().milestones().toArray());
     return hashes.position(seed, joined.slips().get(leaf), room(event).draw().people());
   }
 

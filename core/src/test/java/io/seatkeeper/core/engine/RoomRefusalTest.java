@@ -2,8 +2,8 @@ package io.seatkeeper.core.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.core.command.AdmissionPolicy;
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.core.command.DoorRule;
 import io.seatkeeper.core.command.RoomCommand.Enter;
 import io.seatkeeper.core.command.RoomCommand.LetIn;
 import io.seatkeeper.core.command.RoomCommand.LogSlips;
@@ -11,13 +11,13 @@ import io.seatkeeper.core.command.RoomCommand.MoveDoor;
 import io.seatkeeper.core.command.RoomCommand.RecordSeed;
 import io.seatkeeper.core.command.RoomCommand.SetDoor;
 import io.seatkeeper.core.command.RoomCommand.SetRoom;
-import io.seatkeeper.core.command.RoomPlan;
+import io.seatkeeper.core.command.WaitingRoomSettings;
 import io.seatkeeper.core.engine.RoomFixture.Joined;
 import io.seatkeeper.core.outcome.Outcome.Entered;
 import io.seatkeeper.core.outcome.Outcome.RoomSet;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventView;
-import io.seatkeeper.core.state.RoomView;
+import io.seatkeeper.core.state.WaitingRoomView;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,27 +32,27 @@ class RoomRefusalTest {
   private final EngineFixture house = new EngineFixture();
   private final RoomFixture room = new RoomFixture(house);
 
-  static Stream<RoomPlan> impossiblePlans() {
+  static Stream<WaitingRoomSettings> impossiblePlans() {
     return Stream.of(
-        new RoomPlan(true, -1, 0, 1000, PUZZLE, 0, 0),
-        new RoomPlan(true, MONTH_MILLIS + 1, 0, 1000, PUZZLE, 0, 0),
-        new RoomPlan(true, 1000, -1, 1000, PUZZLE, 0, 0),
-        new RoomPlan(true, 1000, 1001, 1000, PUZZLE, 0, 0),
-        new RoomPlan(true, 1000, 0, 999, PUZZLE, 0, 0),
-        new RoomPlan(true, 1000, 0, MONTH_MILLIS + 1, PUZZLE, 0, 0),
-        new RoomPlan(true, 1000, 0, 1000, HASH, 0, 0),
-        new RoomPlan(true, 1000, 0, 1000, PUZZLE, -1, 0),
-        new RoomPlan(true, 1000, 0, 1000, PUZZLE, 41, 0),
-        new RoomPlan(true, 1000, 0, 1000, PUZZLE, 0, -1),
-        new RoomPlan(true, 1000, 0, 1000, PUZZLE, 0, 2_000_000_000_001L));
+        new WaitingRoomSettings(true, -1, 0, 1000, PUZZLE, 0, 0),
+        new WaitingRoomSettings(true, MONTH_MILLIS + 1, 0, 1000, PUZZLE, 0, 0),
+        new WaitingRoomSettings(true, 1000, -1, 1000, PUZZLE, 0, 0),
+        new WaitingRoomSettings(true, 1000, 1001, 1000, PUZZLE, 0, 0),
+        new WaitingRoomSettings(true, 1000, 0, 999, PUZZLE, 0, 0),
+        new WaitingRoomSettings(true, 1000, 0, MONTH_MILLIS + 1, PUZZLE, 0, 0),
+        new WaitingRoomSettings(true, 1000, 0, 1000, HASH, 0, 0),
+        new WaitingRoomSettings(true, 1000, 0, 1000, PUZZLE, -1, 0),
+        new WaitingRoomSettings(true, 1000, 0, 1000, PUZZLE, 41, 0),
+        new WaitingRoomSettings(true, 1000, 0, 1000, PUZZLE, 0, -1),
+        new WaitingRoomSettings(true, 1000, 0, 1000, PUZZLE, 0, 2_000_000_000_001L));
   }
 
   @ParameterizedTest
   @MethodSource("impossiblePlans")
-  void shouldRefuseImpossiblePlans(RoomPlan plan) {
+  void shouldRefuseImpossiblePlans(WaitingRoomSettings settings) {
     int event = house.event("show");
 
-    house.refused(new SetRoom(event, plan), Rejection.ROOM_NOT_POSSIBLE);
+    house.refused(new SetRoom(event, settings), Rejection.ROOM_NOT_POSSIBLE);
   }
 
   @Test
@@ -60,7 +60,7 @@ class RoomRefusalTest {
     int event = house.event("show");
     Joined elsewhere = room.join(room.scheduled("other"), 1);
 
-    house.refused(new SetDoor(event, new DoorRule(true, 0)), Rejection.ROOM_NOT_OPEN);
+    house.refused(new SetDoor(event, new AdmissionPolicy(true, 0)), Rejection.ROOM_NOT_OPEN);
     house.refused(new LogSlips(event, HASH, 1), Rejection.ROOM_NOT_OPEN);
     house.refused(new MoveDoor(event, 1, 1), Rejection.ROOM_NOT_OPEN);
     house.refused(room.enter(event, 1, elsewhere, 0), Rejection.ROOM_NOT_OPEN);
@@ -74,7 +74,7 @@ class RoomRefusalTest {
     int event = room.scheduled("show");
     Joined joined = room.join(event, 1);
 
-    house.refused(new SetDoor(event, new DoorRule(false, -1)), Rejection.ROOM_NOT_POSSIBLE);
+    house.refused(new SetDoor(event, new AdmissionPolicy(false, -1)), Rejection.ROOM_NOT_POSSIBLE);
     house.refused(new LogSlips(event, PUZZLE, 1), Rejection.MALFORMED_COMMAND);
     house.refused(new LogSlips(event, HASH, 0), Rejection.MALFORMED_COMMAND);
     house.refused(new LogSlips(event, HASH, 1_000_001), Rejection.MALFORMED_COMMAND);
@@ -104,11 +104,11 @@ class RoomRefusalTest {
     int event = room.scheduled("show");
     house.event("without");
     room.join(event, 3);
-    DoorRule slow = new DoorRule(false, 30);
+    AdmissionPolicy slow = new AdmissionPolicy(false, 30);
     assertThat(house.done(new SetDoor(event, slow))).isEqualTo(new RoomSet(event));
     assertThat(house.done(new SetDoor(event, slow))).isEqualTo(new RoomSet(event));
 
-    RoomView shown = room.room(event);
+    WaitingRoomView shown = room.room(event);
 
     assertThat(house.engine.view().eventsWithRooms())
         .extracting(EventView::event)

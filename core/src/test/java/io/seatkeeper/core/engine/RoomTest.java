@@ -2,13 +2,14 @@ package io.seatkeeper.core.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.core.command.AdmissionPolicy;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.Command.BookObjects;
 import io.seatkeeper.core.command.Command.HoldObjects;
 import io.seatkeeper.core.command.Command.ScheduleSale;
 import io.seatkeeper.core.command.Command.SetSaleState;
-import io.seatkeeper.core.command.DoorRule;
+import io.seatkeeper.core.command.MerkleProof;
 import io.seatkeeper.core.command.RoomCommand.Enter;
 import io.seatkeeper.core.command.RoomCommand.LetIn;
 import io.seatkeeper.core.command.RoomCommand.LogSlips;
@@ -16,11 +17,10 @@ import io.seatkeeper.core.command.RoomCommand.MoveDoor;
 import io.seatkeeper.core.command.RoomCommand.RecordSeed;
 import io.seatkeeper.core.command.RoomCommand.SetDoor;
 import io.seatkeeper.core.command.RoomCommand.SetRoom;
-import io.seatkeeper.core.command.RoomPlan;
 import io.seatkeeper.core.command.SaleSchedule;
 import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.command.Selection;
-import io.seatkeeper.core.command.SlipProof;
+import io.seatkeeper.core.command.WaitingRoomSettings;
 import io.seatkeeper.core.engine.RoomFixture.Joined;
 import io.seatkeeper.core.outcome.Change.EventChanged;
 import io.seatkeeper.core.outcome.Change.EventFact;
@@ -105,7 +105,7 @@ class RoomTest {
   void shouldRestoreARoomThatWasTakenAwayAfterAGuestCameIn() {
     int event = room.scheduled("show");
     house.done(new LetIn(event, house.lease(1)));
-    house.done(new SetRoom(event, RoomPlan.NONE));
+    house.done(new SetRoom(event, WaitingRoomSettings.NONE));
 
     SeatEngine restored = SeatEngine.fromImage(house.engine.image());
 
@@ -193,9 +193,9 @@ class RoomTest {
     house.pass(60_000);
     assertThat(house.done(new MoveDoor(event, 3, 3))).isEqualTo(shut);
     room.draw(event);
-    house.done(new SetDoor(event, new DoorRule(true, 0)));
+    house.done(new SetDoor(event, new AdmissionPolicy(true, 0)));
     assertThat(house.done(new MoveDoor(event, 3, 3))).isEqualTo(shut);
-    house.done(new SetDoor(event, DoorRule.MEASURED));
+    house.done(new SetDoor(event, AdmissionPolicy.MEASURED));
     house.done(new SetSaleState(event, SaleState.PAUSED));
     assertThat(house.done(new MoveDoor(event, 3, 3))).isEqualTo(shut);
 
@@ -215,10 +215,10 @@ class RoomTest {
     house.done(new MoveDoor(event, 5, 5));
 
     house.refused(room.enter(event, 1, elsewhere, 0), Rejection.SLIP_UNKNOWN);
-    SlipProof othersPlace = new SlipProof(0, 1, joined.proof(0).path());
+    MerkleProof othersPlace = new MerkleProof(0, 1, joined.proof(0).path());
     house.refused(
         new Enter(event, house.lease(1), joined.slip(0), othersPlace), Rejection.SLIP_UNKNOWN);
-    SlipProof noBatch = new SlipProof(1, 0, joined.proof(0).path());
+    MerkleProof noBatch = new MerkleProof(1, 0, joined.proof(0).path());
     house.refused(
         new Enter(event, house.lease(1), joined.slip(0), noBatch), Rejection.SLIP_UNKNOWN);
     house.done(room.enter(event, 1, joined, 0));
@@ -280,21 +280,21 @@ class RoomTest {
   @Test
   void shouldNotChangeTheDrawOnceSomebodyIsInLine() {
     int event = room.scheduled("show");
-    RoomPlan plan = RoomFixture.PLAN;
-    RoomPlan quicker =
-        new RoomPlan(
+    WaitingRoomSettings settings = RoomFixture.PLAN;
+    WaitingRoomSettings quicker =
+        new WaitingRoomSettings(
             true,
-            plan.opensBeforeMillis(),
-            plan.drawBeforeMillis(),
-            plan.insideMillis(),
-            plan.puzzle(),
-            plan.puzzleBits(),
+            settings.opensBeforeMillis(),
+            settings.drawBeforeMillis(),
+            settings.insideMillis(),
+            settings.puzzle(),
+            settings.puzzleBits(),
             1);
     house.done(new SetRoom(event, quicker));
-    house.done(new SetRoom(event, plan));
+    house.done(new SetRoom(event, settings));
     room.join(event, 1);
 
     house.refused(new SetRoom(event, quicker), Rejection.ROOM_NOT_POSSIBLE);
-    house.refused(new SetRoom(event, RoomPlan.NONE), Rejection.ROOM_NOT_POSSIBLE);
+    house.refused(new SetRoom(event, WaitingRoomSettings.NONE), Rejection.ROOM_NOT_POSSIBLE);
   }
 }

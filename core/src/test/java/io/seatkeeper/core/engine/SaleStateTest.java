@@ -15,7 +15,7 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.SaleSchedule;
 import io.seatkeeper.core.command.SaleSchedule.PresaleWindow;
 import io.seatkeeper.core.command.SaleState;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Change.EventChanged;
 import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.outcome.Outcome.SaleScheduled;
@@ -72,7 +72,7 @@ class SaleStateTest {
     house.refused(orders.holdByBuyer(1, event, "", 0), Rejection.NOT_ON_SALE_YET);
     house.now += 1;
 
-    Applied opened = house.apply(Request.unkeyed(new Tick()));
+    ApplyResult opened = house.apply(Request.unkeyed(new Tick()));
     SeatEngine engine = house.engine;
     engine.apply(engine.view().index() + 1, house.now, 5, Request.unkeyed(new Tick()));
 

@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.Command.ChangeObjectStatus;
 import io.seatkeeper.core.command.Selection;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Change.ObjectChanged;
 import io.seatkeeper.core.outcome.Change.Reason;
 import io.seatkeeper.core.outcome.Outcome.ObjectsBooked;
@@ -33,7 +33,7 @@ class SaleTest {
 
   @Test
   void shouldHoldSeatsForAToken() {
-    Applied applied = house.apply(house.hold(1, event, 2, 0));
+    ApplyResult applied = house.apply(house.hold(1, event, 2, 0));
 
     assertThat(applied.outcome())
         .isEqualTo(
@@ -63,7 +63,7 @@ class SaleTest {
   void shouldBookWhatATokenHolds() {
     house.done(house.hold(1, event, 2, 3));
 
-    Applied applied = house.apply(bookHeld(1, "order-1", Selection.of(event, 2)));
+    ApplyResult applied = house.apply(bookHeld(1, "order-1", Selection.of(event, 2)));
 
     assertThat(applied.outcome()).isEqualTo(new ObjectsBooked("order-1", 1));
     assertThat(house.statusOf(event, 2)).isEqualTo("booked");
@@ -78,7 +78,7 @@ class SaleTest {
     house.done(bookHeld(1, "order-1", Selection.of(event, 2, 3)));
     house.pass(EngineFixture.HOLD_MILLIS);
 
-    Applied again = house.apply(bookHeld(1, "order-1", Selection.of(event, 3, 2)));
+    ApplyResult again = house.apply(bookHeld(1, "order-1", Selection.of(event, 3, 2)));
 
     assertThat(again.outcome()).isEqualTo(new ObjectsBooked("order-1", 0));
     assertThat(again.repeated()).isFalse();

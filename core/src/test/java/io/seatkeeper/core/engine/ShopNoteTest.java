@@ -2,13 +2,13 @@ package io.seatkeeper.core.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Caller;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.SwitchBehaviour;
 import io.seatkeeper.core.command.OrderCode;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.OrderCommand.ShopNote;
+import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.Rejection;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,7 +25,7 @@ final class ShopNoteTest {
 
   @BeforeEach
   void hold() {
-    house.done(new SwitchBehaviour(Behaviour.NOTING.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.NOTING.since()));
     house.done(house.hold(1, first, 0));
     house.done(house.hold(1, second, 0));
   }

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.Command.ChangeObjectStatus;
 import io.seatkeeper.core.command.Selection;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Change.ObjectChanged;
 import io.seatkeeper.core.outcome.Change.Reason;
 import io.seatkeeper.core.outcome.Outcome.StatusChanged;
@@ -26,7 +26,7 @@ class StatusTest {
     house.done(house.hold(1, event, 0));
     house.done(bookFree("order-1", "bea", Selection.of(event, 1)));
 
-    Applied applied = house.apply(status("broken", event, 0, 1, 2));
+    ApplyResult applied = house.apply(status("broken", event, 0, 1, 2));
 
     assertThat(applied.outcome()).isEqualTo(new StatusChanged(3));
     assertThat(applied.changes())

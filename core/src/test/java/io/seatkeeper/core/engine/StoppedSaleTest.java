@@ -4,7 +4,6 @@ import static io.seatkeeper.core.engine.OrderFixture.confirmFree;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.Golden;
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Command.ScheduleSale;
 import io.seatkeeper.core.command.Command.SetSaleState;
 import io.seatkeeper.core.command.Command.StopSale;
@@ -12,6 +11,7 @@ import io.seatkeeper.core.command.Command.SwitchBehaviour;
 import io.seatkeeper.core.command.SaleSchedule;
 import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.command.Selection;
+import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.Outcome.SaleStateSet;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.snapshot.SnapshotCodec;
@@ -29,7 +29,7 @@ final class StoppedSaleTest {
 
   @BeforeEach
   void switchBehaviour() {
-    house.done(new SwitchBehaviour(Behaviour.STOPPING.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.STOPPING.since()));
   }
 
   private void stop(int event, SaleState then) {

@@ -10,7 +10,7 @@ import io.seatkeeper.core.command.Command.NumberEvents;
 import io.seatkeeper.core.command.Command.SwitchBehaviour;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Outcome.TokenEnded;
 import io.seatkeeper.core.outcome.Outcome.TokenExtended;
 import io.seatkeeper.core.state.TokenView;
@@ -45,7 +45,7 @@ class TokenRetryMoveTest {
 
     shards.move(2);
 
-    assertThat(there.apply(end)).isEqualTo(new Applied(new TokenEnded(freed), true, List.of()));
+    assertThat(there.apply(end)).isEqualTo(new ApplyResult(new TokenEnded(freed), true, List.of()));
   }
 
   @Test
@@ -91,10 +91,10 @@ class TokenRetryMoveTest {
     extend(here);
     shards.move(2);
 
-    Applied retry = extend(there);
+    ApplyResult retry = extend(there);
 
     TokenExtended once = new TokenExtended(TOKEN, there.now + HOLD_MILLIS + 1000);
-    assertThat(retry).isEqualTo(new Applied(once, true, List.of()));
+    assertThat(retry).isEqualTo(new ApplyResult(once, true, List.of()));
     assertThat(token(there).use().extensions()).isEqualTo(1);
   }
 
@@ -105,7 +105,7 @@ class TokenRetryMoveTest {
   }
 
   /** Like a node, which computes the deadline anew for each retry. */
-  private static Applied extend(EngineFixture shard) {
+  private static ApplyResult extend(EngineFixture shard) {
     return shard.apply(keyed(new ExtendToken(TOKEN, token(shard).deadlineLogMillis() + 1000)));
   }
 

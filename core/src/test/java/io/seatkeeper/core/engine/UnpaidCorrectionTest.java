@@ -6,12 +6,12 @@ import static io.seatkeeper.core.engine.OrderFixture.paid;
 import static io.seatkeeper.core.engine.OrderFixture.seat;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.SwitchBehaviour;
 import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
 import io.seatkeeper.core.command.OrderCommand.NewPlace;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
+import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.MoneyView;
@@ -33,7 +33,7 @@ final class UnpaidCorrectionTest {
 
   @BeforeEach
   void reserve() {
-    house.done(new SwitchBehaviour(Behaviour.UNPAID_CORRECTIONS.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.UNPAID_CORRECTIONS.since()));
     orders.openTwoSeats(event, "o1", 1, 0, 1);
     house.done(confirm(event, "o1"));
   }

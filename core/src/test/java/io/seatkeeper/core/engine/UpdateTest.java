@@ -14,7 +14,7 @@ import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.Command.HoldObjects;
 import io.seatkeeper.core.command.ObjectUpdate;
 import io.seatkeeper.core.command.ObjectUpdate.ChannelCapacity;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Change.ObjectChanged;
 import io.seatkeeper.core.outcome.Change.Reason;
 import io.seatkeeper.core.outcome.Outcome.ObjectsUpdated;
@@ -32,7 +32,7 @@ class UpdateTest {
 
   @Test
   void shouldTellOnlyWhatReallyChanged() {
-    Applied applied =
+    ApplyResult applied =
         house.apply(update(event, forSale(0, true), block(1, "camera"), extraData(2, "aisle")));
 
     assertThat(applied.outcome()).isEqualTo(new ObjectsUpdated(event, 2));

@@ -4,8 +4,8 @@ import static io.seatkeeper.core.engine.EngineFixture.AREA;
 import static io.seatkeeper.core.engine.OrderFixture.confirmFree;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.Rejection;
 import org.junit.jupiter.api.Test;
 
@@ -16,7 +16,7 @@ final class WithdrawnSeatTest {
   private final int event = house.event("show");
 
   private void switchBehaviour() {
-    house.done(new SwitchBehaviour(Behaviour.WITHDRAWING.since()));
+    house.done(new SwitchBehaviour(VersionedFeature.WITHDRAWING.since()));
   }
 
   @Test

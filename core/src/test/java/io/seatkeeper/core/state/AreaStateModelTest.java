@@ -37,8 +37,8 @@ class AreaStateModelTest {
   }
 
   private final StateHash hash = new StateHash();
-  private final CountedNames orders = new CountedNames(new StateHash(), 1, "orders");
-  private final CountedNames buyers = new CountedNames(new StateHash(), 2, "buyers");
+  private final RefCountedNames orders = new RefCountedNames(new StateHash(), 1, "orders");
+  private final RefCountedNames buyers = new RefCountedNames(new StateHash(), 2, "buyers");
   private final AreaState area = new AreaState(hash, SALT, orders, buyers, 5, 12);
   private final List<Share> model = new ArrayList<>();
   private int[] channels = {0};

@@ -6,8 +6,8 @@ import org.junit.jupiter.api.Test;
 
 /** An area whose sums were spoilt must not count as sound: the engine would go on selling it. */
 class AreaSumsTest {
-  private final CountedNames orders = new CountedNames(new StateHash(), 1, "orders");
-  private final CountedNames buyers = new CountedNames(new StateHash(), 2, "buyers");
+  private final RefCountedNames orders = new RefCountedNames(new StateHash(), 1, "orders");
+  private final RefCountedNames buyers = new RefCountedNames(new StateHash(), 2, "buyers");
 
   /** An area for ten with three held and two booked, and these sums in its image. */
   private AreaState area(int capacity, int held, int booked) {

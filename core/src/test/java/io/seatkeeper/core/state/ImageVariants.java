@@ -43,13 +43,13 @@ public final class ImageVariants {
   }
 
   private void walk(String place, Object value, UnaryOperator<Object> rebuild) {
-    if (value instanceof KeptVenue) {
+    if (value instanceof StoredVenue) {
       return;
     }
     if (value instanceof Selection selection) {
       walk(place, selection, rebuild);
     } else if (value instanceof RequestsImage image) {
-      List<RememberedRequest> requests = new ArrayList<>();
+      List<CachedOutcome> requests = new ArrayList<>();
       image.forEach(requests::add);
       walk(place, requests, to -> rebuild.apply(requests((List<?>) to)));
     } else if (value instanceof Record record) {
@@ -121,7 +121,7 @@ public final class ImageVariants {
 
   private static RequestsImage requests(List<?> requests) {
     RequestsImage image = new RequestsImage();
-    requests.forEach(request -> image.add((RememberedRequest) request));
+    requests.forEach(request -> image.add((CachedOutcome) request));
     return image;
   }
 

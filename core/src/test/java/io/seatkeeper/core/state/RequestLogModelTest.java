@@ -27,10 +27,10 @@ class RequestLogModelTest {
   private static final List<String> GROUPS = List.of("", "east", "west", "north");
 
   private StateHash hash = new StateHash();
-  private RequestLog log = new RequestLog(hash);
+  private OutcomeCache cache = new OutcomeCache(hash);
 
   /** By time. */
-  private List<RememberedRequest> model = new ArrayList<>();
+  private List<CachedOutcome> model = new ArrayList<>();
 
   private long nextKey = 1;
   private long now = 1000;
@@ -83,76 +83,76 @@ class RequestLogModelTest {
   private void remember(Random random) {
     now += random.nextInt(3);
     String group = GROUPS.get(random.nextInt(GROUPS.size()));
-    RememberedRequest request = request(key(nextKey++), now, group, random);
-    log.remember(request);
-    model.add(request);
+    CachedOutcome cachedOutcome = request(key(nextKey++), now, group, random);
+    cache.remember(cachedOutcome);
+    model.add(cachedOutcome);
   }
 
   private void forgetUntil(long lastLogMillis) {
-    log.forgetUntil(lastLogMillis);
-    model.removeIf(request -> request.logMillis() <= lastLogMillis);
+    cache.forgetUntil(lastLogMillis);
+    model.removeIf(cachedOutcome -> cachedOutcome.logMillis() <= lastLogMillis);
   }
 
   private void makeRoom(int capacity) {
-    log.makeRoom(capacity);
-    List<RememberedRequest> light = model.stream().filter(RememberedRequest::light).toList();
+    cache.makeRoom(capacity);
+    List<CachedOutcome> light = model.stream().filter(CachedOutcome::light).toList();
     int tooMany = Math.max(0, model.size() + 1 - capacity);
-    int gone = Math.min(Math.min(tooMany, RequestLog.DRIVEN_OUT_AT_ONCE), light.size());
+    int gone = Math.min(Math.min(tooMany, OutcomeCache.DRIVEN_OUT_AT_ONCE), light.size());
     model.removeAll(light.subList(0, gone));
   }
 
   /** A snapshot tells the order, and not what came with a group. */
   private void goOnFromASnapshot() {
     RequestsImage read = new RequestsImage();
-    log.image().forEach(read::add);
+    cache.image().forEach(read::add);
     hash = new StateHash();
-    log = new RequestLog(hash);
-    log.restore(read);
+    cache = new OutcomeCache(hash);
+    cache.restore(read);
   }
 
   private void forgetGroup(String group) {
-    log.forgetGroup(group);
-    model.removeIf(request -> request.group().equals(group));
+    cache.forgetGroup(group);
+    model.removeIf(cachedOutcome -> cachedOutcome.group().equals(group));
   }
 
   /** Takes in what another log knows; some of it is known here, remembered earlier or later. */
   private void merge(Random random) {
-    RequestLog other = new RequestLog(new StateHash());
-    List<RememberedRequest> others = new ArrayList<>();
+    OutcomeCache other = new OutcomeCache(new StateHash());
+    List<CachedOutcome> others = new ArrayList<>();
     long otherNow = 50_000;
     int firm = 0;
     for (int count = random.nextInt(40); count > 0; count--) {
       otherNow += random.nextInt(20);
-      RememberedRequest known =
+      CachedOutcome known =
           random.nextBoolean() && !model.isEmpty() ? model.get(random.nextInt(model.size())) : null;
       RequestKey key = known == null ? key(nextKey++) : known.key();
-      if (others.stream().noneMatch(request -> request.key().equals(key))) {
-        RememberedRequest request = request(key, otherNow, GROUPS.get(random.nextInt(2)), random);
-        firm += !request.light() && (known == null || known.light()) ? 1 : 0;
-        other.remember(request);
-        others.add(request);
+      if (others.stream().noneMatch(cachedOutcome -> cachedOutcome.key().equals(key))) {
+        CachedOutcome cachedOutcome = request(key, otherNow, GROUPS.get(random.nextInt(2)), random);
+        firm += !cachedOutcome.light() && (known == null || known.light()) ? 1 : 0;
+        other.remember(cachedOutcome);
+        others.add(cachedOutcome);
       }
     }
     RequestsImage told = other.about("east", otherNow);
     assertThat(told.size()).isEqualTo(others.size());
-    assertThat(log.firmAmong(told)).isEqualTo(firm);
+    assertThat(cache.firmAmong(told)).isEqualTo(firm);
 
     boolean keepOwn = random.nextBoolean();
-    log.merge(told, now, keepOwn);
+    cache.merge(told, now, keepOwn);
 
     mergeModel(others, now - otherNow, keepOwn);
   }
 
-  private void mergeModel(List<RememberedRequest> others, long laterMillis, boolean keepOwn) {
-    List<RememberedRequest> merged = new ArrayList<>();
-    for (RememberedRequest request : others) {
-      RememberedRequest told =
-          new RememberedRequest(
-              request.key(),
-              request.logMillis() + laterMillis,
-              request.group(),
-              request.light(),
-              later(request.outcome(), laterMillis));
+  private void mergeModel(List<CachedOutcome> others, long laterMillis, boolean keepOwn) {
+    List<CachedOutcome> merged = new ArrayList<>();
+    for (CachedOutcome cachedOutcome : others) {
+      CachedOutcome told =
+          new CachedOutcome(
+              cachedOutcome.key(),
+              cachedOutcome.logMillis() + laterMillis,
+              cachedOutcome.group(),
+              cachedOutcome.light(),
+              later(cachedOutcome.outcome(), laterMillis));
       boolean yields = keepOwn && told.group().isEmpty();
       boolean outdated =
           model.stream()
@@ -164,47 +164,49 @@ class RequestLogModelTest {
       }
     }
     merged.addAll(model);
-    merged.sort(Comparator.comparingLong(RememberedRequest::logMillis));
+    merged.sort(Comparator.comparingLong(CachedOutcome::logMillis));
     model = merged;
   }
 
   private void assertSame() {
-    assertThat(log.size()).isEqualTo(model.size());
-    assertThat(log.firmSize())
-        .isEqualTo((int) model.stream().filter(request -> !request.light()).count());
-    assertThat(hash.value()).as("the hash that is carried along").isEqualTo(log.terms());
-    RequestsImage image = log.image();
-    List<RememberedRequest> firmFirst = new ArrayList<>(model);
-    firmFirst.sort(Comparator.comparing(RememberedRequest::light));
+    assertThat(cache.size()).isEqualTo(model.size());
+    assertThat(cache.firmSize())
+        .isEqualTo((int) model.stream().filter(cachedOutcome -> !cachedOutcome.light()).count());
+    assertThat(hash.value()).as("the hash that is carried along").isEqualTo(cache.terms());
+    RequestsImage image = cache.image();
+    List<CachedOutcome> firmFirst = new ArrayList<>(model);
+    firmFirst.sort(Comparator.comparing(CachedOutcome::light));
     assertThat(requests(image)).isEqualTo(firmFirst);
-    for (RememberedRequest request : model) {
-      int number = log.find(request.key());
-      assertThat(log.outcome(number)).isEqualTo(request.outcome());
-      assertThat(log.hasDigestOf(number, request.key())).isTrue();
+    for (CachedOutcome cachedOutcome : model) {
+      int number = cache.find(cachedOutcome.key());
+      assertThat(cache.outcome(number)).isEqualTo(cachedOutcome.outcome());
+      assertThat(cache.hasDigestOf(number, cachedOutcome.key())).isTrue();
     }
-    assertThat(log.find(key(nextKey))).isEqualTo(-1);
-    assertThat(requests(log.about("west", 0)))
-        .extracting(RememberedRequest::key)
+    assertThat(cache.find(key(nextKey))).isEqualTo(-1);
+    assertThat(requests(cache.about("west", 0)))
+        .extracting(CachedOutcome::key)
         .isEqualTo(
             firmFirst.stream()
-                .filter(request -> request.group().isEmpty() || request.group().equals("west"))
-                .map(RememberedRequest::key)
+                .filter(
+                    cachedOutcome ->
+                        cachedOutcome.group().isEmpty() || cachedOutcome.group().equals("west"))
+                .map(CachedOutcome::key)
                 .toList());
     StateHash restoredHash = new StateHash();
-    RequestLog restored = new RequestLog(restoredHash);
+    OutcomeCache restored = new OutcomeCache(restoredHash);
     restored.restore(image);
     assertThat(restoredHash.value()).as("the hash of a restored log").isEqualTo(hash.value());
-    restored.remember(new RememberedRequest(key(-1), now, "", true, new TokenExtended(1, 2)));
+    restored.remember(new CachedOutcome(key(-1), now, "", true, new TokenExtended(1, 2)));
     assertThat(requests(image)).as("an image of which another log goes on").isEqualTo(firmFirst);
   }
 
-  private static List<RememberedRequest> requests(RequestsImage image) {
-    List<RememberedRequest> requests = new ArrayList<>();
+  private static List<CachedOutcome> requests(RequestsImage image) {
+    List<CachedOutcome> requests = new ArrayList<>();
     image.forEach(requests::add);
     return requests;
   }
 
-  private static RememberedRequest request(
+  private static CachedOutcome request(
       RequestKey key, long logMillis, String group, Random random) {
     Outcome outcome =
         switch (random.nextInt(4)) {
@@ -215,7 +217,7 @@ class RequestLogModelTest {
           case 2 -> new OrderCancelled("o" + random.nextInt(), OrderState.REFUND_DUE, 2);
           default -> new WorkspaceCreated("w" + random.nextInt());
         };
-    return new RememberedRequest(key, logMillis, group, random.nextBoolean(), outcome);
+    return new CachedOutcome(key, logMillis, group, random.nextBoolean(), outcome);
   }
 
   private static Outcome later(Outcome outcome, long millis) {

@@ -25,7 +25,7 @@ class TokenTableModelTest {
     final long token;
     long deadline;
     boolean ended;
-    TokenUse use = TokenUse.NONE;
+    TokenLifecycle use = TokenLifecycle.NONE;
     List<int[]> holdings = new ArrayList<>();
 
     Model(long token, long deadline) {
@@ -104,7 +104,8 @@ class TokenTableModelTest {
 
   private void prolong(Model token, int slot, Random random) {
     token.deadline += random.nextInt(40);
-    token.use = new TokenUse(token.use.extensions() + 1, random.nextInt(9), token.use.orders());
+    token.use =
+        new TokenLifecycle(token.use.extensions() + 1, random.nextInt(9), token.use.orders());
     table.prolong(slot, token.deadline, token.use);
   }
 
@@ -139,10 +140,11 @@ class TokenTableModelTest {
       token.holdings.clear();
       return;
     }
-    TokenUse other = new TokenUse(random.nextInt(5), random.nextInt(9), random.nextInt(5));
+    TokenLifecycle other =
+        new TokenLifecycle(random.nextInt(5), random.nextInt(9), random.nextInt(5));
     table.merge(slot, other);
     token.use =
-        new TokenUse(
+        new TokenLifecycle(
             Math.max(token.use.extensions(), other.extensions()),
             Math.max(token.use.extendedMillis(), other.extendedMillis()),
             Math.max(token.use.orders(), other.orders()));

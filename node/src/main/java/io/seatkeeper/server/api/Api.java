@@ -1,37 +1,37 @@
 package io.seatkeeper.server.api;
 
 import io.seatkeeper.replication.time.ScheduledTask;
-import io.seatkeeper.server.api.ask.ApiPart;
-import io.seatkeeper.server.api.ask.EventDirectory;
-import io.seatkeeper.server.api.ask.Ground;
-import io.seatkeeper.server.api.ask.KnownEvent;
-import io.seatkeeper.server.api.ask.Scope;
-import io.seatkeeper.server.api.books.BooksPart;
-import io.seatkeeper.server.api.buyers.BuyersPart;
-import io.seatkeeper.server.api.changes.ChangesPart;
-import io.seatkeeper.server.api.events.EventsPart;
-import io.seatkeeper.server.api.houses.HousesPart;
-import io.seatkeeper.server.api.lists.ListsPart;
-import io.seatkeeper.server.api.mails.MailsPart;
-import io.seatkeeper.server.api.money.MoneyPart;
-import io.seatkeeper.server.api.orders.OrdersPart;
-import io.seatkeeper.server.api.prices.PricesPart;
-import io.seatkeeper.server.api.receipts.ReceiptsPart;
-import io.seatkeeper.server.api.room.WaitingPart;
-import io.seatkeeper.server.api.seats.SeatsPart;
-import io.seatkeeper.server.api.seatsio.SeatsioPart;
+import io.seatkeeper.server.api.buyers.BuyersFeature;
+import io.seatkeeper.server.api.changes.ChangesFeature;
+import io.seatkeeper.server.api.charts.ChartsFeature;
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.ApiFeature;
+import io.seatkeeper.server.api.context.EventDirectory;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.events.EventsFeature;
+import io.seatkeeper.server.api.imports.ListImportsFeature;
+import io.seatkeeper.server.api.mails.MailsFeature;
+import io.seatkeeper.server.api.orders.OrdersFeature;
+import io.seatkeeper.server.api.payments.PaymentsFeature;
+import io.seatkeeper.server.api.prices.PricesFeature;
+import io.seatkeeper.server.api.receipts.ReceiptsFeature;
+import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
+import io.seatkeeper.server.api.seats.SeatsFeature;
+import io.seatkeeper.server.api.seatsio.SeatsioFeature;
+import io.seatkeeper.server.api.settlements.SettlementsFeature;
 import io.seatkeeper.server.api.setup.OutsideSettings;
-import io.seatkeeper.server.api.setup.SetupPart;
-import io.seatkeeper.server.api.shows.ShowBoard;
-import io.seatkeeper.server.api.shows.ShowsPart;
-import io.seatkeeper.server.api.terms.TermsPart;
-import io.seatkeeper.server.api.texts.TextBook;
-import io.seatkeeper.server.api.texts.TextsPart;
-import io.seatkeeper.server.api.tickets.TicketsPart;
-import io.seatkeeper.server.auth.KeyRing;
-import io.seatkeeper.server.certificate.CertificateKeeper;
+import io.seatkeeper.server.api.setup.SetupFeature;
+import io.seatkeeper.server.api.shows.EventListingCache;
+import io.seatkeeper.server.api.shows.ShowsFeature;
+import io.seatkeeper.server.api.texts.CustomTextStore;
+import io.seatkeeper.server.api.texts.CustomTextsFeature;
+import io.seatkeeper.server.api.tickets.TicketsFeature;
+import io.seatkeeper.server.api.waitingroom.WaitingRoomFeature;
+import io.seatkeeper.server.auth.ApiKeyCache;
+import io.seatkeeper.server.certificate.CertificateRenewer;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.live.Announcement;
+import io.seatkeeper.server.live.LiveAnnouncement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,14 +40,14 @@ import java.util.concurrent.CompletionStage;
 
 /** API v1 without the live map: its parts, the lower ones first. */
 public final class Api implements AutoCloseable {
-  private final Ground ground;
-  private final ShowsPart shows;
-  private final TextsPart texts;
-  private final MoneyPart money;
-  private final SetupPart setup;
+  private final ApiContext context;
+  private final ShowsFeature shows;
+  private final CustomTextsFeature texts;
+  private final PaymentsFeature money;
+  private final SetupFeature setup;
   private final IdempotencyCache idempotency;
   private final ScheduledTask eviction;
-  private final List<ApiPart> parts = new ArrayList<>();
+  private final List<ApiFeature> parts = new ArrayList<>();
 
   /**
    * The parts over a node's shards.
@@ -58,41 +58,51 @@ public final class Api implements AutoCloseable {
    * @param handover how long a node that begins to send mail leaves it to the one before
    */
   public Api(
-      Ground ground,
-      KeyRing keys,
-      Condition condition,
+      ApiContext context,
+      ApiKeyCache keys,
+      NodeCondition condition,
       OutsideSettings outside,
       Duration handover) {
-    this.ground = ground;
-    TermsPart terms = with(new TermsPart(ground));
-    with(new SeatsPart(ground, terms));
-    HousesPart houses = with(new HousesPart(ground));
-    shows = with(new ShowsPart(ground, terms));
-    with(new PricesPart(ground, terms));
-    texts = with(new TextsPart(ground));
-    with(new WaitingPart(ground, terms, shows, texts, outside.webhooks()));
-    OrdersPart orders = with(new OrdersPart(ground, terms, shows));
-    ReceiptsPart receipts = with(new ReceiptsPart(ground, shows, texts, orders));
-    money = with(new MoneyPart(ground, shows, orders, receipts));
-    with(new BooksPart(shows, texts, receipts, money));
-    TicketsPart tickets = with(new TicketsPart(ground, shows, texts, orders));
-    ChangesPart changes = with(new ChangesPart(ground, shows, tickets, outside.webhooks()));
-    MailsPart mails = with(new MailsPart(ground, shows, texts, orders, money, tickets, handover));
-    with(new BuyersPart(ground, orders, receipts, tickets, mails));
-    with(new ListsPart(ground, terms, houses, shows, orders, mails));
-    EventsPart events = with(new EventsPart(ground, terms, shows, orders, List.copyOf(parts)));
-    with(new SeatsioPart(ground, houses, events));
+    this.context = context;
+    SalesRulesFeature terms = with(new SalesRulesFeature(context));
+    with(new SeatsFeature(context, terms));
+    ChartsFeature houses = with(new ChartsFeature(context));
+    shows = with(new ShowsFeature(context, terms));
+    with(new PricesFeature(context, terms));
+    texts = with(new CustomTextsFeature(context));
+    with(new WaitingRoomFeature(context, terms, shows, texts, outside.webhooks()));
+    OrdersFeature orders = with(new OrdersFeature(context, terms, shows));
+    ReceiptsFeature receipts = with(new ReceiptsFeature(context, shows, texts, orders));
+    money = with(new PaymentsFeature(context, shows, orders, receipts));
+    with(new SettlementsFeature(shows, texts, receipts, money));
+    TicketsFeature tickets = with(new TicketsFeature(context, shows, texts, orders));
+    ChangesFeature changes = with(new ChangesFeature(context, shows, tickets, outside.webhooks()));
+    MailsFeature mails =
+        with(new MailsFeature(context, shows, texts, orders, money, tickets, handover));
+    with(new BuyersFeature(context, orders, receipts, tickets, mails));
+    with(new ListImportsFeature(context, terms, houses, shows, orders, mails));
+    EventsFeature events =
+        with(new EventsFeature(context, terms, shows, orders, List.copyOf(parts)));
+    with(new SeatsioFeature(context, houses, events));
     setup =
         with(
-            new SetupPart(
-                ground, texts, shows, orders, receipts, events, keys, outside, changes::carryOver));
-    with(new NodePart(ground, keys, condition));
-    parts.forEach(part -> part.start(ground.scheduler()));
-    idempotency = new IdempotencyCache(ground);
-    eviction = idempotency.start(ground.scheduler());
+            new SetupFeature(
+                context,
+                texts,
+                shows,
+                orders,
+                receipts,
+                events,
+                keys,
+                outside,
+                changes::carryOver));
+    with(new NodeFeature(context, keys, condition));
+    parts.forEach(part -> part.start(context.scheduler()));
+    idempotency = new IdempotencyCache(context);
+    eviction = idempotency.start(context.scheduler());
   }
 
-  private <T extends ApiPart> T with(T part) {
+  private <T extends ApiFeature> T with(T part) {
     parts.add(part);
     return part;
   }
@@ -103,7 +113,7 @@ public final class Api implements AutoCloseable {
   }
 
   /** What those who watch an event are told besides its map. */
-  public List<Announcement> announcements() {
+  public List<LiveAnnouncement> announcements() {
     return parts.stream().flatMap(part -> part.announcements().stream()).toList();
   }
 
@@ -113,12 +123,12 @@ public final class Api implements AutoCloseable {
    */
   public CompletionStage<String> pageKey(String event) {
     return events()
-        .findLater(Scope.any(), event)
+        .findLater(WorkspaceScope.any(), event)
         .thenCompose(
             found -> found.map(this::pageKey).orElse(CompletableFuture.completedStage("")));
   }
 
-  private CompletionStage<String> pageKey(KnownEvent event) {
+  private CompletionStage<String> pageKey(EventMetadata event) {
     return event.pageKey().isEmpty()
         ? CompletableFuture.supplyAsync(() -> money.ways.pageKey(event), Thread::startVirtualThread)
         : CompletableFuture.completedStage(event.pageKey());
@@ -126,39 +136,39 @@ public final class Api implements AutoCloseable {
 
   /** Whether buyers come to an event's page through a waiting room. Does not block. */
   public boolean hasRoom(String event) {
-    KnownEvent known = events().known(Scope.any(), event);
+    EventMetadata known = events().known(WorkspaceScope.any(), event);
     return known != null && known.hasRoom();
   }
 
   /** The number under which an event's metrics are kept; 0 for none. Does not block. */
   public int eventNumber(String event) {
-    return events().numberOf(Scope.any(), event);
+    return events().numberOf(WorkspaceScope.any(), event);
   }
 
   /** What is told of shows, for the pages. */
-  public ShowBoard shows() {
+  public EventListingCache shows() {
     return shows.board;
   }
 
   /** What organisers say in their own words, for the pages. */
-  public TextBook texts() {
+  public CustomTextStore texts() {
     return texts.texts;
   }
 
   /** The certificate that the nodes get by themselves, for the ports that show it. */
-  public CertificateKeeper certificates() {
+  public CertificateRenewer certificates() {
     return setup.certificates;
   }
 
   /** Finds events, for endpoints elsewhere. */
   public EventDirectory events() {
-    return ground.events();
+    return context.events();
   }
 
   @Override
   public void close() {
     eviction.close();
-    parts.reversed().forEach(ApiPart::close);
+    parts.reversed().forEach(ApiFeature::close);
     events().close();
   }
 }

@@ -1,30 +1,30 @@
 package io.seatkeeper.server.api;
 
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.core.command.Command.RemovePaper;
 import io.seatkeeper.core.command.Command.StorePaper;
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.state.PaperView;
+import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
-import io.seatkeeper.server.api.ask.Ground;
-import io.seatkeeper.server.api.ask.PaperFolder;
-import io.seatkeeper.server.api.ask.Sender;
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.DocumentStore;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.auth.RequestFingerprint;
-import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.exchange.Route.Replay;
 import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.seatsio.SeatsioWire;
-import io.seatkeeper.server.work.Upkeep;
 import io.vertx.core.http.HttpMethod;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -56,12 +56,12 @@ final class IdempotencyCache {
 
   record Bounds(int responses, long bytes) {}
 
-  private final Ground ground;
+  private final ApiContext apiContext;
   private final Shard catalogue;
 
-  IdempotencyCache(Ground ground) {
-    this.ground = ground;
-    this.catalogue = ground.catalogue();
+  IdempotencyCache(ApiContext apiContext) {
+    this.apiContext = apiContext;
+    this.catalogue = apiContext.catalogue();
   }
 
   /**
@@ -77,7 +77,7 @@ final class IdempotencyCache {
    * @param first null when the request is new
    * @param slot null when its response cannot be stored
    */
-  private record Lookup(@Nullable Answer first, @Nullable Slot slot) {
+  private record Lookup(@Nullable ApiResponse first, @Nullable Slot slot) {
     static final Lookup BYPASS = new Lookup(null, null);
   }
 
@@ -109,11 +109,11 @@ final class IdempotencyCache {
   }
 
   private static void reread(Exchange exchange, Endpoint read) {
-    exchange.beforeAnswer(answer -> exchange.answer(repeated(answer)));
+    exchange.beforeAnswer(response -> exchange.answer(repeated(response)));
     read.handle(exchange);
   }
 
-  private Route cached(Route route, BiConsumer<Exchange, Answer> replay) {
+  private Route cached(Route route, BiConsumer<Exchange, ApiResponse> replay) {
     return route.answeredBy(
         exchange -> {
           Credential caller = exchange.credentialOrNull();
@@ -136,8 +136,8 @@ final class IdempotencyCache {
                 Slot slot = lookup.slot;
                 if (slot != null) {
                   exchange.beforeAnswer(
-                      answer ->
-                          exchange.finish(() -> store(slot, route, answer), exchange::answer));
+                      response ->
+                          exchange.finish(() -> store(slot, route, response), exchange::answer));
                 }
                 route.endpoint().handle(exchange);
               });
@@ -156,13 +156,13 @@ final class IdempotencyCache {
             caller.workspace(),
             FOLDER + HexFormat.of().formatHex(keys.derive(context + " name"), 0, 16),
             Bytes.copyOf(keys.derive(context + " secret")));
-    PaperView stored = catalogue.read(view -> view.paper(slot.workspace, slot.name));
-    Answer first =
+    StoredDocument stored = catalogue.read(view -> view.paper(slot.workspace, slot.name));
+    ApiResponse first =
         stored == null || stored.storedWallMillis() < oldestWallMillis()
             ? null
-            : SealedResponse.open(stored.bytes().toArray(), slot.secret.toArray());
+            : EncryptedResponse.open(stored.bytes().toArray(), slot.secret.toArray());
     boolean writable =
-        current && Behaviour.PAPERS.isIn(catalogue.read(ShardView::behaviourVersion));
+        current && VersionedFeature.PAPERS.isIn(catalogue.read(ShardView::behaviourVersion));
     return new Lookup(first, writable ? slot : null);
   }
 
@@ -177,16 +177,17 @@ final class IdempotencyCache {
   }
 
   private long oldestWallMillis() {
-    return ground.time().millis() - catalogue.read(ShardView::requestWindowMillis);
+    return apiContext.time().millis() - catalogue.read(ShardView::requestWindowMillis);
   }
 
   /** The request has had its effect, so its caller gets the answer whatever becomes of this. */
-  private Answer store(Slot slot, Route route, Answer answer)
+  private ApiResponse store(Slot slot, Route route, ApiResponse response)
       throws IOException, GeneralSecurityException, InterruptedException {
-    Answer kept = route.replay() == Replay.CACHED ? answer : Answer.empty(answer.status());
-    Bytes sealed = Bytes.copyOf(SealedResponse.seal(kept, slot.secret.toArray()));
+    ApiResponse kept =
+        route.replay() == Replay.CACHED ? response : ApiResponse.empty(response.status());
+    Bytes sealed = Bytes.copyOf(EncryptedResponse.seal(kept, slot.secret.toArray()));
     try {
-      ground
+      apiContext
           .sender()
           .sendAndWait(
               catalogue,
@@ -196,32 +197,34 @@ final class IdempotencyCache {
     } catch (ProblemException | ShardException e) {
       LOG.warn("The response of {} was not cached: {}", route.template(), e.getMessage());
     }
-    return answer;
+    return response;
   }
 
-  private static Answer repeated(Answer first) {
-    Answer answer = first.replacing(Sender.REPEATED_HEADER, "true");
+  private static ApiResponse repeated(ApiResponse first) {
+    ApiResponse response = first.replacing(CommandDispatcher.REPEATED_HEADER, "true");
     return first.headers().contains(SeatsioWire.KEY_STATUS)
-        ? answer.replacing(SeatsioWire.KEY_STATUS, "replayed")
-        : answer;
+        ? response.replacing(SeatsioWire.KEY_STATUS, "replayed")
+        : response;
   }
 
   ScheduledTask start(Scheduler scheduler) {
-    return Upkeep.every(scheduler, EVICT_EVERY_MILLIS, "idempotency-cache", this::evict);
+    return PeriodicTask.every(scheduler, EVICT_EVERY_MILLIS, "idempotency-cache", this::evict);
   }
 
   private void evict() {
     if (!catalogue.isLedHere()) {
       return;
     }
-    List<PaperView> all = PaperFolder.list(catalogue, FOLDER);
-    for (List<PaperView> some :
+    List<StoredDocument> all = DocumentStore.list(catalogue, FOLDER);
+    for (List<StoredDocument> some :
         evicted(all, oldestWallMillis(), BOUNDS).stream()
             .gather(Gatherers.windowFixed(EVICTED_AT_ONCE))
             .toList()) {
       // What fails is still there in the next round.
       some.stream()
-          .map(paper -> new RemovePaper(paper.workspace(), paper.name(), paper.revision()))
+          .map(
+              document ->
+                  new RemovePaper(document.workspace(), document.name(), document.revision()))
           .map(remove -> catalogue.submit(Request.unkeyed(remove)).handle((_, _) -> true))
           .toList()
           .forEach(CompletableFuture::join);
@@ -229,16 +232,17 @@ final class IdempotencyCache {
   }
 
   /** The responses that have expired, and the oldest of those that exceed the bounds. */
-  static List<PaperView> evicted(List<PaperView> all, long oldestWallMillis, Bounds bounds) {
-    List<PaperView> newestFirst =
-        all.stream().sorted(Comparator.comparingLong(PaperView::revision).reversed()).toList();
+  static List<StoredDocument> evicted(
+      List<StoredDocument> all, long oldestWallMillis, Bounds bounds) {
+    List<StoredDocument> newestFirst =
+        all.stream().sorted(Comparator.comparingLong(StoredDocument::revision).reversed()).toList();
     int kept = 0;
     long bytes = 0;
-    for (PaperView paper : newestFirst) {
-      bytes += paper.bytes().length();
+    for (StoredDocument document : newestFirst) {
+      bytes += document.bytes().length();
       if (kept == bounds.responses
           || bytes > bounds.bytes
-          || paper.storedWallMillis() < oldestWallMillis) {
+          || document.storedWallMillis() < oldestWallMillis) {
         break;
       }
       kept++;

@@ -15,18 +15,18 @@ import io.seatkeeper.core.state.WorkspaceKey;
 import io.seatkeeper.core.state.WorkspaceView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.ShardRouter;
-import io.seatkeeper.server.api.KeyAnswers.AccessKey;
-import io.seatkeeper.server.api.KeyAnswers.AccessKeys;
-import io.seatkeeper.server.api.KeyAnswers.NewAccessKey;
-import io.seatkeeper.server.api.ask.Sender;
+import io.seatkeeper.server.api.KeyResponses.AccessKey;
+import io.seatkeeper.server.api.KeyResponses.AccessKeys;
+import io.seatkeeper.server.api.KeyResponses.NewAccessKey;
+import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.Credential;
-import io.seatkeeper.server.auth.KeyRing;
 import io.seatkeeper.server.auth.WorkspaceKeys;
-import io.seatkeeper.server.exchange.Access;
-import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problem;
@@ -50,29 +50,29 @@ final class KeyEndpoints {
   private static final JsonBody<KeyRequests.NewKey> NEW_KEY = JsonBody.of(KeyRequests.NewKey.class);
 
   private final ShardRouter shards;
-  private final Sender sender;
-  private final KeyRing keys;
+  private final CommandDispatcher dispatcher;
+  private final ApiKeyCache keys;
 
-  KeyEndpoints(ShardRouter shards, Sender sender, KeyRing keys) {
+  KeyEndpoints(ShardRouter shards, CommandDispatcher dispatcher, ApiKeyCache keys) {
     this.shards = shards;
-    this.sender = sender;
+    this.dispatcher = dispatcher;
     this.keys = keys;
   }
 
   List<Route> routes() {
     return List.of(
-        Route.read("/v1/keys", Access.SECRET, Endpoint.blocking(this::list))
+        Route.read("/v1/keys", RouteAccess.SECRET, Endpoint.blocking(this::list))
             .allowing(READER, BOX_OFFICE),
-        Route.change(HttpMethod.POST, "/v1/keys", Access.SECRET, Endpoint.blocking(this::add))
+        Route.change(HttpMethod.POST, "/v1/keys", RouteAccess.SECRET, Endpoint.blocking(this::add))
             .replaying(Route.Replay.BY_ENDPOINT),
-        Route.delete("/v1/keys/{name}", Access.SECRET, Endpoint.blocking(this::revoke)));
+        Route.delete("/v1/keys/{name}", RouteAccess.SECRET, Endpoint.blocking(this::revoke)));
   }
 
-  private Answer list(Exchange exchange) {
+  private ApiResponse list(Exchange exchange) {
     Credential shown = exchange.credential();
     List<AccessKey> items =
         workspace(shown).keys().stream().map(key -> describe(key, shown)).toList();
-    return Answer.json(200, Json.type(AccessKeys.class), new AccessKeys(items));
+    return ApiResponse.json(200, Json.type(AccessKeys.class), new AccessKeys(items));
   }
 
   private static AccessKey describe(WorkspaceKey key, Credential shown) {
@@ -81,7 +81,7 @@ final class KeyEndpoints {
         key.secret() ? SECRET : PUBLIC,
         key.addedWallMillis() == 0 ? null : Instant.ofEpochMilli(key.addedWallMillis()).toString(),
         key.hash().equals(shown.keyHash()),
-        key.secret() ? KeyRoles.word(key.role()) : null);
+        key.secret() ? KeyRoleNames.word(key.role()) : null);
   }
 
   private WorkspaceView workspace(Credential shown) {
@@ -100,10 +100,10 @@ final class KeyEndpoints {
    * log has forgotten the request, that would bring back a key that was revoked since: then the
    * next one is made.
    */
-  private Answer add(Exchange exchange) throws InterruptedException {
+  private ApiResponse add(Exchange exchange) throws InterruptedException {
     KeyRequests.NewKey wanted = exchange.body(NEW_KEY);
     boolean secret = isSecret(wanted);
-    KeyRole role = KeyRoles.of(wanted.role());
+    KeyRole role = KeyRoleNames.of(wanted.role());
     if (!secret && role != KeyRole.OWNER) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID, "Only secret keys have a role. Leave it out, or kind.")
@@ -124,7 +124,8 @@ final class KeyEndpoints {
     // The log may still know the request, and answer for the key that was revoked since.
     String told = isKnown(workspace(exchange.credential()), key) ? key : before;
     NewAccessKey added = new NewAccessKey(wanted.name(), secret ? SECRET : PUBLIC, told);
-    return Sender.stamped(Answer.json(201, Json.type(NewAccessKey.class), added), reply)
+    return CommandDispatcher.stamped(
+            ApiResponse.json(201, Json.type(NewAccessKey.class), added), reply)
         .with("cache-control", "no-store");
   }
 
@@ -158,7 +159,7 @@ final class KeyEndpoints {
     return kind.equals(SECRET);
   }
 
-  private Answer revoke(Exchange exchange) throws InterruptedException {
+  private ApiResponse revoke(Exchange exchange) throws InterruptedException {
     WorkspaceView workspace = workspace(exchange.credential());
     String name = exchange.param("name");
     for (WorkspaceKey key : workspace.keys()) {
@@ -167,7 +168,7 @@ final class KeyEndpoints {
       }
     }
     RevokeKey command = new RevokeKey(workspace.workspace(), name);
-    return Sender.stamped(Answer.empty(204), change(Request.unkeyed(command)));
+    return CommandDispatcher.stamped(ApiResponse.empty(204), change(Request.unkeyed(command)));
   }
 
   private void noteRevoked(WorkspaceView workspace, WorkspaceKey key) throws InterruptedException {
@@ -184,7 +185,7 @@ final class KeyEndpoints {
 
   /** This node knows the change before it answers; the others hear of it soon. */
   private Reply change(Request request) throws InterruptedException {
-    Reply reply = sender.sendAndWait(shards.catalogue(), null, request);
+    Reply reply = dispatcher.sendAndWait(shards.catalogue(), null, request);
     keys.refresh();
     return reply;
   }

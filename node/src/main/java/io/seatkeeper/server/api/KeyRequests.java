@@ -1,8 +1,8 @@
 package io.seatkeeper.server.api;
 
 import io.avaje.jsonb.Json;
-import io.seatkeeper.server.json.Bounds;
-import io.seatkeeper.server.json.Says;
+import io.seatkeeper.server.json.ApiDoc;
+import io.seatkeeper.server.json.FieldLimits;
 import org.jspecify.annotations.Nullable;
 
 /** Requests for keys and sessions. */
@@ -16,22 +16,24 @@ public final class KeyRequests {
    * @param role what a secret key is for: everything when left out
    */
   @Json
-  @Says
+  @ApiDoc
   public record NewKey(
-      @Says("Up to 32 small letters, digits and hyphens, such as shop.")
-          @Bounds(least = 1, most = 32)
+      @ApiDoc("Up to 32 small letters, digits and hyphens, such as shop.")
+          @FieldLimits(least = 1, most = 32)
           String name,
-      @Says("secret, as it is when left out, or public.") @Bounds(most = 6) @Nullable String kind,
-      @Says(
+      @ApiDoc("secret, as it is when left out, or public.") @FieldLimits(most = 6)
+          @Nullable String kind,
+      @ApiDoc(
               "What a secret key is for: owner (everything, as it is when left out), box-office"
                   + " (selling, orders and their money), door (letting people in) or reader"
                   + " (looking only).")
-          @Bounds(most = 10)
+          @FieldLimits(most = 10)
           @Nullable String role) {}
 
   /** The key of who logs in to the box office. */
   @Json
-  @Says
+  @ApiDoc
   public record LogIn(
-      @Says("The workspace's secret key.") @Bounds(least = 1, most = 100) String secretKey) {}
+      @ApiDoc("The workspace's secret key.") @FieldLimits(least = 1, most = 100)
+          String secretKey) {}
 }

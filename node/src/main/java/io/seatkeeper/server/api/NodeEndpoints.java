@@ -9,15 +9,15 @@ import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.ShardStatus;
 import io.seatkeeper.replication.storage.Stop;
-import io.seatkeeper.server.api.ask.ProgramFile;
+import io.seatkeeper.server.api.context.ClasspathFile;
 import io.seatkeeper.server.cluster.Readiness;
-import io.seatkeeper.server.exchange.Access;
-import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.metrics.Meters;
+import io.seatkeeper.server.metrics.MetricRegistry;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -31,34 +31,36 @@ final class NodeEndpoints {
           + " frame-ancestors 'none'; base-uri 'none'; form-action 'none'";
 
   private final ShardRouter shards;
-  private final Meters meters;
-  private final Condition condition;
+  private final MetricRegistry metricRegistry;
+  private final NodeCondition condition;
 
-  NodeEndpoints(ShardRouter shards, Meters meters, Condition condition) {
+  NodeEndpoints(ShardRouter shards, MetricRegistry metricRegistry, NodeCondition condition) {
     this.shards = shards;
     this.condition = condition;
-    this.meters = meters;
+    this.metricRegistry = metricRegistry;
   }
 
   List<Route> routes() {
-    Answer docs =
-        Answer.of(200, HTML, ProgramFile.read("docs.html")).with("content-security-policy", POLICY);
-    Answer script = Answer.of(200, "text/javascript; charset=utf-8", ProgramFile.read("docs.js"));
+    ApiResponse docs =
+        ApiResponse.of(200, HTML, ClasspathFile.read("docs.html"))
+            .with("content-security-policy", POLICY);
+    ApiResponse script =
+        ApiResponse.of(200, "text/javascript; charset=utf-8", ClasspathFile.read("docs.js"));
     return List.of(
-        Route.get("/health/live", Access.OPEN, exchange -> exchange.answer(live())),
-        Route.get("/health/ready", Access.OPEN, exchange -> exchange.answer(ready())),
-        Route.get("/health/serving", Access.OPEN, exchange -> exchange.answer(serving())),
-        Route.get("/metrics", Access.INSIDE, Endpoint.blocking(this::scrape))
+        Route.get("/health/live", RouteAccess.OPEN, exchange -> exchange.answer(live())),
+        Route.get("/health/ready", RouteAccess.OPEN, exchange -> exchange.answer(ready())),
+        Route.get("/health/serving", RouteAccess.OPEN, exchange -> exchange.answer(serving())),
+        Route.get("/metrics", RouteAccess.INSIDE, Endpoint.blocking(this::scrape))
             .allowing(READER, BOX_OFFICE),
-        Route.get("/openapi.json", Access.OPEN, Endpoint.blocking(_ -> Description.ANSWER)),
-        Route.get("/docs", Access.OPEN, exchange -> exchange.answer(docs)),
-        Route.get("/docs.js", Access.OPEN, exchange -> exchange.answer(script)));
+        Route.get("/openapi.json", RouteAccess.OPEN, Endpoint.blocking(_ -> Description.ANSWER)),
+        Route.get("/docs", RouteAccess.OPEN, exchange -> exchange.answer(docs)),
+        Route.get("/docs.js", RouteAccess.OPEN, exchange -> exchange.answer(script)));
   }
 
   /** The line that says more is in the log: whoever asks for health may be anybody. */
-  private Answer live() {
+  private ApiResponse live() {
     Optional<Stop> stop = condition.stop();
-    return Answer.json(
+    return ApiResponse.json(
         stop.isEmpty() ? 200 : 503,
         Json.write(
             64,
@@ -72,7 +74,7 @@ final class NodeEndpoints {
   }
 
   /** For whoever stops, empties or replaces nodes. */
-  private Answer ready() {
+  private ApiResponse ready() {
     List<ShardStatus> statuses = shards.shards().stream().map(Shard::status).toList();
     Readiness readiness = condition.readiness();
     // A node that ends itself says why in one word, as it does where it is asked whether it lives.
@@ -102,7 +104,7 @@ final class NodeEndpoints {
   }
 
   /** For whoever sends buyers. */
-  private Answer serving() {
+  private ApiResponse serving() {
     Readiness readiness = condition.readiness();
     return health(
         readiness.serving(),
@@ -120,7 +122,7 @@ final class NodeEndpoints {
     }
   }
 
-  private static Answer health(boolean well, Consumer<JsonWriter> fields) {
+  private static ApiResponse health(boolean well, Consumer<JsonWriter> fields) {
     byte[] body =
         Json.write(
             256,
@@ -129,17 +131,17 @@ final class NodeEndpoints {
               fields.accept(writer);
               writer.endObject();
             });
-    Answer answer = Answer.json(well ? 200 : 503, body);
-    return well ? answer : answer.with("retry-after", "1");
+    ApiResponse response = ApiResponse.json(well ? 200 : 503, body);
+    return well ? response : response.with("retry-after", "1");
   }
 
-  private Answer scrape(Exchange exchange) {
-    return Answer.of(200, PROMETHEUS, meters.scrape().getBytes(UTF_8));
+  private ApiResponse scrape(Exchange exchange) {
+    return ApiResponse.of(200, PROMETHEUS, metricRegistry.scrape().getBytes(UTF_8));
   }
 
   /** Put together for the first who asks: a start need not wait for it. */
   private static final class Description {
-    static final Answer ANSWER =
-        Answer.json(200, ApiDocument.bytes(ProgramFile.read("openapi.json")));
+    static final ApiResponse ANSWER =
+        ApiResponse.json(200, OpenApiDocument.bytes(ClasspathFile.read("openapi.json")));
   }
 }

@@ -8,23 +8,23 @@ import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.StorePaper;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.state.PaperView;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.KeyAnswers.LoggedIn;
-import io.seatkeeper.server.api.ask.Sender;
+import io.seatkeeper.server.api.KeyResponses.LoggedIn;
+import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.Credential;
-import io.seatkeeper.server.auth.EndedSessions;
-import io.seatkeeper.server.auth.KeyRing;
-import io.seatkeeper.server.auth.LoginTries;
+import io.seatkeeper.server.auth.FailedAttemptLimiter;
+import io.seatkeeper.server.auth.RevokedSessions;
 import io.seatkeeper.server.auth.Session;
 import io.seatkeeper.server.auth.WorkspaceKeys;
-import io.seatkeeper.server.exchange.Access;
-import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.exchange.SessionCookie;
 import io.seatkeeper.server.exchange.TrustedProxies;
 import io.seatkeeper.server.json.Json;
@@ -52,10 +52,10 @@ public final class SessionEndpoints {
 
   private final TimeSource time;
   private final Shard catalogue;
-  private final Sender sender;
-  private final KeyRing keys;
+  private final CommandDispatcher dispatcher;
+  private final ApiKeyCache keys;
   private final TrustedProxies proxies;
-  private final LoginTries tries = new LoginTries();
+  private final FailedAttemptLimiter limiter = new FailedAttemptLimiter();
   private final SecureRandom random = new SecureRandom();
 
   /**
@@ -64,10 +64,14 @@ public final class SessionEndpoints {
    * @param proxies whose word is taken for the address behind them
    */
   SessionEndpoints(
-      Shard catalogue, Sender sender, KeyRing keys, TrustedProxies proxies, TimeSource time) {
+      Shard catalogue,
+      CommandDispatcher dispatcher,
+      ApiKeyCache keys,
+      TrustedProxies proxies,
+      TimeSource time) {
     this.time = time;
     this.catalogue = catalogue;
-    this.sender = sender;
+    this.dispatcher = dispatcher;
     this.keys = keys;
     this.proxies = proxies;
   }
@@ -75,26 +79,26 @@ public final class SessionEndpoints {
   /** The three routes. */
   List<Route> routes() {
     return List.of(
-        Route.ask(PATH, Access.OPEN, Endpoint.blocking(this::begin)),
-        Route.get(PATH, Access.SECRET, this::read).allowing(READER, DOOR, BOX_OFFICE),
-        Route.delete(PATH, Access.SECRET, Endpoint.blocking(this::end))
+        Route.ask(PATH, RouteAccess.OPEN, Endpoint.blocking(this::begin)),
+        Route.get(PATH, RouteAccess.SECRET, this::read).allowing(READER, DOOR, BOX_OFFICE),
+        Route.delete(PATH, RouteAccess.SECRET, Endpoint.blocking(this::end))
             .replaying(Route.Replay.BY_ENDPOINT)
             .allowing(READER, DOOR, BOX_OFFICE));
   }
 
   /** What tells of the sessions that were ended, in all workspaces. */
-  public static List<PaperView> ended(ShardView view) {
+  public static List<StoredDocument> ended(ShardView view) {
     return view.workspaces().stream()
-        .map(workspace -> view.paper(workspace.workspace(), EndedSessions.PAPER))
+        .map(workspace -> view.paper(workspace.workspace(), RevokedSessions.PAPER))
         .filter(Objects::nonNull)
         .toList();
   }
 
-  private Answer begin(Exchange exchange) {
+  private ApiResponse begin(Exchange exchange) {
     HttpServerRequest request = exchange.request();
     SessionCookie.refuseForeign(request);
     String address = caller(request);
-    int waitSeconds = tries.waitSeconds(address, time.nanos());
+    int waitSeconds = limiter.waitSeconds(address, time.nanos());
     if (waitSeconds > 0) {
       throw Problem.of(
               ProblemCode.TOO_MANY_REQUESTS,
@@ -106,7 +110,7 @@ public final class SessionEndpoints {
     }
     Credential credential = credential(exchange.body(LOG_IN).secretKey().strip());
     if (credential == null) {
-      tries.wrong(address, time.nanos());
+      limiter.wrong(address, time.nanos());
       throw Problem.of(
               ProblemCode.KEY_UNKNOWN,
               "Nobody here has this key. Secret keys begin with sk_; a revoked one opens nothing.")
@@ -123,7 +127,7 @@ public final class SessionEndpoints {
     }
     Session session = keys.begin(credential, random, time.millis());
     return described(credential, session)
-        .with(SET_COOKIE, SessionCookie.keep(request, session, KeyRing.SESSION.toSeconds()));
+        .with(SET_COOKIE, SessionCookie.keep(request, session, ApiKeyCache.SESSION.toSeconds()));
   }
 
   /** An address; whoever has one IPv6 address has all that begin with the same 64 bits. */
@@ -151,13 +155,13 @@ public final class SessionEndpoints {
     exchange.answer(described(exchange.credential(), session));
   }
 
-  private Answer end(Exchange exchange) throws InterruptedException {
+  private ApiResponse end(Exchange exchange) throws InterruptedException {
     String cookie = SessionCookie.of(exchange.request());
     Session session = cookie == null ? null : keys.session(cookie, time.millis());
     if (session != null) {
       endCopies(session);
     }
-    return Answer.empty(204).with(SET_COOKIE, SessionCookie.forget(exchange.request()));
+    return ApiResponse.empty(204).with(SET_COOKIE, SessionCookie.forget(exchange.request()));
   }
 
   /** Whoever has copied the cookie cannot use it after this, at any node. */
@@ -165,12 +169,13 @@ public final class SessionEndpoints {
     String workspace = session.credential().workspace();
     boolean done = false;
     while (!done) {
-      PaperView paper = catalogue.read(view -> view.paper(workspace, EndedSessions.PAPER));
-      Bytes ended = EndedSessions.of(paper).with(session, time.millis());
-      long revision = paper == null ? 0 : paper.revision();
-      StorePaper store = new StorePaper(workspace, EndedSessions.PAPER, revision, ended);
+      StoredDocument document =
+          catalogue.read(view -> view.paper(workspace, RevokedSessions.PAPER));
+      Bytes ended = RevokedSessions.of(document).with(session, time.millis());
+      long revision = document == null ? 0 : document.revision();
+      StorePaper store = new StorePaper(workspace, RevokedSessions.PAPER, revision, ended);
       try {
-        sender.sendAndWait(catalogue, null, Request.unkeyed(store));
+        dispatcher.sendAndWait(catalogue, null, Request.unkeyed(store));
         done = true;
       } catch (ProblemException refused) {
         // Somebody else has logged out at the same moment; then once more.
@@ -183,9 +188,9 @@ public final class SessionEndpoints {
     keys.refresh();
   }
 
-  private Answer described(Credential credential, @Nullable Session session) {
+  private ApiResponse described(Credential credential, @Nullable Session session) {
     long remaining = session == null ? 0 : Math.max(0, session.untilMillis() - time.millis());
-    return Answer.json(
+    return ApiResponse.json(
         200,
         Json.type(LoggedIn.class),
         new LoggedIn(
@@ -193,6 +198,6 @@ public final class SessionEndpoints {
             credential.mode().name().toLowerCase(Locale.ROOT),
             session == null ? "" : session.csrf(),
             remaining,
-            KeyRoles.word(credential.role())));
+            KeyRoleNames.word(credential.role())));
   }
 }

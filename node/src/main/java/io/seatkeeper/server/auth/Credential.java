@@ -23,7 +23,7 @@ public record Credential(
     String name,
     String keyHash,
     String retryHash,
-    HoldTokens tokens,
+    HoldTokenSigner tokens,
     BuyerSignatures buyers) {
   @Override
   public String toString() {

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.core.command.RequestKey;
-import io.seatkeeper.server.text.TypedText;
+import io.seatkeeper.server.text.NormalizedText;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.Arrays;
@@ -64,7 +64,7 @@ public final class OrderKeys {
 
   /** A reference as it is kept, from what somebody typed; a text that is none stays as it is. */
   public static String reference(String typed) {
-    String plain = TypedText.fold(typed).replace("-", "").replace(" ", "");
+    String plain = NormalizedText.fold(typed).replace("-", "").replace(" ", "");
     return TYPED.matcher(plain).matches()
         ? plain.substring(0, HALF) + "-" + plain.substring(HALF)
         : typed;

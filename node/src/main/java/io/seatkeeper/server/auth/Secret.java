@@ -19,7 +19,7 @@ public enum Secret {
 
   /** Whether the reader of the answer that this thread makes may have it. */
   public boolean isShown() {
-    KeyRole role = ActingKey.role();
+    KeyRole role = CurrentApiKey.role();
     return role == null
         || switch (role) {
           case OWNER, BOX_OFFICE -> true;

@@ -43,16 +43,16 @@ public final class SigningKey {
   }
 
   /** Signs the tickets of the workspace whose hold tokens these are; takes some milliseconds. */
-  public static SigningKey ofTickets(HoldTokens workspace) {
+  public static SigningKey ofTickets(HoldTokenSigner workspace) {
     return of(workspace, "tickets");
   }
 
   /** Signs what its waiting rooms say of who has joined. */
-  public static SigningKey ofLines(HoldTokens workspace) {
+  public static SigningKey ofLines(HoldTokenSigner workspace) {
     return of(workspace, "lines");
   }
 
-  private static SigningKey of(HoldTokens workspace, String purpose) {
+  private static SigningKey of(HoldTokenSigner workspace, String purpose) {
     byte[] first = workspace.derive(purpose + " 1");
     byte[] secret = Arrays.copyOf(first, SECRET_BYTES);
     byte[] second = workspace.derive(purpose + " 2");
@@ -70,7 +70,7 @@ public final class SigningKey {
   public byte[] sign(byte[] message) {
     try {
       Signature signature = Signature.getInstance(ALGORITHM);
-      signature.initSign(privateKey, new MessageRandom(secret, message));
+      signature.initSign(privateKey, new DeterministicNonces(secret, message));
       signature.update(message);
       return signature.sign();
     } catch (GeneralSecurityException e) {

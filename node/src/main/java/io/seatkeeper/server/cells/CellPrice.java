@@ -34,7 +34,7 @@ public final class CellPrice {
   static String in(String text) {
     Matcher last = LAST.matcher(text);
     boolean isNamed =
-        text.length() <= LONGEST_NAMED && last.find() && !SeatNames.isNumber(last.group(1));
+        text.length() <= LONGEST_NAMED && last.find() && !SeatRangeCell.isNumber(last.group(1));
     return isNamed ? last.group(1) : isOne(text) && text.length() > 1 ? text : "";
   }
 

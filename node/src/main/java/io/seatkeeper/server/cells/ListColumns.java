@@ -116,18 +116,18 @@ public final class ListColumns {
   }
 
   /** The columns that a line names; null when it is no header of a seat list. */
-  public static @Nullable ListColumns of(SheetLine line) {
-    if (hasNumber(line)) {
+  public static @Nullable ListColumns of(SheetRow row) {
+    if (hasNumber(row)) {
       return null;
     }
-    ListColumns named = named(line);
+    ListColumns named = named(row);
     boolean hasAreas = named.has(Column.SECTION) && named.has(Column.CAPACITY);
     return hasAreas || (named.hasSeats() && named.columns.size() > 1) ? named : null;
   }
 
   /** No header is a number: that tells it from nearly all seats. */
-  private static boolean hasNumber(SheetLine line) {
-    for (String cell : line.cells()) {
+  private static boolean hasNumber(SheetRow row) {
+    for (String cell : row.cells()) {
       if (!cell.isEmpty() && isDigit(cell.charAt(0))) {
         return true;
       }
@@ -136,16 +136,16 @@ public final class ListColumns {
   }
 
   /** The columns that a line names, whether it is a header or not. */
-  public static ListColumns named(SheetLine line) {
+  public static ListColumns named(SheetRow row) {
     Map<Column, List<Integer>> found = new EnumMap<>(Column.class);
-    for (int column = 0; column < line.cells().size(); column++) {
-      Column called = called(line.cell(column));
+    for (int column = 0; column < row.cells().size(); column++) {
+      Column called = called(row.cell(column));
       if (called != null) {
         found.putIfAbsent(called, List.of(column));
       }
     }
-    for (int column = 0; column < line.cells().size(); column++) {
-      for (Column each : maybe(line.cell(column))) {
+    for (int column = 0; column < row.cells().size(); column++) {
+      for (Column each : maybe(row.cell(column))) {
         if (found.putIfAbsent(each, List.of(column)) == null) {
           break;
         }
@@ -170,7 +170,7 @@ public final class ListColumns {
 
   /** What a header certainly means; null for nothing. */
   public static @Nullable Column called(String header) {
-    String word = HeaderWords.plain(header);
+    String word = HeaderNormalizer.plain(header);
     for (Column each : Column.values()) {
       if (!word.isEmpty() && each.words.contains(" " + word + " ")) {
         return each;
@@ -181,7 +181,7 @@ public final class ListColumns {
 
   /** What a header may mean where no other does, the most likely first. */
   public static List<Column> maybe(String header) {
-    return UNSURE.getOrDefault(HeaderWords.plain(header), List.of());
+    return UNSURE.getOrDefault(HeaderNormalizer.plain(header), List.of());
   }
 
   private static boolean isDigit(char letter) {
@@ -204,24 +204,24 @@ public final class ListColumns {
   }
 
   /** What a line has there; empty for nothing. */
-  public String cell(SheetLine line, Column column) {
+  public String cell(SheetRow row, Column column) {
     List<Integer> at = columns.getOrDefault(column, List.of());
     if (at.isEmpty()) {
       return "";
     }
     return at.size() == 1
-        ? line.cell(at.getFirst())
+        ? row.cell(at.getFirst())
         : at.stream()
-            .map(line::cell)
+            .map(row::cell)
             .filter(cell -> !cell.isEmpty())
             .collect(Collectors.joining(" "));
   }
 
   /** A line with the text of the one above where it has none; most are not copied for that. */
-  public SheetLine inherit(SheetLine line, SheetLine above, Column column) {
-    SheetLine whole = line;
+  public SheetRow inherit(SheetRow row, SheetRow above, Column column) {
+    SheetRow whole = row;
     for (int at : columns.getOrDefault(column, List.of())) {
-      if (line.cell(at).isEmpty() && !above.cell(at).isEmpty()) {
+      if (row.cell(at).isEmpty() && !above.cell(at).isEmpty()) {
         whole = whole.with(at, above.cell(at));
       }
     }

@@ -51,7 +51,7 @@ final class DrawingCursor {
   private static final int MOST_SHARED = 50_000;
 
   private final JsonParser parser;
-  private final Faults faults;
+  private final ImportErrors errors;
   private final int mostObjects;
   private final Map<String, String> shared = new HashMap<>();
   private int elements;
@@ -62,9 +62,9 @@ final class DrawingCursor {
   /**
    * @param mostObjects how many objects there may be for sale
    */
-  DrawingCursor(JsonParser parser, Faults faults, int mostObjects) {
+  DrawingCursor(JsonParser parser, ImportErrors errors, int mostObjects) {
     this.parser = parser;
-    this.faults = faults;
+    this.errors = errors;
     this.mostObjects = mostObjects;
   }
 
@@ -132,7 +132,7 @@ final class DrawingCursor {
       return kept(text);
     }
     fault(
-        Fault.Code.BEYOND_LIMITS,
+        ImportError.Code.BEYOND_LIMITS,
         "The name here has more than " + LONGEST_NAME + " characters: choose a shorter one.");
     return kept(text.substring(0, LONGEST_NAME));
   }
@@ -175,7 +175,7 @@ final class DrawingCursor {
   private String whole(String text) {
     if (hasHalf(text)) {
       fault(
-          Fault.Code.BAD_JSON,
+          ImportError.Code.BAD_JSON,
           "The text here has half a character in it, an escape between \\ud800 and \\udfff without"
               + " its other half: correct it.");
     }
@@ -287,13 +287,13 @@ final class DrawingCursor {
   }
 
   /** Reports a fault of the value it stands on. */
-  void fault(Fault.Code code, String message) {
-    faults.add(place(), "", code, message);
+  void fault(ImportError.Code code, String message) {
+    errors.add(place(), "", code, message);
   }
 
   private void wrongType(String expected) {
     fault(
-        Fault.Code.WRONG_TYPE,
+        ImportError.Code.WRONG_TYPE,
         "Expected " + expected + " here: export the drawing again, or correct the value.");
   }
 }

@@ -11,10 +11,10 @@ import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.engine.SeatEngine;
-import io.seatkeeper.server.cells.OtherFile;
+import io.seatkeeper.server.cells.WrongFileDetector;
 import io.seatkeeper.server.charts.ImportResult.Imported;
 import io.seatkeeper.server.charts.ImportResult.Refused;
-import io.seatkeeper.server.json.Bounds;
+import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.sheets.BoundedStream;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
@@ -49,7 +49,7 @@ public final class DrawingImporter {
   public static final int LARGEST_AREA = 1_000_000;
 
   /** How many characters a category's key may have: what a request for prices can carry. */
-  static final int LONGEST_KEY = Bounds.MOST_CHARACTERS;
+  static final int LONGEST_KEY = FieldLimits.MOST_CHARACTERS;
 
   /** How many characters a label may have. */
   public static final int LONGEST_LABEL = 200;
@@ -106,35 +106,37 @@ public final class DrawingImporter {
    *     left out
    */
   public static ImportResult read(Source source, int behaviour) {
-    Faults faults = new Faults();
+    ImportErrors errors = new ImportErrors();
     try {
-      VenueAssembler assembler = assembler(source, faults, behaviour);
+      VenueAssembler assembler = assembler(source, errors, behaviour);
       Venue venue = assembler == null ? null : assembler.assemble();
-      return venue == null || !faults.isEmpty()
-          ? new Refused(faults.list(), null)
-          : new Imported(venue, faults.notes(), null);
+      return venue == null || !errors.isEmpty()
+          ? new Refused(errors.list(), null)
+          : new Imported(venue, errors.notes(), null);
     } catch (IOException e) {
-      Fault fault = faultOf(e);
-      String other = fault.code() == Fault.Code.BAD_JSON ? otherKind(source) : null;
+      ImportError error = faultOf(e);
+      String other = error.code() == ImportError.Code.BAD_JSON ? otherKind(source) : null;
       return new Refused(
-          List.of(other == null ? fault : new Fault("", "", fault.code(), other)), null);
+          List.of(other == null ? error : new ImportError("", "", error.code(), other)), null);
     }
   }
 
   /** What a file that is no JSON is instead; null when that is not known. */
   private static @Nullable String otherKind(Source source) {
     try (InputStream file = source.open()) {
-      return OtherFile.told(file.readNBytes(OtherFile.TELLING_BYTES));
+      return WrongFileDetector.told(file.readNBytes(WrongFileDetector.TELLING_BYTES));
     } catch (IOException _) {
       return null;
     }
   }
 
   /** Has the only hold on the drawing, and lets it go when it has placed everything. */
-  private static @Nullable VenueAssembler assembler(Source source, Faults faults, int behaviour)
-      throws IOException {
-    Drawing drawing = readDrawing(source, faults);
-    return drawing == null ? null : new VenueAssembler(drawing, faults, new KeptMarks(behaviour));
+  private static @Nullable VenueAssembler assembler(
+      Source source, ImportErrors errors, int behaviour) throws IOException {
+    Drawing drawing = readDrawing(source, errors);
+    return drawing == null
+        ? null
+        : new VenueAssembler(drawing, errors, new UnsupportedMarksFilter(behaviour));
   }
 
   /** A parser that is bounded in all that can be long. */
@@ -142,19 +144,20 @@ public final class DrawingImporter {
     return new BoundedParser(JSON.createParser(text), DEEPEST);
   }
 
-  private static @Nullable Drawing readDrawing(Source source, Faults faults) throws IOException {
-    RereadText json = () -> DrawingText.of(new BoundedStream(source.open(), MOST_BYTES));
+  private static @Nullable Drawing readDrawing(Source source, ImportErrors errors)
+      throws IOException {
+    RereadableJson json = () -> DrawingDecoder.of(new BoundedStream(source.open(), MOST_BYTES));
     Format format = detect(json);
     if (format == Format.UNKNOWN) {
-      RereadText plan = PretixAnswer.plan(json);
+      RereadableJson plan = PretixApiResponse.plan(json);
       json = plan == null ? json : plan;
       format = plan == null ? format : detect(plan);
     }
     if (format == Format.UNKNOWN) {
-      faults.add(
+      errors.add(
           "",
           "",
-          Fault.Code.UNKNOWN_FORMAT,
+          ImportError.Code.UNKNOWN_FORMAT,
           "The JSON is neither a drawing of Seatkeeper (an object with seatkeeperDrawing) nor of"
               + " Seats.io (with subChart or subChartFloors), nor a pretix seating plan (with a"
               + " list of zones): export it again from one of the three, or bring the seats as a"
@@ -163,12 +166,12 @@ public final class DrawingImporter {
     }
     try (JsonParser parser = parser(json.open())) {
       parser.nextToken();
-      DrawingCursor cursor = new DrawingCursor(parser, faults, MOST_OBJECTS);
+      DrawingCursor cursor = new DrawingCursor(parser, errors, MOST_OBJECTS);
       Drawing drawing =
           switch (format) {
-            case SEATKEEPER -> new SeatkeeperReader(cursor, faults).read();
-            case SEATS_IO -> new SeatsioReader(cursor, faults).read();
-            default -> new PretixReader(cursor, faults).read();
+            case SEATKEEPER -> new SeatkeeperReader(cursor, errors).read();
+            case SEATS_IO -> new SeatsioReader(cursor, errors).read();
+            default -> new PretixReader(cursor, errors).read();
           };
       checkEnd(parser);
       return drawing;
@@ -178,7 +181,7 @@ public final class DrawingImporter {
   /**
    * Looks for what tells the formats apart; through all of the JSON when there is no such thing.
    */
-  private static Format detect(RereadText json) throws IOException {
+  private static Format detect(RereadableJson json) throws IOException {
     try (JsonParser parser = parser(json.open())) {
       JsonToken first = parser.nextToken();
       if (first == null) {
@@ -226,23 +229,24 @@ public final class DrawingImporter {
   }
 
   /** What to say of JSON that cannot be read. */
-  static Fault faultOf(IOException e) {
+  static ImportError faultOf(IOException e) {
     return switch (e) {
       case BoundedStream.TooLongException _ ->
-          new Fault(
+          new ImportError(
               "",
               "",
-              Fault.Code.TOO_LARGE,
+              ImportError.Code.TOO_LARGE,
               "The drawing has more than the "
                   + (MOST_BYTES >> 20)
                   + " MiB that it may have: leave out embedded images, or split the venue.");
       case DrawingCursor.TooManyException tooMany ->
-          new Fault("", "", Fault.Code.TOO_MANY_OBJECTS, String.valueOf(tooMany.getMessage()));
+          new ImportError(
+              "", "", ImportError.Code.TOO_MANY_OBJECTS, String.valueOf(tooMany.getMessage()));
       case StreamConstraintsException limit ->
-          new Fault(
+          new ImportError(
               position(limit.getLocation()),
               "",
-              Fault.Code.BEYOND_LIMITS,
+              ImportError.Code.BEYOND_LIMITS,
               "The JSON is nested deeper than "
                   + DEEPEST
                   + " levels, or has a name of more than "
@@ -254,25 +258,25 @@ public final class DrawingImporter {
                   + ", or tens of thousands of fields in an object: no drawing needs that, export"
                   + " it again.");
       case JsonProcessingException syntax ->
-          new Fault(
+          new ImportError(
               position(syntax.getLocation()),
               "",
-              Fault.Code.BAD_JSON,
+              ImportError.Code.BAD_JSON,
               "The drawing is not JSON at "
                   + position(syntax.getLocation())
                   + ": "
                   + (syntax instanceof JsonProcessingExceptionAt
                       ? syntax.getOriginalMessage()
-                      : JsonSlip.told(String.valueOf(syntax.getOriginalMessage())))
+                      : JsonSyntaxHint.told(String.valueOf(syntax.getOriginalMessage())))
                   + ". Export it again, or correct it there.");
       case ZipException _, EOFException _ ->
-          new Fault(
+          new ImportError(
               "",
               "",
-              Fault.Code.BAD_JSON,
+              ImportError.Code.BAD_JSON,
               "The drawing is said to be compressed with gzip, and is not, or not whole. Send it"
                   + " again, or uncompressed.");
-      default -> new Fault("", "", Fault.Code.BAD_JSON, String.valueOf(e.getMessage()));
+      default -> new ImportError("", "", ImportError.Code.BAD_JSON, String.valueOf(e.getMessage()));
     };
   }
 

@@ -35,7 +35,8 @@ public sealed interface ImportResult {
    *     DrawingImporter#MOST_FAULTS}, the last one then saying that there are more
    * @param question whose answer would make them go away; null for none
    */
-  record Refused(List<Fault> faults, @Nullable ListQuestion question) implements ImportResult {
+  record Refused(List<ImportError> faults, @Nullable ListQuestion question)
+      implements ImportResult {
     /** Keeps its own list. */
     public Refused {
       faults = List.copyOf(faults);

@@ -1,11 +1,11 @@
 package io.seatkeeper.server.charts;
 
 import io.seatkeeper.server.cells.CellPrice;
-import io.seatkeeper.server.cells.FirstFew;
+import io.seatkeeper.server.cells.ExampleCollector;
 import io.seatkeeper.server.cells.ListColumns;
 import io.seatkeeper.server.cells.ListColumns.Column;
-import io.seatkeeper.server.cells.PlanColours;
-import io.seatkeeper.server.cells.SheetLine;
+import io.seatkeeper.server.cells.PlanColourLegend;
+import io.seatkeeper.server.cells.SheetRow;
 import io.seatkeeper.server.charts.Drawing.DrawnCategory;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -34,9 +34,9 @@ final class ListCategories {
   private final Map<String, Set<String>> prices = new LinkedHashMap<>();
 
   /** That of a line. Without categories each price is one, and without prices each section. */
-  String of(ListColumns columns, SheetLine headers, SheetLine line, String section) {
-    String named = columns.cell(line, Column.CATEGORY);
-    String price = columns.cell(line, Column.PRICE);
+  String of(ListColumns columns, SheetRow headers, SheetRow row, String section) {
+    String named = columns.cell(row, Column.CATEGORY);
+    String price = columns.cell(row, Column.PRICE);
     String said = !named.isEmpty() ? named : !price.isEmpty() ? price : section;
     String written = said.isEmpty() ? ONLY_CATEGORY : said;
     boolean isPrice = named.isEmpty() && !price.isEmpty();
@@ -64,7 +64,7 @@ final class ListCategories {
   }
 
   /** Takes that of a plan's colour. */
-  void addColour(int colour, PlanColours.Meaning meaning) {
+  void addColour(int colour, PlanColourLegend.Meaning meaning) {
     add(meaning.name(), meaning.name(), "#" + HexFormat.of().toHexDigits(colour).substring(2));
     costs(meaning.name(), meaning.price());
   }
@@ -102,20 +102,20 @@ final class ListCategories {
   }
 
   /** Says what the categories of a list were made of, and which have several prices. */
-  void tell(ListColumns columns, Faults faults) {
+  void tell(ListColumns columns, ImportErrors errors) {
     if (!columns.has(Column.CATEGORY) && drawn.size() > 1) {
-      faults.note(
+      errors.note(
           "The list has no categories: each "
               + (columns.has(Column.PRICE) ? "price" : "section")
               + " is one.");
     }
-    FirstFew mixed = new FirstFew();
+    ExampleCollector mixed = new ExampleCollector();
     prices.forEach(
         (key, written) -> {
           if (!isOneAmount(written)) {
-            mixed.add(() -> FirstFew.cut(key));
+            mixed.add(() -> ExampleCollector.cut(key));
           }
         });
-    mixed.note(faults::note, "These categories have several prices in the list, and get only one");
+    mixed.note(errors::note, "These categories have several prices in the list, and get only one");
   }
 }

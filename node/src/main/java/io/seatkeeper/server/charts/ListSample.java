@@ -1,20 +1,20 @@
 package io.seatkeeper.server.charts;
 
 import io.avaje.jsonb.Json;
-import io.seatkeeper.server.cells.CellDate;
+import io.seatkeeper.server.cells.DateCorruptedRange;
 import io.seatkeeper.server.cells.ListColumns;
-import io.seatkeeper.server.cells.SheetLine;
-import io.seatkeeper.server.json.Answered;
-import io.seatkeeper.server.json.Says;
+import io.seatkeeper.server.cells.SheetRow;
+import io.seatkeeper.server.json.ApiDoc;
+import io.seatkeeper.server.json.ResponseSchema;
 import java.util.List;
 
 /** The beginning of a seat list as it was read, for people to look at. */
 @Json
-@Answered("How the beginning of a seat list was read.")
+@ResponseSchema("How the beginning of a seat list was read.")
 public record ListSample(
-    @Says("What each column was taken for, in the words of `columns`; empty for nothing.")
+    @ApiDoc("What each column was taken for, in the words of `columns`; empty for nothing.")
         List<String> columns,
-    @Says("The first lines, headers included.") List<Line> lines) {
+    @ApiDoc("The first lines, headers included.") List<Line> lines) {
   private static final int MOST_LINES = 6;
   private static final int MOST_COLUMNS = 40;
   private static final int LONGEST_CELL = 80;
@@ -22,7 +22,8 @@ public record ListSample(
   /** A line, by the number that a spreadsheet has for it. */
   @Json
   public record Line(
-      @Says("The line, counted from 1.") int number, @Says("The texts in it.") List<String> cells) {
+      @ApiDoc("The line, counted from 1.") int number,
+      @ApiDoc("The texts in it.") List<String> cells) {
     /** Keeps its own list. */
     public Line {
       cells = List.copyOf(cells);
@@ -36,14 +37,14 @@ public record ListSample(
   }
 
   /** The lines from one on, headers included. */
-  public static ListSample of(List<SheetLine> lines, int from, ListColumns columns) {
-    List<SheetLine> first =
+  public static ListSample of(List<SheetRow> lines, int from, ListColumns columns) {
+    List<SheetRow> first =
         lines.stream()
             .skip(Math.max(0, from))
             .filter(line -> !line.isEmpty())
             .limit(MOST_LINES)
             .toList();
-    int width = Math.min(MOST_COLUMNS, first.stream().mapToInt(SheetLine::width).max().orElse(0));
+    int width = Math.min(MOST_COLUMNS, first.stream().mapToInt(SheetRow::width).max().orElse(0));
     return new ListSample(
         columns.words(width),
         first.stream()
@@ -56,7 +57,7 @@ public record ListSample(
   }
 
   private static String shown(String cell) {
-    String text = CellDate.shown(cell);
+    String text = DateCorruptedRange.shown(cell);
     return text.length() > LONGEST_CELL ? text.substring(0, LONGEST_CELL) + "…" : text;
   }
 }

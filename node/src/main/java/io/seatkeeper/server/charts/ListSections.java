@@ -2,7 +2,7 @@ package io.seatkeeper.server.charts;
 
 import io.seatkeeper.server.cells.ListColumns;
 import io.seatkeeper.server.cells.ListColumns.Column;
-import io.seatkeeper.server.cells.SheetLine;
+import io.seatkeeper.server.cells.SheetRow;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -20,7 +20,7 @@ final class ListSections {
   private static final int LONGEST_LETTER = 2;
 
   private final Set<String> sections = new LinkedHashSet<>();
-  private final List<SheetLine> taken = new ArrayList<>();
+  private final List<SheetRow> taken = new ArrayList<>();
   private String current = "";
 
   /** Sections as they are written first, by their small letters: Stalls and STALLS are one. */
@@ -30,46 +30,46 @@ final class ListSections {
   private String spelled = "";
 
   /** Begins with the line above the headers, if there are more such lines between the seats. */
-  ListSections(List<SheetLine> lines, ListHead head) {
-    List<SheetLine> above =
-        lines.subList(0, Math.max(0, head.header())).stream()
-            .filter(line -> !line.isEmpty())
+  ListSections(List<SheetRow> lines, ListHeaderRow row) {
+    List<SheetRow> above =
+        lines.subList(0, Math.max(0, row.header())).stream()
+            .filter(sheetRow -> !sheetRow.isEmpty())
             .toList();
     boolean isFirst =
         !above.isEmpty()
-            && isHeading(above.getLast(), head.columns())
+            && isHeading(above.getLast(), row.columns())
             && lines.stream()
-                .skip(head.header() + 1L)
-                .limit(Math.max(0, lines.size() - head.header() - 2L))
-                .anyMatch(line -> isHeading(line, head.columns()));
+                .skip(row.header() + 1L)
+                .limit(Math.max(0, lines.size() - row.header() - 2L))
+                .anyMatch(sheetRow -> isHeading(sheetRow, row.columns()));
     current = isFirst ? textOf(above.getLast()) : "";
   }
 
-  private static boolean isHeading(SheetLine line, ListColumns columns) {
+  private static boolean isHeading(SheetRow sheetRow, ListColumns columns) {
     return !columns.has(Column.SECTION)
-        && line.filled() == 1
-        && Character.isLetter(textOf(line).codePointAt(0))
-        && !line.isTotal();
+        && sheetRow.filled() == 1
+        && Character.isLetter(textOf(sheetRow).codePointAt(0))
+        && !sheetRow.isTotal();
   }
 
-  private static String textOf(SheetLine line) {
-    return line.cells().stream().filter(cell -> !cell.isEmpty()).findFirst().orElse("");
+  private static String textOf(SheetRow sheetRow) {
+    return sheetRow.cells().stream().filter(cell -> !cell.isEmpty()).findFirst().orElse("");
   }
 
   /** Takes a line without a seat; false when it is no heading. */
-  boolean take(SheetLine line, ListColumns columns) {
-    boolean isHeading = isHeading(line, columns);
+  boolean take(SheetRow sheetRow, ListColumns columns) {
+    boolean isHeading = isHeading(sheetRow, columns);
     if (isHeading) {
-      taken.add(line);
-      current = textOf(line);
+      taken.add(sheetRow);
+      current = textOf(sheetRow);
     }
     return isHeading;
   }
 
   /** The section of a seat. */
-  String section(SheetLine line, ListColumns columns) {
+  String section(SheetRow sheetRow, ListColumns columns) {
     if (columns.has(Column.SECTION)) {
-      String name = columns.cell(line, Column.SECTION);
+      String name = columns.cell(sheetRow, Column.SECTION);
       if (!name.equals(written)) {
         written = name;
         spelled =
@@ -87,14 +87,14 @@ final class ListSections {
   }
 
   /** Lines that look like headings, and have no seats below them. */
-  List<SheetLine> unused() {
-    return taken.stream().filter(line -> !sections.contains(textOf(line))).toList();
+  List<SheetRow> unused() {
+    return taken.stream().filter(sheetRow -> !sections.contains(textOf(sheetRow))).toList();
   }
 
   /** Tells which sections were found. */
-  void note(Faults faults) {
+  void note(ImportErrors errors) {
     if (!sections.isEmpty()) {
-      faults.note(
+      errors.note(
           "These lines stand alone above seats, and were taken for sections: "
               + String.join(", ", sections)
               + ".");

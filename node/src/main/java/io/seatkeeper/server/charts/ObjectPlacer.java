@@ -29,7 +29,7 @@ final class ObjectPlacer {
 
   private static final int CATEGORIES_TOLD = 5;
 
-  private final Faults faults;
+  private final ImportErrors errors;
   private final Map<String, Integer> categories;
   private final Map<String, Labelled> named = new HashMap<>();
   private final Map<String, Integer> repeated = new HashMap<>();
@@ -37,9 +37,9 @@ final class ObjectPlacer {
   /**
    * @param categories the index of every category's key
    */
-  ObjectPlacer(Map<String, Integer> categories, Faults faults) {
+  ObjectPlacer(Map<String, Integer> categories, ImportErrors errors) {
     this.categories = categories;
-    this.faults = faults;
+    this.errors = errors;
   }
 
   /** How many objects have been named, placed or not. */
@@ -50,7 +50,7 @@ final class ObjectPlacer {
   /** Says how many seats are called otherwise than in the drawing. */
   void noteRepeated() {
     if (!repeated.isEmpty()) {
-      faults.note(
+      errors.note(
           "Seats that have the name of another one: "
               + repeated.values().stream().mapToInt(count -> count - 1).sum()
               + ". They are told apart by a number, such as "
@@ -128,10 +128,10 @@ final class ObjectPlacer {
   private @Nullable PlacedObject wholeTable(Part part, Table table) {
     String label = label(table, "table", part.prefix(), "");
     if (table.chairs().isEmpty()) {
-      faults.add(
+      errors.add(
           table.place(),
           label,
-          Fault.Code.EMPTY_TABLE,
+          ImportError.Code.EMPTY_TABLE,
           "Table " + label + " is sold whole and has no chairs: draw its chairs.");
       return null;
     }
@@ -142,10 +142,10 @@ final class ObjectPlacer {
             .distinct()
             .toList();
     if (keys.size() > 1) {
-      faults.add(
+      errors.add(
           table.place(),
           label,
-          Fault.Code.MIXED_CATEGORIES,
+          ImportError.Code.MIXED_CATEGORIES,
           "Table "
               + label
               + " is sold whole and its chairs are of the categories "
@@ -203,10 +203,10 @@ final class ObjectPlacer {
             && area.capacity() <= DrawingImporter.LARGEST_AREA
             && area.capacity() == Math.rint(area.capacity());
     if (!sound) {
-      faults.add(
+      errors.add(
           area.place(),
           label,
-          Fault.Code.NO_CAPACITY,
+          ImportError.Code.NO_CAPACITY,
           "Area "
               + label
               + " has no usable capacity: give it a whole number from 1 to "
@@ -274,7 +274,7 @@ final class ObjectPlacer {
       missingLabel(thing.place(), what);
       return "";
     }
-    String label = Names.joined(prefix, group, own);
+    String label = SeatLabelParts.joined(prefix, group, own);
     return isSound(thing, what, label) ? unique(thing, label) : "";
   }
 
@@ -288,7 +288,7 @@ final class ObjectPlacer {
       return "";
     }
     String displayed =
-        Names.joined(
+        SeatLabelParts.joined(
             either(part.displayed(), part.section()),
             either(group.displayed(), group.label()),
             either(thing.displayed(), thing.label()));
@@ -302,10 +302,10 @@ final class ObjectPlacer {
   private boolean isSound(Labelled thing, String what, String label) {
     if (label.length() > DrawingImporter.LONGEST_LABEL
         || label.chars().anyMatch(Character::isISOControl)) {
-      faults.add(
+      errors.add(
           thing.place(),
           label.substring(0, Math.min(label.length(), 40)),
-          Fault.Code.BAD_LABEL,
+          ImportError.Code.BAD_LABEL,
           "The label of this "
               + what
               + " has control characters or more than "
@@ -324,10 +324,10 @@ final class ObjectPlacer {
     if (first instanceof Seat one && thing instanceof Seat other && !one.id().equals(other.id())) {
       return numbered(label, other);
     }
-    faults.add(
+    errors.add(
         thing.place(),
         label,
-        Fault.Code.DUPLICATE_LABEL,
+        ImportError.Code.DUPLICATE_LABEL,
         "The label "
             + label
             + " is already used at "
@@ -355,29 +355,29 @@ final class ObjectPlacer {
   }
 
   private void missingLabel(String place, String what) {
-    faults.add(
+    errors.add(
         place,
         "",
-        Fault.Code.MISSING_LABEL,
+        ImportError.Code.MISSING_LABEL,
         "This " + what + " has no label: give it one, it is what tickets will say.");
   }
 
   private int category(Part part, Supplier<String> place, String label, String key) {
     String effective = key.isEmpty() ? part.categoryKey() : key;
     if (effective.isEmpty()) {
-      faults.add(
+      errors.add(
           place.get(),
           label,
-          Fault.Code.NO_CATEGORY,
+          ImportError.Code.NO_CATEGORY,
           nameOf(label) + " has no category, and neither has its section: choose one.");
       return -1;
     }
     Integer category = categories.get(effective);
     if (category == null) {
-      faults.add(
+      errors.add(
           place.get(),
           label,
-          Fault.Code.UNKNOWN_CATEGORY,
+          ImportError.Code.UNKNOWN_CATEGORY,
           nameOf(label)
               + " is of the category "
               + effective
@@ -391,10 +391,10 @@ final class ObjectPlacer {
     if (at.isDrawable()) {
       return at;
     }
-    faults.add(
+    errors.add(
         place.get(),
         label,
-        Fault.Code.BAD_POSITION,
+        ImportError.Code.BAD_POSITION,
         nameOf(label)
             + " has no usable position: its coordinates must be numbers no farther than "
             + (long) DrawingImporter.FARTHEST_COORDINATE

@@ -1,16 +1,16 @@
 package io.seatkeeper.server.charts;
 
 import io.seatkeeper.server.cells.CellFills;
-import io.seatkeeper.server.cells.CellPlan;
-import io.seatkeeper.server.cells.CellPlan.Place;
-import io.seatkeeper.server.cells.FirstFew;
+import io.seatkeeper.server.cells.ExampleCollector;
 import io.seatkeeper.server.cells.ListColumns;
-import io.seatkeeper.server.cells.PlanColours;
-import io.seatkeeper.server.cells.SheetLine;
-import io.seatkeeper.server.cells.SignPlan;
+import io.seatkeeper.server.cells.PlanColourLegend;
+import io.seatkeeper.server.cells.SheetRow;
+import io.seatkeeper.server.cells.SpreadsheetSeatPlan;
+import io.seatkeeper.server.cells.SpreadsheetSeatPlan.Place;
+import io.seatkeeper.server.cells.SymbolSeatPlan;
 import io.seatkeeper.server.charts.Drawing.Position;
 import io.seatkeeper.server.charts.Drawing.Seat;
-import io.seatkeeper.server.sheets.LineIntake;
+import io.seatkeeper.server.sheets.RowCollector;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,54 +22,55 @@ final class PlanReader {
   private PlanReader() {}
 
   /** Whether lines are a plan. One with headers is wider than they are. */
-  static boolean isPlan(List<SheetLine> lines) {
-    int header = ListHead.find(lines);
-    List<SheetLine> numbered = Objects.requireNonNullElse(SignPlan.numbered(lines), lines);
-    return CellPlan.isOne(numbered, header < 0 ? 0 : lines.get(header).width() + 2);
+  static boolean isPlan(List<SheetRow> lines) {
+    int header = ListHeaderRow.find(lines);
+    List<SheetRow> numbered = Objects.requireNonNullElse(SymbolSeatPlan.numbered(lines), lines);
+    return SpreadsheetSeatPlan.isOne(numbered, header < 0 ? 0 : lines.get(header).width() + 2);
   }
 
   /**
    * The drawing of lines that are a plan.
    *
-   * @throws LineIntake.TooMuchException when there are more places than a house has
+   * @throws RowCollector.TooMuchException when there are more places than a house has
    */
   static Drawing read(
-      List<SheetLine> lines, CellFills fills, ListCategories categories, Faults faults)
-      throws LineIntake.TooMuchException {
+      List<SheetRow> lines, CellFills fills, ListCategories categories, ImportErrors errors)
+      throws RowCollector.TooMuchException {
     int cells = 0;
-    for (SheetLine line : lines) {
+    for (SheetRow sheetRow : lines) {
       // Two of its cells may name the row.
-      cells += (int) Math.max(0, line.filled() - 2);
-      SeatListReader.requirePlaces(cells, line);
+      cells += (int) Math.max(0, sheetRow.filled() - 2);
+      SeatListReader.requirePlaces(cells, sheetRow);
     }
-    List<SheetLine> numbered = SignPlan.numbered(lines);
+    List<SheetRow> numbered = SymbolSeatPlan.numbered(lines);
     if (numbered != null) {
-      faults.note(
+      errors.note(
           "The plan has a sign for each seat, and no numbers: seats were counted from the left.");
     }
-    PlanColours colours = new PlanColours(numbered == null ? lines : numbered, fills);
-    colours.meanings().forEach(categories::addColour);
-    CellPlan plan = colours.plan();
+    PlanColourLegend legend = new PlanColourLegend(numbered == null ? lines : numbered, fills);
+    legend.meanings().forEach(categories::addColour);
+    SpreadsheetSeatPlan plan = legend.plan();
     List<Place> places = plan.places();
     SeatListReader.requirePlaces(places.size(), lines.getLast());
     // A single heading tells nothing apart: it names the house.
     boolean isTitle = places.stream().map(Place::section).distinct().count() == 1;
     String heading = isTitle ? places.getFirst().section() : "";
     int across = least(places, true);
-    double down = least(places, false) * ListHouse.SEAT_CENTIMETRES / ListHouse.ROW_CENTIMETRES;
-    Map<String, ListHouse.Section> sections = new LinkedHashMap<>();
+    double down =
+        least(places, false) * ListVenueBuilder.SEAT_CENTIMETRES / ListVenueBuilder.ROW_CENTIMETRES;
+    Map<String, ListVenueBuilder.Section> sections = new LinkedHashMap<>();
     List<String> forWheelchairs =
-        colours.meanings().values().stream()
-            .map(PlanColours.Meaning::name)
+        legend.meanings().values().stream()
+            .map(PlanColourLegend.Meaning::name)
             .filter(name -> ListColumns.called(name) == ListColumns.Column.ACCESSIBLE)
             .toList();
-    ListNotes notes = new ListNotes();
+    ListImportNotes notes = new ListImportNotes();
     for (Place place : places) {
       String section = isTitle ? "" : place.section();
-      PlanColours.Meaning colour = colours.meanings().get(colours.colourOf(place));
+      PlanColourLegend.Meaning colour = legend.meanings().get(legend.colourOf(place));
       String category = colour == null ? categories.ofSection(section) : colour.name();
       ListRow row =
-          sections.computeIfAbsent(section, _ -> new ListHouse.Section()).row(place.row());
+          sections.computeIfAbsent(section, _ -> new ListVenueBuilder.Section()).row(place.row());
       Position at = new Position((double) place.column() / across, place.line() / down);
       if (!row.seats.isEmpty() && at.x() - row.seats.getLast().at().x() > 1.001) {
         row.aisle();
@@ -87,12 +88,12 @@ final class PlanReader {
               false));
       notes.count(row.seats.getLast());
     }
-    tell(plan, faults);
-    tell(colours, fills, faults);
-    notes.tell(faults);
+    tell(plan, errors);
+    tell(legend, fills, errors);
+    notes.tell(errors);
     double middle = places.stream().mapToInt(Place::column).average().orElse(0) / across;
     int stage = plan.stageLine() < 0 ? lines.getFirst().number() - 3 : plan.stageLine();
-    return ListHouse.placed(sections, categories, new Position(middle, stage / down))
+    return ListVenueBuilder.placed(sections, categories, new Position(middle, stage / down))
         .drawing(plan.title().isEmpty() ? heading : plan.title(), plan.stage());
   }
 
@@ -110,20 +111,21 @@ final class PlanReader {
         .orElse(1);
   }
 
-  private static void tell(PlanColours colours, CellFills fills, Faults faults) {
-    FirstFew explained = new FirstFew();
-    FirstFew others = new FirstFew();
-    colours
+  private static void tell(PlanColourLegend legend, CellFills fills, ImportErrors errors) {
+    ExampleCollector explained = new ExampleCollector();
+    ExampleCollector others = new ExampleCollector();
+    legend
         .meanings()
         .values()
         .forEach(
             colour ->
-                (colour.isInKey() ? explained : others).add(() -> FirstFew.cut(colour.name())));
+                (colour.isInKey() ? explained : others)
+                    .add(() -> ExampleCollector.cut(colour.name())));
     explained.note(
-        faults::note, "The colours in the plan's key are categories, all of them for sale");
-    others.note(faults::note, "No key explains these colours, and each is a category");
-    if (colours.meanings().isEmpty()) {
-      faults.note(
+        errors::note, "The colours in the plan's key are categories, all of them for sale");
+    others.note(errors::note, "No key explains these colours, and each is a category");
+    if (legend.meanings().isEmpty()) {
+      errors.note(
           (fills.isFull()
                   ? "Too many cells have a colour, so none was read"
                   : "No colours tell its seats apart")
@@ -131,16 +133,16 @@ final class PlanReader {
     }
   }
 
-  private static void tell(CellPlan plan, Faults faults) {
-    faults.note("The sheet was read as a plan: each number is a seat, and empty cells are aisles.");
+  private static void tell(SpreadsheetSeatPlan plan, ImportErrors errors) {
+    errors.note("The sheet was read as a plan: each number is a seat, and empty cells are aisles.");
     if (plan.hasCountedRows()) {
-      faults.note("Rows without a name at their side were counted from the top.");
+      errors.note("Rows without a name at their side were counted from the top.");
     }
     if (plan.stageLine() < 0) {
-      faults.note("No cell says Stage: it was taken to be above the first row.");
+      errors.note("No cell says Stage: it was taken to be above the first row.");
     }
-    FirstFew unread = new FirstFew();
-    plan.unread().forEach(text -> unread.add(() -> FirstFew.cut(text)));
-    unread.note(faults::note, "These texts of the plan were not read");
+    ExampleCollector unread = new ExampleCollector();
+    plan.unread().forEach(text -> unread.add(() -> ExampleCollector.cut(text)));
+    unread.note(errors::note, "These texts of the plan were not read");
   }
 }

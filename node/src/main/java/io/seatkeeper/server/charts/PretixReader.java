@@ -1,6 +1,6 @@
 package io.seatkeeper.server.charts;
 
-import io.seatkeeper.server.cells.FirstFew;
+import io.seatkeeper.server.cells.ExampleCollector;
 import io.seatkeeper.server.charts.Drawing.Area;
 import io.seatkeeper.server.charts.Drawing.DrawnCategory;
 import io.seatkeeper.server.charts.Drawing.Floor;
@@ -40,16 +40,16 @@ final class PretixReader {
 
   private final Set<String> unread = new LinkedHashSet<>();
   private final DrawingCursor cursor;
-  private final Faults faults;
+  private final ImportErrors errors;
   private String name = "";
   private boolean hasCategories;
   private final List<DrawnCategory> categories = new ArrayList<>();
   private final List<Part> parts = new ArrayList<>();
   private final List<PretixArea> areas = new ArrayList<>();
 
-  PretixReader(DrawingCursor cursor, Faults faults) {
+  PretixReader(DrawingCursor cursor, ImportErrors errors) {
     this.cursor = cursor;
-    this.faults = faults;
+    this.errors = errors;
   }
 
   Drawing read() throws IOException {
@@ -70,7 +70,7 @@ final class PretixReader {
     require(!name.isEmpty(), "", "name");
     require(hasCategories, "", "categories");
     if (!unread.isEmpty()) {
-      faults.note("These fields of the plan were not read: " + String.join(", ", unread) + ".");
+      errors.note("These fields of the plan were not read: " + String.join(", ", unread) + ".");
     }
     sellAreas();
     List<Scenery> scenery =
@@ -102,7 +102,7 @@ final class PretixReader {
   /** Areas that do not say where they are stand behind the seats. */
   private void sellAreas() throws IOException {
     List<Area> sold = new ArrayList<>();
-    FirstFew told = new FirstFew();
+    ExampleCollector told = new ExampleCollector();
     Set<String> keys =
         categories.stream().map(DrawnCategory::key).collect(Collectors.toCollection(HashSet::new));
     List<PretixArea> standing = areas.stream().filter(PretixArea::isForPeople).toList();
@@ -115,10 +115,12 @@ final class PretixReader {
         categories.add(
             new DrawnCategory(area.place(), area.name(), area.name(), area.color(), false));
       }
-      told.add(() -> FirstFew.cut(area.name()) + " (" + Math.round(area.capacity()) + " people)");
+      told.add(
+          () ->
+              ExampleCollector.cut(area.name()) + " (" + Math.round(area.capacity()) + " people)");
     }
     cursor.countObjects(sold.size());
-    told.note(faults::note, "These areas are for sale as standing places");
+    told.note(errors::note, "These areas are for sale as standing places");
     if (!sold.isEmpty()) {
       parts.add(
           new Part(
@@ -140,7 +142,7 @@ final class PretixReader {
 
   private void leaveOut(String field) {
     if (!cursor.isNull() && !OF_THE_EDITOR.contains(field) && unread.size() < FIELDS_TOLD) {
-      unread.add(FirstFew.cut(field));
+      unread.add(ExampleCollector.cut(field));
     }
   }
 
@@ -281,10 +283,10 @@ final class PretixReader {
 
   private void require(boolean present, String place, String field) {
     if (!present) {
-      faults.add(
+      errors.add(
           place,
           "",
-          Fault.Code.MISSING_FIELD,
+          ImportError.Code.MISSING_FIELD,
           "The plan has no usable "
               + field
               + " here, which pretix seating plans require: add it or export the plan again.");

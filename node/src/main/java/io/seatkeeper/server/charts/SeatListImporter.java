@@ -3,13 +3,13 @@ package io.seatkeeper.server.charts;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.server.cells.CellFills;
-import io.seatkeeper.server.cells.CodePage;
+import io.seatkeeper.server.cells.EncodingDetector;
 import io.seatkeeper.server.cells.ListColumns;
-import io.seatkeeper.server.cells.OtherFile;
-import io.seatkeeper.server.cells.SheetLine;
+import io.seatkeeper.server.cells.SheetRow;
+import io.seatkeeper.server.cells.WrongFileDetector;
 import io.seatkeeper.server.charts.ImportResult.Imported;
 import io.seatkeeper.server.charts.ImportResult.Refused;
-import io.seatkeeper.server.sheets.LineIntake;
+import io.seatkeeper.server.sheets.RowCollector;
 import io.seatkeeper.server.sheets.SheetFills;
 import io.seatkeeper.server.sheets.TableFile;
 import java.io.IOException;
@@ -28,7 +28,7 @@ public final class SeatListImporter {
 
   /** Whether a list can be in an encoding of this name. */
   public static boolean isEncoding(String name) {
-    return CodePage.isKnown(name);
+    return EncodingDetector.isKnown(name);
   }
 
   /** Reads a list, with all its marks. */
@@ -43,21 +43,28 @@ public final class SeatListImporter {
    */
   public static ImportResult read(
       DrawingImporter.Source source, ListOptions options, int behaviour) {
-    Faults faults = new Faults();
+    ImportErrors errors = new ImportErrors();
     try {
-      Drawn drawn = draw(TableFile.bytes(source.open()), options, faults, new KeptMarks(behaviour));
-      Venue venue = drawn == null || !faults.isEmpty() ? null : drawn.assembler.assemble();
-      return drawn == null || venue == null || !faults.isEmpty()
-          ? new Refused(faults.list(), faults.question())
-          : new Imported(venue, faults.notes(), drawn.sample, drawn.prices);
-    } catch (LineIntake.TooMuchException e) {
-      return refused("", Fault.Code.TOO_LARGE, e);
+      Drawn drawn =
+          draw(
+              TableFile.bytes(source.open()),
+              options,
+              errors,
+              new UnsupportedMarksFilter(behaviour));
+      Venue venue = drawn == null || !errors.isEmpty() ? null : drawn.assembler.assemble();
+      return drawn == null || venue == null || !errors.isEmpty()
+          ? new Refused(errors.list(), errors.question())
+          : new Imported(venue, errors.notes(), drawn.sample, drawn.prices);
+    } catch (RowCollector.TooMuchException e) {
+      return refused("", ImportError.Code.TOO_LARGE, e);
     } catch (TableFile.UnreadableException e) {
       return refused(
-          e.place(), e.place().isEmpty() ? Fault.Code.UNKNOWN_FORMAT : Fault.Code.BAD_LABEL, e);
+          e.place(),
+          e.place().isEmpty() ? ImportError.Code.UNKNOWN_FORMAT : ImportError.Code.BAD_LABEL,
+          e);
     } catch (IOException _) {
-      faults.add("", "", Fault.Code.UNKNOWN_FORMAT, "This file is damaged. Send it again.");
-      return new Refused(faults.list(), null);
+      errors.add("", "", ImportError.Code.UNKNOWN_FORMAT, "This file is damaged. Send it again.");
+      return new Refused(errors.list(), null);
     }
   }
 
@@ -66,20 +73,21 @@ public final class SeatListImporter {
 
   /** Null, with a fault, where it is not clear what the list says. */
   private static @Nullable Drawn draw(
-      byte[] bytes, ListOptions options, Faults faults, KeptMarks kept) throws IOException {
-    String other = OtherFile.toldOfTable(bytes);
+      byte[] bytes, ListOptions options, ImportErrors errors, UnsupportedMarksFilter kept)
+      throws IOException {
+    String other = WrongFileDetector.toldOfTable(bytes);
     if (other != null) {
-      faults.add("", "", Fault.Code.UNKNOWN_FORMAT, other);
+      errors.add("", "", ImportError.Code.UNKNOWN_FORMAT, other);
       return null;
     }
     TableFile file =
-        TableFile.read(bytes, options.encoding(), sheet -> new SurePlaces(sheet, options));
-    List<SheetLine> all =
+        TableFile.read(bytes, options.encoding(), sheet -> new SeatCountGuard(sheet, options));
+    List<SheetRow> all =
         file.isBook()
-            ? SheetChoice.lines(file.sheets(), options, faults)
-            : text(file, options, faults);
+            ? SheetSelector.lines(file.sheets(), options, errors)
+            : text(file, options, errors);
     ListCategories categories = new ListCategories();
-    if (faults.isEmpty() && options.columns().isEmpty() && PlanReader.isPlan(all)) {
+    if (errors.isEmpty() && options.columns().isEmpty() && PlanReader.isPlan(all)) {
       CellFills fills =
           file.sheets().stream()
               .filter(sheet -> file.isBook() && sheet.lines().equals(all))
@@ -87,41 +95,41 @@ public final class SeatListImporter {
               .map(sheet -> SheetFills.of(bytes, sheet.name()))
               .orElseGet(CellFills::new);
       return new Drawn(
-          new VenueAssembler(PlanReader.read(all, fills, categories, faults), faults, kept),
+          new VenueAssembler(PlanReader.read(all, fills, categories, errors), errors, kept),
           ListSample.of(all, 0, ListColumns.chosen(List.of())),
           categories.prices());
     }
-    List<SheetLine> lines = faults.isEmpty() ? VenueChoice.lines(all, options, faults) : all;
-    ListHead head = faults.isEmpty() ? ListHead.of(lines, options, faults) : null;
-    if (head == null) {
+    List<SheetRow> lines = errors.isEmpty() ? VenueSelector.lines(all, options, errors) : all;
+    ListHeaderRow row = errors.isEmpty() ? ListHeaderRow.of(lines, options, errors) : null;
+    if (row == null) {
       return null;
     }
-    ListSample sample = ListSample.of(lines, head.header(), head.columns());
-    Drawing drawing = new SeatListReader(lines, head, categories, faults).read(options, sample);
-    return new Drawn(new VenueAssembler(drawing, faults, kept), sample, categories.prices());
+    ListSample sample = ListSample.of(lines, row.header(), row.columns());
+    Drawing drawing = new SeatListReader(lines, row, categories, errors).read(options, sample);
+    return new Drawn(new VenueAssembler(drawing, errors, kept), sample, categories.prices());
   }
 
-  private static Refused refused(String place, Fault.Code code, IOException told) {
+  private static Refused refused(String place, ImportError.Code code, IOException told) {
     return new Refused(
-        List.of(new Fault(place, "", code, String.valueOf(told.getMessage()))), null);
+        List.of(new ImportError(place, "", code, String.valueOf(told.getMessage()))), null);
   }
 
   /** The lines of a text, with a note or a question where its encoding was guessed. */
-  private static List<SheetLine> text(TableFile file, ListOptions options, Faults faults) {
-    List<SheetLine> lines = file.sheets().getFirst().lines();
+  private static List<SheetRow> text(TableFile file, ListOptions options, ImportErrors errors) {
+    List<SheetRow> lines = file.sheets().getFirst().lines();
     String note = file.encodingNote();
     if (file.guessed().size() > 1 && options.asks()) {
-      faults.add(
+      errors.add(
           "",
           "",
-          Fault.Code.UNCLEAR,
+          ImportError.Code.UNCLEAR,
           "The list is not in UTF-8, and its letters with accents can be read in several ways. Say"
               + " which encoding it has, or save it as \"CSV UTF-8\".");
       List<ListQuestion.Choice> choices = new ArrayList<>();
       file.guessed()
           .forEach(
               (charset, example) -> choices.add(new ListQuestion.Choice(charset.name(), example)));
-      faults.ask(
+      errors.ask(
           new ListQuestion(
               ListQuestion.Code.ENCODING,
               "encoding",
@@ -130,7 +138,7 @@ public final class SeatListImporter {
               choices,
               ListSample.of(lines, 0, ListColumns.chosen(List.of()))));
     } else if (note != null) {
-      faults.note(note);
+      errors.note(note);
     }
     return lines;
   }

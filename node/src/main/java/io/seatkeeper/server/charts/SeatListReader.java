@@ -1,16 +1,16 @@
 package io.seatkeeper.server.charts;
 
-import io.seatkeeper.server.cells.FirstFew;
+import io.seatkeeper.server.cells.CorruptedCellDetector;
+import io.seatkeeper.server.cells.ExampleCollector;
 import io.seatkeeper.server.cells.ListColumns;
 import io.seatkeeper.server.cells.ListColumns.Column;
-import io.seatkeeper.server.cells.SeatNames;
-import io.seatkeeper.server.cells.SheetLine;
-import io.seatkeeper.server.cells.SpoiledCell;
+import io.seatkeeper.server.cells.SeatRangeCell;
+import io.seatkeeper.server.cells.SheetRow;
 import io.seatkeeper.server.charts.Drawing.Area;
 import io.seatkeeper.server.charts.Drawing.Position;
 import io.seatkeeper.server.charts.Drawing.Seat;
 import io.seatkeeper.server.charts.Drawing.Shape;
-import io.seatkeeper.server.sheets.LineIntake;
+import io.seatkeeper.server.sheets.RowCollector;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,15 +38,15 @@ final class SeatListReader {
 
   private static final Pattern NAMED = Pattern.compile("[\\p{L}\\p{N}]");
 
-  private static final SheetLine NOTHING = new SheetLine(0, List.of());
+  private static final SheetRow NOTHING = new SheetRow(0, List.of());
 
-  private final List<SheetLine> lines;
-  private final ListHead head;
-  private final Faults faults;
-  private final Map<String, ListHouse.Section> sections = new LinkedHashMap<>();
+  private final List<SheetRow> lines;
+  private final ListHeaderRow listHeaderRow;
+  private final ImportErrors errors;
+  private final Map<String, ListVenueBuilder.Section> sections = new LinkedHashMap<>();
 
   private final ListCategories categories;
-  private final ListNotes notes = new ListNotes();
+  private final ListImportNotes notes = new ListImportNotes();
 
   /** The block that each row has reached, where a second column for sections is not read. */
   private final Map<ListRow, String> blocks = new HashMap<>();
@@ -54,71 +54,77 @@ final class SeatListReader {
   private int blockColumn = -1;
   private @Nullable ListRow lastRow;
   private final ListSections names;
-  private SheetLine headers = NOTHING;
+  private SheetRow headers = NOTHING;
   private boolean placed;
   private int places;
 
-  SeatListReader(List<SheetLine> lines, ListHead head, ListCategories categories, Faults faults) {
+  SeatListReader(
+      List<SheetRow> lines,
+      ListHeaderRow listHeaderRow,
+      ListCategories categories,
+      ImportErrors errors) {
     this.categories = categories;
     this.lines = lines;
-    this.head = head;
-    this.names = new ListSections(lines, head);
-    this.faults = faults;
+    this.listHeaderRow = listHeaderRow;
+    this.names = new ListSections(lines, listHeaderRow);
+    this.errors = errors;
   }
 
   /**
    * The drawing, as far as the lines have no faults.
    *
-   * @throws LineIntake.TooMuchException when there are more places than a house has
+   * @throws RowCollector.TooMuchException when there are more places than a house has
    */
-  Drawing read(ListOptions options, ListSample sample) throws LineIntake.TooMuchException {
-    ListColumns columns = head.columns();
-    below(head.header() < 0 ? NOTHING : lines.get(head.header()), columns, options);
+  Drawing read(ListOptions options, ListSample sample) throws RowCollector.TooMuchException {
+    ListColumns columns = listHeaderRow.columns();
+    below(
+        listHeaderRow.header() < 0 ? NOTHING : lines.get(listHeaderRow.header()), columns, options);
     placed = columns.has(Column.X) && columns.has(Column.Y);
-    SheetLine above = NOTHING;
-    for (SheetLine line : lines.subList(head.header() + 1, lines.size())) {
-      ListColumns named = line.isEmpty() ? null : ListColumns.of(line);
-      if (named != null && !line.cells().equals(headers.cells()) && !head.isChosen()) {
+    SheetRow above = NOTHING;
+    for (SheetRow sheetRow : lines.subList(listHeaderRow.header() + 1, lines.size())) {
+      ListColumns named = sheetRow.isEmpty() ? null : ListColumns.of(sheetRow);
+      if (named != null && !sheetRow.cells().equals(headers.cells()) && !listHeaderRow.isChosen()) {
         columns = named;
-        below(line, columns, options);
+        below(sheetRow, columns, options);
         above = NOTHING;
-      } else if (named == null && !line.isEmpty()) {
-        above = take(columns, line, above);
+      } else if (named == null && !sheetRow.isEmpty()) {
+        above = take(columns, sheetRow, above);
       }
     }
-    names.note(faults);
+    names.note(errors);
     names.unused().forEach(notes::leaveOut);
-    notes.tell(faults);
-    categories.tell(columns, faults);
-    String title = title(lines.subList(0, Math.max(0, head.header())));
+    notes.tell(errors);
+    categories.tell(columns, errors);
+    String title = title(lines.subList(0, Math.max(0, listHeaderRow.header())));
     if (placed) {
-      return ListHouse.placed(sections, categories, null).drawing(title, "");
+      return ListVenueBuilder.placed(sections, categories, null).drawing(title, "");
     }
-    RowOrders orders = new RowOrders(sections, options.order());
-    orders.tell(faults, options.asks() && faults.isEmpty(), sample);
-    return ListHouse.laid(sections, categories, orders).drawing(title, "");
+    SeatOrderResolver resolver = new SeatOrderResolver(sections, options.order());
+    resolver.tell(errors, options.asks() && errors.isEmpty(), sample);
+    return ListVenueBuilder.laid(sections, categories, resolver).drawing(title, "");
   }
 
-  private void below(SheetLine line, ListColumns columns, ListOptions options) {
-    headers = line;
-    notes.below(line, columns, options.venue().isEmpty() ? -1 : VenueChoice.column(line));
-    List<String> words = columns.words(line.width());
+  private void below(SheetRow sheetRow, ListColumns columns, ListOptions options) {
+    headers = sheetRow;
+    notes.below(sheetRow, columns, options.venue().isEmpty() ? -1 : VenueSelector.column(sheetRow));
+    List<String> words = columns.words(sheetRow.width());
     blockColumn =
-        IntStream.range(0, line.width())
+        IntStream.range(0, sheetRow.width())
             .filter(
                 at ->
-                    words.get(at).isEmpty() && ListColumns.called(line.cell(at)) == Column.SECTION)
+                    words.get(at).isEmpty()
+                        && ListColumns.called(sheetRow.cell(at)) == Column.SECTION)
             .findFirst()
             .orElse(-1);
   }
 
-  private static String place(SheetLine line) {
-    return "line " + line.number();
+  private static String place(SheetRow sheetRow) {
+    return "line " + sheetRow.number();
   }
 
-  private static String title(List<SheetLine> above) {
+  private static String title(List<SheetRow> above) {
     return above.stream()
-        .flatMap(line -> line.cells().stream())
+        .flatMap(sheetRow -> sheetRow.cells().stream())
         .filter(cell -> !cell.isEmpty() && Character.isLetterOrDigit(cell.codePointAt(0)))
         .findFirst()
         .orElse("");
@@ -130,23 +136,23 @@ final class SeatListReader {
    *
    * @return the line that tells this for the next
    */
-  private SheetLine take(ListColumns columns, SheetLine line, SheetLine above)
-      throws LineIntake.TooMuchException {
-    String seat = seatsOf(columns, line);
-    String capacity = columns.cell(line, Column.CAPACITY);
-    if (lastRow != null && SeatNames.isAisle(seat)) {
+  private SheetRow take(ListColumns columns, SheetRow sheetRow, SheetRow above)
+      throws RowCollector.TooMuchException {
+    String seat = seatsOf(columns, sheetRow);
+    String capacity = columns.cell(sheetRow, Column.CAPACITY);
+    if (lastRow != null && SeatRangeCell.isAisle(seat)) {
       lastRow.aisle();
       return above;
     }
-    if (namesNothing(seat, capacity) || line.isTotal()) {
-      if (names.take(line, columns)) {
+    if (namesNothing(seat, capacity) || sheetRow.isTotal()) {
+      if (names.take(sheetRow, columns)) {
         return NOTHING;
       }
-      notes.leaveOut(line);
+      notes.leaveOut(sheetRow);
       return above;
     }
-    notes.look(line);
-    SheetLine whole = columns.inherit(line, above, Column.SECTION);
+    notes.look(sheetRow);
+    SheetRow whole = columns.inherit(sheetRow, above, Column.SECTION);
     if (columns.cell(above, Column.SECTION).equals(columns.cell(whole, Column.SECTION))) {
       whole = seat.isEmpty() ? whole : columns.inherit(whole, above, Column.ROW);
       whole = columns.inherit(whole, above, Column.CATEGORY);
@@ -156,7 +162,7 @@ final class SeatListReader {
       return whole;
     }
     if (seat.isEmpty()) {
-      count(line, 1);
+      count(sheetRow, 1);
       area(columns, whole, capacity);
     } else {
       seats(columns, whole, seat);
@@ -165,7 +171,7 @@ final class SeatListReader {
   }
 
   private static boolean namesNothing(String seat, String capacity) {
-    return !SeatNames.isNumber(seat)
+    return !SeatRangeCell.isNumber(seat)
         && (!NAMED.matcher(seat + capacity).find()
             || NOTHING_THERE.contains(seat.toLowerCase(Locale.ROOT)));
   }
@@ -174,13 +180,14 @@ final class SeatListReader {
    * Whether a date or an error stands where a name should; in columns that nobody reads they do no
    * harm.
    */
-  private boolean isSpoiled(ListColumns columns, SheetLine line) {
+  private boolean isSpoiled(ListColumns columns, SheetRow sheetRow) {
     boolean isSpoiled = false;
     for (Column column : columns.all()) {
       String told =
-          SpoiledCell.told(columns.cell(line, column), column.word(), NUMBERED.contains(column));
+          CorruptedCellDetector.told(
+              columns.cell(sheetRow, column), column.word(), NUMBERED.contains(column));
       if (told != null) {
-        faults.add(place(line), "", Fault.Code.BAD_LABEL, told);
+        errors.add(place(sheetRow), "", ImportError.Code.BAD_LABEL, told);
         isSpoiled = true;
       }
     }
@@ -188,11 +195,11 @@ final class SeatListReader {
   }
 
   /** The seats of a line, however it says them; empty for none. */
-  private static String seatsOf(ListColumns columns, SheetLine line) {
-    String seat = columns.cell(line, Column.SEAT);
-    String from = columns.cell(line, Column.FROM);
-    String to = columns.cell(line, Column.TO);
-    String count = columns.cell(line, Column.COUNT);
+  private static String seatsOf(ListColumns columns, SheetRow sheetRow) {
+    String seat = columns.cell(sheetRow, Column.SEAT);
+    String from = columns.cell(sheetRow, Column.FROM);
+    String to = columns.cell(sheetRow, Column.TO);
+    String count = columns.cell(sheetRow, Column.COUNT);
     if (seat.isEmpty() && !from.isEmpty() && !to.isEmpty()) {
       return from + "-" + to;
     }
@@ -200,55 +207,55 @@ final class SeatListReader {
   }
 
   /** One line can say a thousand seats in each of many rows. */
-  private void count(SheetLine line, int more) throws LineIntake.TooMuchException {
+  private void count(SheetRow sheetRow, int more) throws RowCollector.TooMuchException {
     places += more;
-    requirePlaces(places, line);
+    requirePlaces(places, sheetRow);
   }
 
   /** Refuses a list that has so many places up to a line. */
-  static void requirePlaces(int places, SheetLine line) throws LineIntake.TooMuchException {
+  static void requirePlaces(int places, SheetRow sheetRow) throws RowCollector.TooMuchException {
     if (places > DrawingImporter.MOST_OBJECTS) {
-      throw new LineIntake.TooMuchException(
+      throw new RowCollector.TooMuchException(
           "The list has more than "
               + DrawingImporter.MOST_OBJECTS
               + " places up to line "
-              + line.number()
+              + sheetRow.number()
               + ". A house has no more: split the list.");
     }
   }
 
-  private void seats(ListColumns columns, SheetLine line, String seat)
-      throws LineIntake.TooMuchException {
-    SeatNames seats = SeatNames.of(seat, !columns.has(Column.ROW), line);
+  private void seats(ListColumns columns, SheetRow sheetRow, String seat)
+      throws RowCollector.TooMuchException {
+    SeatRangeCell seats = SeatRangeCell.of(seat, !columns.has(Column.ROW), sheetRow);
     if (seats.names().isEmpty() || (placed && seats.names().size() > 1)) {
-      faults.add(
-          place(line),
+      errors.add(
+          place(sheetRow),
           seat,
-          Fault.Code.BAD_LABEL,
+          ImportError.Code.BAD_LABEL,
           "Write a line for each of the seats "
-              + FirstFew.cut(seat)
+              + ExampleCollector.cut(seat)
               + (placed ? "." : ", or write them as in 1-10, 12-20."));
       return;
     }
-    notes.read(line, seat, seats);
-    String section = names.section(line, columns);
+    notes.read(sheetRow, seat, seats);
+    String section = names.section(sheetRow, columns);
     section = section.isEmpty() ? seats.section() : section;
-    String row = seats.row().isEmpty() ? columns.cell(line, Column.ROW) : seats.row();
-    for (String each : seats.names().size() > 1 ? SeatNames.rows(row) : List.of(row)) {
-      count(line, seats.names().size());
-      add(columns, line, seats, section, section(section).row(each));
+    String row = seats.row().isEmpty() ? columns.cell(sheetRow, Column.ROW) : seats.row();
+    for (String each : seats.names().size() > 1 ? SeatRangeCell.rows(row) : List.of(row)) {
+      count(sheetRow, seats.names().size());
+      add(columns, sheetRow, seats, section, section(section).row(each));
     }
   }
 
   private void add(
-      ListColumns columns, SheetLine line, SeatNames seats, String section, ListRow row) {
-    String category = categories.of(columns, headers, line, section);
-    String aisles = columns.cell(line, Column.AISLE);
+      ListColumns columns, SheetRow sheetRow, SeatRangeCell seats, String section, ListRow row) {
+    String category = categories.of(columns, headers, sheetRow, section);
+    String aisles = columns.cell(sheetRow, Column.AISLE);
     Set<String> after =
         seats.names().size() == 1 || aisles.isEmpty()
             ? Set.of()
             : BETWEEN.splitAsStream(aisles).collect(Collectors.toSet());
-    String block = line.cell(blockColumn);
+    String block = sheetRow.cell(blockColumn);
     if (!block.isEmpty()
         && !block.equals(Objects.requireNonNullElse(blocks.put(row, block), block))) {
       row.aisle();
@@ -256,62 +263,65 @@ final class SeatListReader {
     row.namesSides |= seats.namesSides();
     for (int at = 0; at < seats.names().size(); at++) {
       String name = seats.names().get(at);
-      row.seats.add(seat(columns, line, name, category));
+      row.seats.add(seat(columns, sheetRow, name, category));
       notes.count(row.seats.getLast());
       if (after.contains(name) || seats.aisles().contains(at)) {
         row.aisle();
       }
     }
     // Where it names no seat of the line, it says yes or no of the last.
-    if (says(columns, line, Column.AISLE) && seats.names().stream().noneMatch(after::contains)) {
+    if (says(columns, sheetRow, Column.AISLE)
+        && seats.names().stream().noneMatch(after::contains)) {
       row.aisle();
     }
     lastRow = row;
   }
 
-  private Seat seat(ListColumns columns, SheetLine line, String name, String category) {
+  private Seat seat(ListColumns columns, SheetRow sheetRow, String name, String category) {
     return new Seat(
         Seat.OF_LIST,
-        line.number(),
+        sheetRow.number(),
         "",
         name,
         "",
         category,
-        position(columns, line),
-        says(columns, line, Column.ACCESSIBLE),
-        says(columns, line, Column.COMPANION),
-        says(columns, line, Column.RESTRICTED),
+        position(columns, sheetRow),
+        says(columns, sheetRow, Column.ACCESSIBLE),
+        says(columns, sheetRow, Column.COMPANION),
+        says(columns, sheetRow, Column.RESTRICTED),
         Drawing.Given.NOTHING);
   }
 
-  private static boolean says(ListColumns columns, SheetLine line, Column column) {
-    return columns.has(column) && !NO.contains(columns.cell(line, column).toLowerCase(Locale.ROOT));
+  private static boolean says(ListColumns columns, SheetRow sheetRow, Column column) {
+    return columns.has(column)
+        && !NO.contains(columns.cell(sheetRow, column).toLowerCase(Locale.ROOT));
   }
 
-  private Position position(ListColumns columns, SheetLine line) {
+  private Position position(ListColumns columns, SheetRow sheetRow) {
     return placed
-        ? new Position(number(columns.cell(line, Column.X)), number(columns.cell(line, Column.Y)))
+        ? new Position(
+            number(columns.cell(sheetRow, Column.X)), number(columns.cell(sheetRow, Column.Y)))
         : Position.UNKNOWN;
   }
 
-  private void area(ListColumns columns, SheetLine line, String capacity) {
-    String row = columns.cell(line, Column.ROW);
-    String section = names.section(line, columns);
-    ListHouse.Section content = section(section);
+  private void area(ListColumns columns, SheetRow sheetRow, String capacity) {
+    String row = columns.cell(sheetRow, Column.ROW);
+    String section = names.section(sheetRow, columns);
+    ListVenueBuilder.Section content = section(section);
     (row.isEmpty() ? content.whole : content.areas)
         .add(
             new Area(
-                place(line),
+                place(sheetRow),
                 row.isEmpty() ? section : row,
                 "",
-                categories.of(columns, headers, line, section),
+                categories.of(columns, headers, sheetRow, section),
                 false,
                 number(capacity),
-                new Shape(position(columns, line), List.of())));
+                new Shape(position(columns, sheetRow), List.of())));
   }
 
-  private ListHouse.Section section(String name) {
-    return sections.computeIfAbsent(name, _ -> new ListHouse.Section());
+  private ListVenueBuilder.Section section(String name) {
+    return sections.computeIfAbsent(name, _ -> new ListVenueBuilder.Section());
   }
 
   private static double number(String text) {

@@ -22,16 +22,16 @@ final class SeatkeeperReader {
   static final int VERSION = 1;
 
   private final DrawingCursor cursor;
-  private final Faults faults;
+  private final ImportErrors errors;
   private final List<DrawnCategory> categories = new ArrayList<>();
   private final List<DrawnZone> zones = new ArrayList<>();
   private final List<Floor> floors = new ArrayList<>();
   private String name = "";
   private boolean knowsVersion;
 
-  SeatkeeperReader(DrawingCursor cursor, Faults faults) {
+  SeatkeeperReader(DrawingCursor cursor, ImportErrors errors) {
     this.cursor = cursor;
-    this.faults = faults;
+    this.errors = errors;
   }
 
   Drawing read() throws IOException {
@@ -63,7 +63,7 @@ final class SeatkeeperReader {
     knowsVersion = cursor.number() == VERSION;
     if (!knowsVersion) {
       cursor.fault(
-          Fault.Code.UNKNOWN_FORMAT,
+          ImportError.Code.UNKNOWN_FORMAT,
           "The drawing is of version "
               + cursor.text()
               + " of the format, and this Seatkeeper reads version "
@@ -125,7 +125,7 @@ final class SeatkeeperReader {
           @Nullable Position focus;
           boolean filled;
         };
-    FloorThings things = new FloorThings();
+    FloorContent content = new FloorContent();
     String place = cursor.place();
     cursor.object(
         field -> {
@@ -133,14 +133,14 @@ final class SeatkeeperReader {
             case "focus" -> read.focus = focus();
             case "things" -> {
               read.filled = !cursor.isNull();
-              cursor.array(() -> new ThingReader(cursor, faults).readInto(things));
+              cursor.array(() -> new DrawingObjectReader(cursor, errors).readInto(content));
             }
             default -> {}
           }
         });
     require(read.filled, place, "things", "This floor");
-    Position focus = read.focus == null ? things.bestPlace() : read.focus;
-    return new Floor(place, focus, things.parts(), things.scenery());
+    Position focus = read.focus == null ? content.bestPlace() : read.focus;
+    return new Floor(place, focus, content.parts(), content.scenery());
   }
 
   /** The point it stands on; null for none, and for one that was reported. */
@@ -153,20 +153,20 @@ final class SeatkeeperReader {
     if (focus.isDrawable()) {
       return focus;
     }
-    faults.add(
+    errors.add(
         place,
         "",
-        Fault.Code.BAD_POSITION,
+        ImportError.Code.BAD_POSITION,
         "The focus has no usable position: give it an x and a y, or leave it out.");
     return null;
   }
 
   private void require(boolean present, String place, String field, String what) {
     if (!present) {
-      faults.add(
+      errors.add(
           place,
           "",
-          Fault.Code.MISSING_FIELD,
+          ImportError.Code.MISSING_FIELD,
           what + " has no " + field + ": add the field \"" + field + "\".");
     }
   }

@@ -9,7 +9,7 @@ import io.seatkeeper.core.chart.RenewedVenue;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.Zone;
 import io.seatkeeper.server.charts.Drawing.Position;
-import io.seatkeeper.server.charts.HouseFloors.HouseFloor;
+import io.seatkeeper.server.charts.VenueFloors.HouseFloor;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,14 +28,14 @@ public final class SeatkeeperWriter {
       Pattern.compile("stage|bühne|scène|escenario|podium|screen", Pattern.CASE_INSENSITIVE);
 
   private final Venue venue;
-  private final FieldWriter json;
-  private final HouseFloors house;
+  private final DrawingFieldWriter json;
+  private final VenueFloors house;
   private int decoration;
 
   private SeatkeeperWriter(Venue venue, JsonGenerator json) {
     this.venue = venue;
-    this.json = new FieldWriter(json);
-    this.house = new HouseFloors(venue);
+    this.json = new DrawingFieldWriter(json);
+    this.house = new VenueFloors(venue);
   }
 
   /** The drawing, in UTF-8. */
@@ -90,7 +90,7 @@ public final class SeatkeeperWriter {
   }
 
   private void floors() throws IOException {
-    ThingWriter things = new ThingWriter(venue, json);
+    DrawingObjectWriter things = new DrawingObjectWriter(venue, json);
     List<HouseFloor> floors = house.floors();
     for (int number = 0; number < floors.size(); number++) {
       HouseFloor floor = floors.get(number);
@@ -134,7 +134,7 @@ public final class SeatkeeperWriter {
       json.at(at);
       json.text("text", drawn.text());
       if (drawn.height() > 0) {
-        json.number("size", drawn.height() / 10.0 * ThingReader.LETTER_PART);
+        json.number("size", drawn.height() / 10.0 * DrawingObjectReader.LETTER_PART);
       }
     } else {
       json.needed("type", "shape");

@@ -27,17 +27,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class SeatsioReader {
   private final DrawingCursor cursor;
-  private final Faults faults;
-  private final SeatsioLeftovers leftovers;
+  private final ImportErrors errors;
+  private final UnsupportedSeatsioFeatures features;
   private String name = "";
   private final List<DrawnCategory> categories = new ArrayList<>();
   private final List<DrawnZone> zones = new ArrayList<>();
   private final List<Floor> floors = new ArrayList<>();
 
-  SeatsioReader(DrawingCursor cursor, Faults faults) {
+  SeatsioReader(DrawingCursor cursor, ImportErrors errors) {
     this.cursor = cursor;
-    this.faults = faults;
-    this.leftovers = new SeatsioLeftovers(cursor);
+    this.errors = errors;
+    this.features = new UnsupportedSeatsioFeatures(cursor);
   }
 
   Drawing read() throws IOException {
@@ -57,7 +57,7 @@ final class SeatsioReader {
             default -> {}
           }
         });
-    leftovers.tell(faults);
+    features.tell(errors);
     return new Drawing(name, categories, zones, floors.isEmpty() ? whole : floors);
   }
 
@@ -188,11 +188,11 @@ final class SeatsioReader {
                         read.sections.add(section());
                       } else {
                         cursor.fault(
-                            Fault.Code.NESTED_SECTION,
+                            ImportError.Code.NESTED_SECTION,
                             "A section stands in another one: draw it beside it.");
                       }
                     });
-            default -> leftovers.ofChart(field);
+            default -> features.ofChart(field);
           }
         });
     return read;
@@ -293,7 +293,7 @@ final class SeatsioReader {
             case "accessible" -> read.accessible = cursor.flag();
             case "companionSeat" -> read.companion = cursor.flag();
             case "restrictedView" -> read.restrictedView = cursor.flag();
-            default -> leftovers.ofPlace(field);
+            default -> features.ofPlace(field);
           }
         });
     return new Seat(
@@ -326,7 +326,7 @@ final class SeatsioReader {
         case "categoryKey" -> category = cursor.text();
         case "restrictedView" -> restrictedView = cursor.flag();
         default -> {
-          leftovers.ofPlace(field);
+          features.ofPlace(field);
           shape.seatsioField(field);
         }
       }

@@ -43,16 +43,16 @@ final class VenueAssembler {
   private static final int MOST_FLOORS = 40;
 
   private Drawing drawing;
-  private final Faults faults;
-  private final KeptMarks marks;
+  private final ImportErrors errors;
+  private final UnsupportedMarksFilter filter;
   private final Map<String, Integer> categories = new HashMap<>();
   private final Map<String, DrawnZone> zones = new HashMap<>();
   private final Map<String, Section> sections = new LinkedHashMap<>();
 
-  VenueAssembler(Drawing drawing, Faults faults, KeptMarks marks) {
+  VenueAssembler(Drawing drawing, ImportErrors errors, UnsupportedMarksFilter filter) {
     this.drawing = drawing;
-    this.faults = faults;
-    this.marks = marks;
+    this.errors = errors;
+    this.filter = filter;
   }
 
   /** Objects that stand in one part, in runs of neighbours or alone. */
@@ -78,7 +78,7 @@ final class VenueAssembler {
     // The seats as they were drawn take as much memory as those of the venue.
     drawing = drawing.withoutParts();
     Venue venue = build(floors);
-    marks.note(faults);
+    filter.note(errors);
     if (venue.peopleCount() > Limits.CHART_PEOPLE) {
       tooMany(Limits.CHART_PEOPLE + " people");
       return null;
@@ -88,7 +88,7 @@ final class VenueAssembler {
 
   /** What is for sale, by floors; null when the drawing has faults. */
   private @Nullable List<List<PlacedPart>> place() {
-    ObjectPlacer placer = new ObjectPlacer(categories, faults);
+    ObjectPlacer placer = new ObjectPlacer(categories, errors);
     List<List<PlacedPart>> floors = new ArrayList<>();
     for (Floor floor : drawing.floors()) {
       List<PlacedPart> parts = new ArrayList<>();
@@ -107,14 +107,14 @@ final class VenueAssembler {
       }
       floors.add(parts);
     }
-    if (placer.named() == 0 && faults.isEmpty()) {
-      faults.add(
+    if (placer.named() == 0 && errors.isEmpty()) {
+      errors.add(
           "",
           "",
-          Fault.Code.NOTHING_FOR_SALE,
+          ImportError.Code.NOTHING_FOR_SALE,
           "The drawing has no seats, tables, booths or areas: draw what is for sale.");
     }
-    if (!faults.isEmpty()) {
+    if (!errors.isEmpty()) {
       return null;
     }
     placer.noteRepeated();
@@ -122,26 +122,26 @@ final class VenueAssembler {
   }
 
   private void tooMany(String limit) {
-    faults.add(
+    errors.add(
         "",
         "",
-        Fault.Code.TOO_MANY_OBJECTS,
+        ImportError.Code.TOO_MANY_OBJECTS,
         "The drawing may have " + limit + " and has more: split the venue.");
   }
 
   private void checkCategories() {
     for (DrawnCategory category : drawing.categories()) {
       if (category.key().isEmpty()) {
-        faults.add(
+        errors.add(
             category.place(),
             category.label(),
-            Fault.Code.MISSING_FIELD,
+            ImportError.Code.MISSING_FIELD,
             "This category has no key (in a pretix plan: no name): give it one.");
       } else if (category.key().length() > DrawingImporter.LONGEST_KEY) {
-        faults.add(
+        errors.add(
             category.place(),
             category.key().substring(0, 40),
-            Fault.Code.BAD_LABEL,
+            ImportError.Code.BAD_LABEL,
             "The key of this category (in a pretix plan: its name) has more than "
                 + DrawingImporter.LONGEST_KEY
                 + " characters: choose a shorter one.");
@@ -154,10 +154,10 @@ final class VenueAssembler {
   private void checkZones() {
     for (DrawnZone zone : drawing.zones()) {
       if (zone.key().isEmpty()) {
-        faults.add(
+        errors.add(
             zone.place(),
             zone.label(),
-            Fault.Code.MISSING_FIELD,
+            ImportError.Code.MISSING_FIELD,
             "This zone has no key: give it one.");
       } else if (zones.putIfAbsent(zone.key(), zone) != null) {
         duplicateKey(zone.place(), "zone", zone.key());
@@ -170,19 +170,19 @@ final class VenueAssembler {
   }
 
   private void duplicateKey(String place, String what, String key) {
-    faults.add(
+    errors.add(
         place,
         key,
-        Fault.Code.DUPLICATE_KEY,
+        ImportError.Code.DUPLICATE_KEY,
         "Two of the drawing are the " + what + " " + key + ": give one of them another key.");
   }
 
   private void checkFocalPoint(@Nullable Position focalPoint, String place) {
     if (focalPoint != null && !focalPoint.isDrawable()) {
-      faults.add(
+      errors.add(
           place + ".focalPoint",
           "",
-          Fault.Code.BAD_POSITION,
+          ImportError.Code.BAD_POSITION,
           "The focal point has no usable position: set it again, or remove it.");
     }
   }
@@ -198,10 +198,10 @@ final class VenueAssembler {
       return false;
     }
     if (!part.zone().isEmpty() && !zones.containsKey(part.zone())) {
-      faults.add(
+      errors.add(
           part.place(),
           part.section(),
-          Fault.Code.UNKNOWN_ZONE,
+          ImportError.Code.UNKNOWN_ZONE,
           "Section "
               + part.section()
               + " lies in the zone "
@@ -214,16 +214,16 @@ final class VenueAssembler {
             part.section(),
             part.zone(),
             part.entrance(),
-            marks.displayed(part.section(), part.displayed()));
+            filter.displayed(part.section(), part.displayed()));
     Section known = sections.putIfAbsent(part.section(), section);
     boolean differs =
         known != null
             && !(known.zone().equals(part.zone()) && known.entrance().equals(part.entrance()));
     if (differs) {
-      faults.add(
+      errors.add(
           part.place(),
           part.section(),
-          Fault.Code.DUPLICATE_SECTION,
+          ImportError.Code.DUPLICATE_SECTION,
           "Another section is called "
               + part.section()
               + " and has another zone or entrance: give one of them another label.");
@@ -237,7 +237,10 @@ final class VenueAssembler {
     List<PlacedObject> alone = new ArrayList<>();
     for (Row row : part.rows()) {
       List<PlacedObject> seats = placer.row(part, row);
-      runs.addAll(row.aisles() == null ? Aisles.split(seats) : Aisles.split(seats, row.aisles()));
+      runs.addAll(
+          row.aisles() == null
+              ? AisleDetector.split(seats)
+              : AisleDetector.split(seats, row.aisles()));
     }
     part.tables().forEach(table -> alone.addAll(placer.table(part, table)));
     part.booths().forEach(booth -> addIfSound(alone, placer.booth(part, booth)));
@@ -314,7 +317,7 @@ final class VenueAssembler {
   private VenueObject venueObject(PlacedObject object, Spot spot) {
     double across = object.x() - spot.focalPoint().x() * 10;
     double down = object.y() - spot.focalPoint().y() * 10;
-    boolean companion = marks.companion(object.companion());
+    boolean companion = filter.companion(object.companion());
     boolean accessible =
         object.accessible()
             || (!companion && drawing.categories().get(object.category()).accessible());
@@ -328,9 +331,9 @@ final class VenueAssembler {
         (int) Math.round(Math.hypot(across, down)),
         accessible,
         object.capacity(),
-        marks.displayed(object.label(), object.displayed()),
+        filter.displayed(object.label(), object.displayed()),
         companion,
-        marks.restrictedView(object.restrictedView()));
+        filter.restrictedView(object.restrictedView()));
   }
 
   private Position focalPoint(PlacedPart part, Floor floor, Extent extent) {
@@ -358,7 +361,7 @@ final class VenueAssembler {
     List<Outline.Point> corners = List.of();
     if (drawn.size() > 2 && !extent.isDrawnBy(drawn)) {
       corners =
-          marks.corners(
+          filter.corners(
               ObjectPlacer.corners(new Position(0, down / 10.0), scenery.shape().corners()));
     }
     String text = scenery.text();

@@ -152,7 +152,7 @@ public final class AdminCommand implements Runnable {
     public Integer call() {
       return carryOut(
           setup -> {
-            ClusterTables.members(SeenCluster.of(setup)).forEach(System.out::println);
+            ClusterTables.members(ObservedCluster.of(setup)).forEach(System.out::println);
             return ExitCode.WELL;
           });
     }
@@ -171,7 +171,7 @@ public final class AdminCommand implements Runnable {
     public Integer call() {
       return carryOut(
           setup -> {
-            ClusterTables.shards(SeenCluster.of(setup)).forEach(System.out::println);
+            ClusterTables.shards(ObservedCluster.of(setup)).forEach(System.out::println);
             return ExitCode.WELL;
           });
     }

@@ -5,10 +5,10 @@ import io.seatkeeper.replication.cluster.BackupManifest;
 import io.seatkeeper.replication.cluster.ClusterBackup;
 import io.seatkeeper.replication.snapshot.SnapshotId;
 import io.seatkeeper.replication.storage.StorageException;
-import io.seatkeeper.server.cluster.BackupAnswers.BackupState;
-import io.seatkeeper.server.cluster.BackupAnswers.BackupStatus;
-import io.seatkeeper.server.cluster.BackupAnswers.BackupStep;
-import io.seatkeeper.server.cluster.BackupAnswers.LogSnapshot;
+import io.seatkeeper.server.cluster.BackupResponses.BackupState;
+import io.seatkeeper.server.cluster.BackupResponses.BackupStatus;
+import io.seatkeeper.server.cluster.BackupResponses.BackupStep;
+import io.seatkeeper.server.cluster.BackupResponses.LogSnapshot;
 import io.seatkeeper.server.json.Json;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -54,14 +54,14 @@ final class BackupCommand extends AdminCommand.Order {
   public Integer call() throws InterruptedException {
     NodeConfig node = node();
     if (target == null) {
-      return tellStatus(NodeCall.on(node.dataDirectory()));
+      return tellStatus(LocalNodeClient.on(node.dataDirectory()));
     }
     return node.cluster() == null
         ? tell(to -> copyAlone(node.dataDirectory(), to))
         : carryOut(setup -> tell(setup::backup));
   }
 
-  private static int tellStatus(NodeCall node) throws InterruptedException {
+  private static int tellStatus(LocalNodeClient node) throws InterruptedException {
     BackupStatus status =
         Json.type(BackupStatus.class).fromJson(node.ask("GET", ROUTE, null, PATIENCE));
     if (status.folder() == null) {
@@ -75,7 +75,7 @@ final class BackupCommand extends AdminCommand.Order {
             + (until == null
                 ? " has nothing yet."
                 : " has everything up to "
-                    + TypedMoment.show(Instant.parse(until), ZoneId.systemDefault())
+                    + TimestampArgument.show(Instant.parse(until), ZoneId.systemDefault())
                     + "."));
     if (status.fault() != null) {
       throw new CommandException(
@@ -105,7 +105,7 @@ final class BackupCommand extends AdminCommand.Order {
   /** The node writes the snapshots and notes the end; the files are copied here. */
   private static BackupManifest copyAlone(Path data, Path target)
       throws IOException, InterruptedException {
-    NodeCall node = NodeCall.on(data);
+    LocalNodeClient node = LocalNodeClient.on(data);
     BackupState begun = take(node, false);
     Map<String, SnapshotId> snapshots = new TreeMap<>();
     for (LogSnapshot each : begun.snapshots()) {
@@ -127,7 +127,7 @@ final class BackupCommand extends AdminCommand.Order {
     }
   }
 
-  private static BackupState take(NodeCall node, boolean whole) throws InterruptedException {
+  private static BackupState take(LocalNodeClient node, boolean whole) throws InterruptedException {
     String step = Json.type(BackupStep.class).toJson(new BackupStep(whole));
     return Json.type(BackupState.class).fromJson(node.ask("PUT", ROUTE, step, PATIENCE));
   }

@@ -3,7 +3,7 @@ package io.seatkeeper.server.cli;
 import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.replication.Build;
 import io.seatkeeper.replication.cluster.ClusterSetup;
-import io.seatkeeper.replication.cluster.Hello;
+import io.seatkeeper.replication.cluster.PeerStatus;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
@@ -54,8 +54,8 @@ final class BehaviourCommand extends AdminCommand.Order {
 
   /** Switches every shard that is at an older version. */
   static void switchAll(ClusterSetup setup, int version, Consumer<String> progress) {
-    List<Hello> nodes = setup.hellos();
-    for (Hello.Log log : nodes.getFirst().groups()) {
+    List<PeerStatus> nodes = setup.hellos();
+    for (PeerStatus.Log log : nodes.getFirst().groups()) {
       String shard = log.group();
       int before = behaviour(nodes, shard);
       if (before >= version) {
@@ -68,28 +68,28 @@ final class BehaviourCommand extends AdminCommand.Order {
   }
 
   /** The version of a shard, as those say who have come furthest; 0 when nobody says. */
-  static int behaviour(List<Hello> nodes, String shard) {
+  static int behaviour(List<PeerStatus> nodes, String shard) {
     return nodes.stream()
         .flatMap(node -> node.groups().stream())
         .filter(log -> log.group().equals(shard))
-        .mapToInt(Hello.Log::behaviour)
+        .mapToInt(PeerStatus.Log::behaviour)
         .max()
         .orElse(0);
   }
 
   /** The newest version that every node's build knows; 0 when one does not say. */
-  static int knownToAll(List<Hello> nodes) {
+  static int knownToAll(List<PeerStatus> nodes) {
     return nodes.stream().mapToInt(node -> node.build().behaviour()).min().orElse(0);
   }
 
-  private static void show(List<Hello> nodes) {
+  private static void show(List<PeerStatus> nodes) {
     System.out.println("SHARD        BEHAVIOUR");
-    for (Hello.Log log : nodes.getFirst().groups()) {
+    for (PeerStatus.Log log : nodes.getFirst().groups()) {
       System.out.printf(
           Locale.ROOT, "%-12s %s%n", log.group(), said(behaviour(nodes, log.group())));
     }
     System.out.println("NODE         BUILD            KNOWS UP TO");
-    for (Hello node : nodes) {
+    for (PeerStatus node : nodes) {
       System.out.printf(
           Locale.ROOT,
           "%-12s %-16s %s%n",

@@ -1,11 +1,11 @@
 package io.seatkeeper.server.cli;
 
 import io.seatkeeper.replication.Build;
-import io.seatkeeper.replication.LogVotes;
-import io.seatkeeper.replication.LogVotes.Member;
-import io.seatkeeper.replication.cluster.Hello;
-import io.seatkeeper.server.cluster.ClusterAnswers.ClusterNode;
-import io.seatkeeper.server.cluster.ClusterAnswers.ClusterReplica;
+import io.seatkeeper.replication.QuorumStatus;
+import io.seatkeeper.replication.QuorumStatus.Member;
+import io.seatkeeper.replication.cluster.PeerStatus;
+import io.seatkeeper.server.cluster.ClusterResponses.ClusterNode;
+import io.seatkeeper.server.cluster.ClusterResponses.ClusterReplica;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,12 +18,12 @@ final class ClusterTables {
   private ClusterTables() {}
 
   /** Every member, those that do not answer too, and what each log can lose. */
-  static List<String> members(SeenCluster cluster) {
-    List<LogVotes> votes = cluster.votes();
+  static List<String> members(ObservedCluster cluster) {
+    List<QuorumStatus> votes = cluster.votes();
     List<String> lines = new ArrayList<>();
     lines.add(member("NAME", "REGION", "ADDRESS", "VOTES", "CLOCK", "BUILD", "NODE", ""));
-    Hello first = cluster.nodes().getFirst();
-    for (Hello node : cluster.nodes()) {
+    PeerStatus first = cluster.nodes().getFirst();
+    for (PeerStatus node : cluster.nodes()) {
       lines.add(
           member(
               node.name(),
@@ -54,7 +54,7 @@ final class ClusterTables {
   }
 
   /** In how many logs a node has a vote. */
-  private static String voting(String node, List<LogVotes> votes) {
+  private static String voting(String node, List<QuorumStatus> votes) {
     long voting =
         votes.stream()
             .filter(log -> log.voters().stream().anyMatch(voter -> voter.id().equals(node)))
@@ -63,8 +63,8 @@ final class ClusterTables {
   }
 
   /** How far a node's clock is from the first one's, as that measured it. */
-  private static String clock(Hello first, Hello node) {
-    for (Hello.Clock clock : first.clocks()) {
+  private static String clock(PeerStatus first, PeerStatus node) {
+    for (PeerStatus.Clock clock : first.clocks()) {
       if (clock.node().equals(node.name())) {
         return String.format(Locale.ROOT, "%+d +-%d ms", clock.offsetMillis(), clock.errorMillis());
       }
@@ -82,9 +82,9 @@ final class ClusterTables {
   }
 
   /** What the logs can lose, one sentence for those that can lose the same. */
-  private static List<String> losses(List<LogVotes> votes) {
+  private static List<String> losses(List<QuorumStatus> votes) {
     Map<String, List<String>> sentences = new LinkedHashMap<>();
-    for (LogVotes log : votes) {
+    for (QuorumStatus log : votes) {
       sentences.computeIfAbsent(sentence(log), _ -> new ArrayList<>()).add(log.shard());
     }
     return sentences.entrySet().stream()
@@ -92,7 +92,7 @@ final class ClusterTables {
         .toList();
   }
 
-  private static String sentence(LogVotes log) {
+  private static String sentence(QuorumStatus log) {
     int voters = log.voters().size();
     int heard = voters - log.missing().size();
     String answer = heard + " of " + voters + " voters answer.";
@@ -101,7 +101,7 @@ final class ClusterTables {
     }
     return switch (log.lossesLeft()) {
       case 0 ->
-          voters < LogVotes.VOTERS_THAT_SURVIVE_ONE
+          voters < QuorumStatus.VOTERS_THAT_SURVIVE_ONE
               ? "stops when a voter is lost. Three voters survive that."
               : "STOPS WITH THE NEXT LOSS: " + answer;
       case 1 -> "sells on when one voter is lost.";
@@ -110,12 +110,12 @@ final class ClusterTables {
   }
 
   /** Every log on every member, as it is or as it was heard last. */
-  static List<String> shards(SeenCluster cluster) {
+  static List<String> shards(ObservedCluster cluster) {
     List<String> lines = new ArrayList<>();
     lines.add(copy("SHARD", "NODE", "ROLE", "TERM", "INDEX", "STATE HASH", ""));
-    for (LogVotes log : cluster.votes()) {
-      for (Hello node : cluster.nodes()) {
-        for (Hello.Log here : node.groups()) {
+    for (QuorumStatus log : cluster.votes()) {
+      for (PeerStatus node : cluster.nodes()) {
+        for (PeerStatus.Log here : node.groups()) {
           if (here.group().equals(log.shard())) {
             lines.add(
                 copy(
@@ -135,7 +135,7 @@ final class ClusterTables {
         }
       }
     }
-    for (Hello node : cluster.nodes()) {
+    for (PeerStatus node : cluster.nodes()) {
       if (node.groups().isEmpty()) {
         lines.add(copy("-", node.name(), "starting", "-", "-", "-", ""));
       }
@@ -143,7 +143,7 @@ final class ClusterTables {
     return lines;
   }
 
-  private static String silentCopy(SeenCluster cluster, String shard, Member member) {
+  private static String silentCopy(ObservedCluster cluster, String shard, Member member) {
     Optional<ClusterNode> word = cluster.word(member.id());
     Optional<ClusterReplica> last = word.flatMap(node -> cluster.copy(shard, node));
     return copy(

@@ -21,7 +21,7 @@ import io.seatkeeper.server.mail.MailSettings;
 import io.seatkeeper.server.payment.stripe.StripeSettings;
 import io.seatkeeper.server.telemetry.LogFormat;
 import io.seatkeeper.server.telemetry.Telemetry;
-import io.seatkeeper.server.webhook.Destinations;
+import io.seatkeeper.server.webhook.WebhookUrlPolicy;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -276,11 +276,11 @@ public record Configuration(
             30 * DAY_MILLIS));
   }
 
-  private static Destinations destinations(YamlSection webhooks) {
+  private static WebhookUrlPolicy destinations(YamlSection webhooks) {
     try {
-      Destinations destinations = Destinations.and(webhooks.texts("own-network"));
+      WebhookUrlPolicy webhookUrlPolicy = WebhookUrlPolicy.and(webhooks.texts("own-network"));
       webhooks.end();
-      return destinations;
+      return webhookUrlPolicy;
     } catch (IllegalArgumentException e) {
       throw webhooks.wrong("own-network", String.valueOf(e.getMessage()));
     }

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.cli;
 
-import io.seatkeeper.replication.entry.KeptEntries;
+import io.seatkeeper.replication.entry.DroppedEntriesReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,10 +29,11 @@ final class DroppedCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     try {
-      List<Path> files = KeptEntries.files(Configuration.read(config).node().dataDirectory());
+      List<Path> files =
+          DroppedEntriesReport.files(Configuration.read(config).node().dataDirectory());
       for (Path file : files) {
         System.out.println(file);
-        KeptEntries.read(file).forEach(line -> System.out.println("  " + line));
+        DroppedEntriesReport.read(file).forEach(line -> System.out.println("  " + line));
       }
       if (files.isEmpty()) {
         System.out.println("This node has dropped nothing.");

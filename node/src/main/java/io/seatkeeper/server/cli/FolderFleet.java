@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The nodes that {@code ./seatkeeper cluster} keeps running, in one folder. */
-public final class FolderFleet implements OperatedCluster.Fleet {
+public final class FolderFleet implements ClusterUpgradeTarget.Fleet {
   private static final int TAIL_BYTES = 4_000;
 
   private final List<LocalNode> nodes;

@@ -2,7 +2,7 @@ package io.seatkeeper.server.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.seatkeeper.server.http.OwnUrl;
+import io.seatkeeper.server.http.LocalUrl;
 import io.seatkeeper.server.http.ServerConfig;
 import java.io.IOException;
 import java.io.InputStream;
@@ -62,7 +62,7 @@ public final class HealthCommand implements Callable<Integer> {
       YamlSection settings = config == null ? YamlSection.empty() : YamlSection.read(config);
       String host = settings.text("host", ServerConfig.HOST);
       int port = settings.number("port", ServerConfig.PORT, 0, 65_535);
-      return OwnUrl.of(host, port).resolve("/health/live");
+      return LocalUrl.of(host, port).resolve("/health/live");
     } catch (CommandException | IOException e) {
       throw notLive(String.valueOf(e.getMessage()), e);
     }

@@ -1,7 +1,7 @@
 package io.seatkeeper.server.cli;
 
 import io.seatkeeper.server.certificate.AcmeSettings;
-import io.seatkeeper.server.text.TypedAddress;
+import io.seatkeeper.server.text.UrlInput;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +33,7 @@ final class HttpsSection {
       throw root.wrong(KEY, "is for nodes with data that have no 'http.tls': take one of them out");
     }
     String directory = https.text("directory", usual.directory().toString());
-    if (!TypedAddress.isPage(directory) || !directory.startsWith("https://")) {
+    if (!UrlInput.isPage(directory) || !directory.startsWith("https://")) {
       throw https.wrong("directory", "must be the address of an ACME directory, with https://");
     }
     Path authorities = https.path("authorities", null);

@@ -1,9 +1,9 @@
 package io.seatkeeper.server.cli;
 
-import io.seatkeeper.server.api.KeyAnswers.AccessKey;
-import io.seatkeeper.server.api.KeyAnswers.AccessKeys;
-import io.seatkeeper.server.api.KeyAnswers.NewAccessKey;
 import io.seatkeeper.server.api.KeyRequests.NewKey;
+import io.seatkeeper.server.api.KeyResponses.AccessKey;
+import io.seatkeeper.server.api.KeyResponses.AccessKeys;
+import io.seatkeeper.server.api.KeyResponses.NewAccessKey;
 import io.seatkeeper.server.json.Json;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -79,7 +79,7 @@ final class KeysCommand implements Callable<Integer> {
     }
     Path directory =
         Configuration.read(config).overriddenBy(data, null, null, null).node().dataDirectory();
-    NodeCall node = NodeCall.on(directory);
+    LocalNodeClient node = LocalNodeClient.on(directory);
     if (added != null) {
       add(node, added);
     } else if (revoked != null) {
@@ -91,7 +91,7 @@ final class KeysCommand implements Callable<Integer> {
     return ExitCode.WELL;
   }
 
-  private void add(NodeCall node, String name) throws InterruptedException {
+  private void add(LocalNodeClient node, String name) throws InterruptedException {
     NewKey wanted = new NewKey(name, forBrowsers ? "public" : "secret", role);
     NewAccessKey key =
         Json.type(NewAccessKey.class)
@@ -100,7 +100,7 @@ final class KeysCommand implements Callable<Integer> {
     System.out.println("  " + key.key());
   }
 
-  private static void list(NodeCall node) throws InterruptedException {
+  private static void list(LocalNodeClient node) throws InterruptedException {
     AccessKeys keys = Json.type(AccessKeys.class).fromJson(node.ask("GET", "/v1/keys", null));
     System.out.println("NAME                             KIND    ADDED                     FOR");
     for (AccessKey key : keys.items()) {

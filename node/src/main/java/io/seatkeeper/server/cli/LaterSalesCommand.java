@@ -1,9 +1,9 @@
 package io.seatkeeper.server.cli;
 
-import io.seatkeeper.replication.backup.CopiedMoment;
+import io.seatkeeper.replication.backup.RestorePoint;
 import io.seatkeeper.replication.storage.StorageException;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.terms.LaterSalesTable;
+import io.seatkeeper.server.api.salesrules.LaterSalesTable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -41,11 +41,11 @@ final class LaterSalesCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     Instant moment =
-        TypedMoment.read(
+        TimestampArgument.read(
             Objects.requireNonNull(after), ZoneId.systemDefault(), TimeSource.SYSTEM.instant());
     try {
       LaterSalesTable.write(
-          CopiedMoment.find(Objects.requireNonNull(folder), moment.toEpochMilli()), System.out);
+          RestorePoint.find(Objects.requireNonNull(folder), moment.toEpochMilli()), System.out);
       return ExitCode.WELL;
     } catch (StorageException e) {
       throw new CommandException(ExitCode.BROKEN, String.valueOf(e.getMessage()), e);

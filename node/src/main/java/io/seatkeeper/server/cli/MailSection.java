@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.server.mail.MailSettings;
 import io.seatkeeper.server.mail.MailSettings.Security;
-import io.seatkeeper.server.text.TypedAddress;
+import io.seatkeeper.server.text.UrlInput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -101,7 +101,7 @@ final class MailSection {
     String advice =
         "give the address at which buyers open the pages, such as https://tickets.example";
     String text = usual.isEmpty() ? needed(mail, "pages", advice) : mail.text("pages", usual);
-    String origin = TypedAddress.origin(text);
+    String origin = UrlInput.origin(text);
     if (origin == null) {
       throw mail.wrong("pages", "is no such address: " + advice);
     }

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * <p>The child ends with its parent, however the parent ends: it stops when its standard input, a
  * pipe that the parent holds, comes to its end.
  */
-public final class NodeProcess implements Supervisor.Child {
+public final class NodeProcess implements ProcessSupervisor.Child {
   /** What {@code serve} prints, followed by its URL, when it answers. */
   public static final String READY = "Seatkeeper is ready on ";
 

@@ -1,7 +1,7 @@
 package io.seatkeeper.server.cli;
 
 import io.seatkeeper.replication.cluster.ClusterSetup;
-import io.seatkeeper.replication.node.Recovery;
+import io.seatkeeper.replication.node.QuorumLossRecovery;
 import io.seatkeeper.replication.state.LogReplay.Extent;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import java.io.IOException;
@@ -52,7 +52,7 @@ final class RecoverCommand extends AdminCommand.Order {
   public Integer call() {
     return carryOut(
         setup -> {
-          try (Recovery recovery = Recovery.open(setup, others)) {
+          try (QuorumLossRecovery recovery = QuorumLossRecovery.open(setup, others)) {
             show(recovery);
             return accepted ? found(setup, recovery) : refuse();
           } catch (IOException e) {
@@ -62,7 +62,7 @@ final class RecoverCommand extends AdminCommand.Order {
         });
   }
 
-  private static int found(ClusterSetup setup, Recovery recovery) {
+  private static int found(ClusterSetup setup, QuorumLossRecovery recovery) {
     NodeIdentity identity = recovery.found();
     System.out.println("Founded cluster " + identity.cluster() + " from it.");
     System.out.println("Start its first node: seatkeeper serve --config FILE");
@@ -79,12 +79,12 @@ final class RecoverCommand extends AdminCommand.Order {
             + ".");
   }
 
-  private static void show(Recovery recovery) {
+  private static void show(QuorumLossRecovery recovery) {
     System.out.println("What is left of cluster " + recovery.lost().cluster() + ":");
     System.out.println("LOG      ENTRY        TERM    LAST CHANGE           TAKEN  DIRECTORY");
     long newest = 0;
-    for (Map.Entry<String, List<Recovery.Copy>> log : recovery.copies().entrySet()) {
-      for (Recovery.Copy copy : log.getValue()) {
+    for (Map.Entry<String, List<QuorumLossRecovery.Copy>> log : recovery.copies().entrySet()) {
+      for (QuorumLossRecovery.Copy copy : log.getValue()) {
         Extent extent = copy.extent();
         System.out.printf(
             Locale.ROOT,

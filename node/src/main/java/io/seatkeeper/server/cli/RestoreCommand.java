@@ -1,7 +1,7 @@
 package io.seatkeeper.server.cli;
 
-import io.seatkeeper.replication.backup.CopiedMoment;
-import io.seatkeeper.replication.backup.MomentRestore;
+import io.seatkeeper.replication.backup.PointInTimeRestore;
+import io.seatkeeper.replication.backup.RestorePoint;
 import io.seatkeeper.replication.cluster.ClusterBackup;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.storage.StorageException;
@@ -47,7 +47,7 @@ final class RestoreCommand extends AdminCommand.Order {
     Path data = node().dataDirectory();
     try {
       NodeIdentity identity =
-          CopiedMoment.isIn(from) ? restoreMoment(from, data) : restoreCopy(from, data);
+          RestorePoint.isIn(from) ? restoreMoment(from, data) : restoreCopy(from, data);
       System.out.println("Founded cluster " + identity.cluster() + " from the backup.");
       System.out.println("Start its first node: seatkeeper serve --config FILE");
       return ExitCode.WELL;
@@ -71,13 +71,13 @@ final class RestoreCommand extends AdminCommand.Order {
       throws IOException, InterruptedException {
     ZoneId own = ZoneId.systemDefault();
     Instant wanted =
-        until == null ? null : TypedMoment.read(until, own, TimeSource.SYSTEM.instant());
-    CopiedMoment moment = CopiedMoment.find(from, wanted == null ? null : wanted.toEpochMilli());
-    Instant found = Instant.ofEpochMilli(moment.wallMillis());
-    System.out.println("Going back to " + TypedMoment.show(found, own) + ".");
+        until == null ? null : TimestampArgument.read(until, own, TimeSource.SYSTEM.instant());
+    RestorePoint point = RestorePoint.find(from, wanted == null ? null : wanted.toEpochMilli());
+    Instant found = Instant.ofEpochMilli(point.wallMillis());
+    System.out.println("Going back to " + TimestampArgument.show(found, own) + ".");
     if (wanted != null && !wanted.equals(found)) {
       System.out.println("At the moment that you named, events were moving between shards.");
     }
-    return MomentRestore.restore(moment, data);
+    return PointInTimeRestore.restore(point, data);
   }
 }

@@ -135,10 +135,10 @@ public final class ServeCommand implements Callable<Integer> {
   }
 
   private int serveData(Configuration configuration) throws InterruptedException {
-    ServiceManager services = services();
-    LastWords lastWords = lastWords(configuration, services);
-    SeatkeeperServer server = start(configuration, lastWords);
-    stopInOrder(server::close, lastWords, services);
+    SystemdNotifier services = services();
+    FatalExit fatalExit = lastWords(configuration, services);
+    SeatkeeperServer server = start(configuration, fatalExit);
+    stopInOrder(server::close, fatalExit, services);
     if (configuration.backup() != null) {
       server.backUp(configuration.backup(), configuration.telemetry().node());
     }
@@ -149,13 +149,13 @@ public final class ServeCommand implements Callable<Integer> {
     return serveUntilTold(configuration.host(), server.port());
   }
 
-  private static LastWords lastWords(Configuration configuration, ServiceManager services) {
-    return new LastWords(
+  private static FatalExit lastWords(Configuration configuration, SystemdNotifier services) {
+    return new FatalExit(
         configuration.endMillis(), configuration.logFormat() == LogFormat.TEXT, services);
   }
 
-  private static ServiceManager services() {
-    return ServiceManager.of(System.getenv(), ProcessHandle.current().pid());
+  private static SystemdNotifier services() {
+    return SystemdNotifier.of(System.getenv(), ProcessHandle.current().pid());
   }
 
   private int serveGateway(Configuration configuration, GatewayConfig config)
@@ -166,7 +166,7 @@ public final class ServeCommand implements Callable<Integer> {
     } catch (IOException e) {
       throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
     }
-    ServiceManager services = services();
+    SystemdNotifier services = services();
     stopInOrder(server::close, lastWords(configuration, services), services);
     services.ready(() -> true, server::statusLine);
     return serveUntilTold(configuration.host(), server.port());
@@ -182,7 +182,7 @@ public final class ServeCommand implements Callable<Integer> {
     return ExitCode.WELL;
   }
 
-  private static SeatkeeperServer start(Configuration configuration, LastWords lastWords) {
+  private static SeatkeeperServer start(Configuration configuration, FatalExit fatalExit) {
     try {
       return SeatkeeperServer.start(
           new ServerConfig(
@@ -196,7 +196,7 @@ public final class ServeCommand implements Callable<Integer> {
               configuration.origins(),
               configuration.retries(),
               configuration.telemetry(),
-              lastWords,
+              fatalExit,
               configuration.gatewayPort(),
               configuration.https(),
               configuration.mail()),
@@ -218,7 +218,7 @@ public final class ServeCommand implements Callable<Integer> {
   }
 
   /** Closes the server when the process is asked to end, and ends it with the code of success. */
-  private static void stopInOrder(Runnable closing, LastWords lastWords, ServiceManager services) {
+  private static void stopInOrder(Runnable closing, FatalExit fatalExit, SystemdNotifier services) {
     Runtime.getRuntime()
         .addShutdownHook(
             Thread.ofPlatform()
@@ -226,14 +226,14 @@ public final class ServeCommand implements Callable<Integer> {
                 .unstarted(
                     () -> {
                       services.stopping("stops in order");
-                      Runtime.getRuntime().halt(close(closing, lastWords));
+                      Runtime.getRuntime().halt(close(closing, fatalExit));
                     }));
   }
 
-  private static int close(Runnable closing, LastWords lastWords) {
+  private static int close(Runnable closing, FatalExit fatalExit) {
     try {
       closing.run();
-      return lastWords.exitCode();
+      return fatalExit.exitCode();
     } catch (RuntimeException e) {
       System.err.println("seatkeeper: the node did not close in order: " + e);
       return ExitCode.BROKEN;

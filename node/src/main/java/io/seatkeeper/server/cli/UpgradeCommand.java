@@ -3,7 +3,7 @@ package io.seatkeeper.server.cli;
 import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.NodeStartException;
 import io.seatkeeper.replication.cluster.ClusterSetup;
-import io.seatkeeper.replication.cluster.Hello;
+import io.seatkeeper.replication.cluster.PeerStatus;
 import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
 import io.seatkeeper.server.upgrade.RollingUpgrade;
@@ -181,7 +181,7 @@ final class UpgradeCommand implements Callable<Integer> {
           ExitCode.USAGE, cluster.config + " has no section 'cluster': it names no cluster.");
     }
     try (ClusterSetup operator = new ClusterSetup(node)) {
-      CommandFleet fleet = new CommandFleet(cluster.restart, cluster.previous);
+      ShellCommandFleet fleet = new ShellCommandFleet(cluster.restart, cluster.previous);
       return upgrade(operator, cluster.urls, fleet, target);
     }
   }
@@ -189,14 +189,14 @@ final class UpgradeCommand implements Callable<Integer> {
   private int upgrade(
       ClusterSetup operator,
       Map<String, URI> urls,
-      OperatedCluster.Fleet fleet,
+      ClusterUpgradeTarget.Fleet fleet,
       ProgramBuild target)
       throws InterruptedException {
     refuseWhatCannotGoBack(urls, fleet, target);
     refuseWhatKnowsTooLittle(operator.hellos(), target);
     UpgradeReport report =
         RollingUpgrade.run(
-            new OperatedCluster(operator, urls, fleet),
+            new ClusterUpgradeTarget(operator, urls, fleet),
             new RollingUpgrade.Options(
                 target.classPath(),
                 TimeUnit.SECONDS.toMillis(readySeconds),
@@ -225,7 +225,7 @@ final class UpgradeCommand implements Callable<Integer> {
 
   /** A build that was written over what runs leaves nothing to go back to. */
   private static void refuseWhatCannotGoBack(
-      Map<String, URI> urls, OperatedCluster.Fleet fleet, ProgramBuild target) {
+      Map<String, URI> urls, ClusterUpgradeTarget.Fleet fleet, ProgramBuild target) {
     boolean everyNode =
         urls.keySet().stream().allMatch(node -> fleet.build(node).equals(target.classPath()));
     if (everyNode) {
@@ -238,10 +238,10 @@ final class UpgradeCommand implements Callable<Integer> {
     }
   }
 
-  private static void refuseWhatKnowsTooLittle(List<Hello> nodes, ProgramBuild target)
+  private static void refuseWhatKnowsTooLittle(List<PeerStatus> nodes, ProgramBuild target)
       throws InterruptedException {
     OptionalInt knows = target.newestBehaviour();
-    for (Hello.Log log : nodes.getFirst().groups()) {
+    for (PeerStatus.Log log : nodes.getFirst().groups()) {
       int needed = BehaviourCommand.behaviour(nodes, log.group());
       if (knows.isPresent() && knows.getAsInt() < needed) {
         throw new CommandException(
@@ -280,9 +280,9 @@ final class UpgradeCommand implements Callable<Integer> {
     }
   }
 
-  private static void adviseToSwitch(List<Hello> nodes) {
+  private static void adviseToSwitch(List<PeerStatus> nodes) {
     int known = BehaviourCommand.knownToAll(nodes);
-    for (Hello.Log log : nodes.getFirst().groups()) {
+    for (PeerStatus.Log log : nodes.getFirst().groups()) {
       int behaviour = BehaviourCommand.behaviour(nodes, log.group());
       if (behaviour < known) {
         System.out.println(

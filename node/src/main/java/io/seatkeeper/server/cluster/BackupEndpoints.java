@@ -3,22 +3,22 @@ package io.seatkeeper.server.cluster;
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
 
-import io.seatkeeper.replication.backup.FollowingBackup;
+import io.seatkeeper.replication.backup.ContinuousBackup;
 import io.seatkeeper.replication.cluster.ClusterBackup;
 import io.seatkeeper.replication.cluster.Replica;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.snapshot.SnapshotId;
 import io.seatkeeper.replication.storage.NodeIdentity;
-import io.seatkeeper.server.cluster.BackupAnswers.BackupState;
-import io.seatkeeper.server.cluster.BackupAnswers.BackupStatus;
-import io.seatkeeper.server.cluster.BackupAnswers.BackupStep;
-import io.seatkeeper.server.cluster.BackupAnswers.LogSnapshot;
-import io.seatkeeper.server.exchange.Access;
-import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.cluster.BackupResponses.BackupState;
+import io.seatkeeper.server.cluster.BackupResponses.BackupStatus;
+import io.seatkeeper.server.cluster.BackupResponses.BackupStep;
+import io.seatkeeper.server.cluster.BackupResponses.LogSnapshot;
+import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problem;
@@ -39,26 +39,26 @@ public final class BackupEndpoints {
   private static final JsonBody<BackupStep> STEP = JsonBody.of(BackupStep.class);
 
   private final Node node;
-  private final Supplier<@Nullable FollowingBackup> follows;
+  private final Supplier<@Nullable ContinuousBackup> follows;
 
   /**
    * @param follows what copies the node's logs; null while nothing does
    */
-  public BackupEndpoints(Node node, Supplier<@Nullable FollowingBackup> follows) {
+  public BackupEndpoints(Node node, Supplier<@Nullable ContinuousBackup> follows) {
     this.node = node;
     this.follows = follows;
   }
 
   public List<Route> routes() {
     return List.of(
-        Route.get("/v1/cluster/backup", Access.SECRET, Endpoint.blocking(this::read))
+        Route.get("/v1/cluster/backup", RouteAccess.SECRET, Endpoint.blocking(this::read))
             .allowing(READER, BOX_OFFICE),
-        Route.put("/v1/cluster/backup", Access.SECRET, Endpoint.blocking(this::takeStep)));
+        Route.put("/v1/cluster/backup", RouteAccess.SECRET, Endpoint.blocking(this::takeStep)));
   }
 
-  private Answer read(Exchange exchange) {
-    FollowingBackup backup = follows.get();
-    return Answer.json(
+  private ApiResponse read(Exchange exchange) {
+    ContinuousBackup backup = follows.get();
+    return ApiResponse.json(
         200,
         Json.type(BackupStatus.class),
         backup == null
@@ -73,7 +73,7 @@ public final class BackupEndpoints {
     return wallMillis == 0 ? null : Instant.ofEpochMilli(wallMillis).toString();
   }
 
-  private Answer takeStep(Exchange exchange) throws IOException, InterruptedException {
+  private ApiResponse takeStep(Exchange exchange) throws IOException, InterruptedException {
     if (exchange.body(STEP).whole()) {
       node.backedUp();
       return answer(Map.of());
@@ -86,11 +86,11 @@ public final class BackupEndpoints {
     }
   }
 
-  private Answer answer(Map<String, SnapshotId> written) {
+  private ApiResponse answer(Map<String, SnapshotId> written) {
     List<LogSnapshot> snapshots = new ArrayList<>();
     written.forEach((log, snapshot) -> snapshots.add(new LogSnapshot(log, snapshot.fileName())));
     NodeIdentity identity = node.identity();
-    return Answer.json(
+    return ApiResponse.json(
         200,
         Json.type(BackupState.class),
         new BackupState(

@@ -3,25 +3,25 @@ package io.seatkeeper.server.cluster;
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
 
-import io.seatkeeper.replication.cluster.ClusterLink;
-import io.seatkeeper.replication.cluster.Hello;
-import io.seatkeeper.replication.cluster.Operator;
-import io.seatkeeper.replication.cluster.Operator.Seen;
+import io.seatkeeper.replication.cluster.ClusterAdminClient;
+import io.seatkeeper.replication.cluster.ClusterAdminClient.Seen;
+import io.seatkeeper.replication.cluster.ClusterParticipant;
+import io.seatkeeper.replication.cluster.PeerStatus;
 import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.cluster.ClusterAnswers.Alerts;
-import io.seatkeeper.server.cluster.ClusterAnswers.Cluster;
-import io.seatkeeper.server.cluster.ClusterAnswers.CommandSeries;
-import io.seatkeeper.server.cluster.ClusterAnswers.Drain;
-import io.seatkeeper.server.cluster.ClusterAnswers.Drained;
-import io.seatkeeper.server.cluster.ClusterAnswers.Transfer;
-import io.seatkeeper.server.cluster.ClusterAnswers.Transferred;
-import io.seatkeeper.server.exchange.Access;
-import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.cluster.ClusterResponses.Alerts;
+import io.seatkeeper.server.cluster.ClusterResponses.Cluster;
+import io.seatkeeper.server.cluster.ClusterResponses.CommandSeries;
+import io.seatkeeper.server.cluster.ClusterResponses.Drain;
+import io.seatkeeper.server.cluster.ClusterResponses.Drained;
+import io.seatkeeper.server.cluster.ClusterResponses.Transfer;
+import io.seatkeeper.server.cluster.ClusterResponses.Transferred;
+import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.metrics.CommandRates;
@@ -50,10 +50,10 @@ public final class ClusterEndpoints implements AutoCloseable {
 
   private final TimeSource time;
   private final NodeReporter reporter;
-  private final @Nullable Operator operator;
+  private final @Nullable ClusterAdminClient clusterAdminClient;
   private final AtomicBoolean aloneDrains;
   private final ClusterState state;
-  private final ClusterSeries series;
+  private final ClusterCommandRates clusterCommandRates;
   private final Alertmanager alertmanager;
 
   /**
@@ -70,20 +70,21 @@ public final class ClusterEndpoints implements AutoCloseable {
       TimeSource time) {
     this.time = time;
     this.reporter = reporter;
-    this.operator = reporter.node().cluster().map(ClusterLink::operator).orElse(null);
+    this.clusterAdminClient =
+        reporter.node().cluster().map(ClusterParticipant::operator).orElse(null);
     this.aloneDrains = aloneDrains;
-    this.state = new ClusterState(reporter, operator, time);
-    this.series = new ClusterSeries(rates, ownName(), operator);
+    this.state = new ClusterState(reporter, clusterAdminClient, time);
+    this.clusterCommandRates = new ClusterCommandRates(rates, ownName(), clusterAdminClient);
     this.alertmanager = new Alertmanager(alertmanager, time);
-    if (operator != null) {
-      operator.onReport(this::report);
+    if (clusterAdminClient != null) {
+      clusterAdminClient.onReport(this::report);
     }
   }
 
   private String ownName() {
-    return operator == null
+    return clusterAdminClient == null
         ? ClusterState.ALONE
-        : operator.nodes().stream()
+        : clusterAdminClient.nodes().stream()
             .filter(Seen::self)
             .map(seen -> seen.hello().name())
             .findFirst()
@@ -94,7 +95,7 @@ public final class ClusterEndpoints implements AutoCloseable {
     return switch (subject) {
       case WHOLE -> Json.type(Cluster.class).toJsonBytes(state.now());
       case ClusterState.SUBJECT -> state.ownReport();
-      case ClusterSeries.SUBJECT -> series.ownReport(amount);
+      case ClusterCommandRates.SUBJECT -> clusterCommandRates.ownReport(amount);
       default -> throw new PeerRefusedException("This build does not report on " + subject + ".");
     };
   }
@@ -102,34 +103,35 @@ public final class ClusterEndpoints implements AutoCloseable {
   /** The routes; all ask for the secret key. */
   public List<Route> routes() {
     return List.of(
-        Route.get("/v1/cluster", Access.SECRET, Endpoint.blocking(this::read))
+        Route.get("/v1/cluster", RouteAccess.SECRET, Endpoint.blocking(this::read))
             .allowing(READER, BOX_OFFICE),
-        Route.get("/v1/cluster/series", Access.SECRET, Endpoint.blocking(this::readSeries))
+        Route.get("/v1/cluster/series", RouteAccess.SECRET, Endpoint.blocking(this::readSeries))
             .allowing(READER, BOX_OFFICE)
             .taking("seconds"),
-        Route.get("/v1/cluster/alerts", Access.SECRET, Endpoint.blocking(this::readAlerts))
+        Route.get("/v1/cluster/alerts", RouteAccess.SECRET, Endpoint.blocking(this::readAlerts))
             .allowing(READER, BOX_OFFICE),
         Route.ask(
             "/v1/cluster/shards/{shard}/transfer",
-            Access.SECRET,
+            RouteAccess.SECRET,
             Endpoint.blocking(this::transfer)),
-        Route.put("/v1/cluster/nodes/{node}/drain", Access.SECRET, Endpoint.blocking(this::drain)));
+        Route.put(
+            "/v1/cluster/nodes/{node}/drain", RouteAccess.SECRET, Endpoint.blocking(this::drain)));
   }
 
-  private Answer read(Exchange exchange) {
-    return Answer.json(200, Json.type(Cluster.class), state.now());
+  private ApiResponse read(Exchange exchange) {
+    return ApiResponse.json(200, Json.type(Cluster.class), state.now());
   }
 
-  private Answer readSeries(Exchange exchange) {
+  private ApiResponse readSeries(Exchange exchange) {
     int seconds = (int) exchange.query("seconds", 1, CommandRates.SECONDS, CommandRates.SECONDS);
-    return Answer.json(200, Json.type(CommandSeries.class), series.of(seconds));
+    return ApiResponse.json(200, Json.type(CommandSeries.class), clusterCommandRates.of(seconds));
   }
 
-  private Answer readAlerts(Exchange exchange) {
-    return Answer.json(200, Json.type(Alerts.class), alertmanager.alerts());
+  private ApiResponse readAlerts(Exchange exchange) {
+    return ApiResponse.json(200, Json.type(Alerts.class), alertmanager.alerts());
   }
 
-  private Answer transfer(Exchange exchange) throws InterruptedException {
+  private ApiResponse transfer(Exchange exchange) throws InterruptedException {
     String shard = exchange.param("shard");
     String to = exchange.body(TRANSFER).to();
     if (reporter.node().replicas().stream().noneMatch(each -> each.shard().equals(shard))) {
@@ -140,34 +142,36 @@ public final class ClusterEndpoints implements AutoCloseable {
     }
     knownNode(to);
     LOG.info("An operator asks for the leadership of {} to go to {}", shard, to);
-    if (operator != null) {
-      carryOut(() -> operator.transfer(shard, to));
+    if (clusterAdminClient != null) {
+      carryOut(() -> clusterAdminClient.transfer(shard, to));
       await(nodes -> Objects.equals(leader(nodes, shard), to));
     }
-    String leader = operator == null ? to : leader(operator.nodes(), shard);
-    return Answer.json(200, Json.type(Transferred.class), new Transferred(shard, leader));
+    String leader = clusterAdminClient == null ? to : leader(clusterAdminClient.nodes(), shard);
+    return ApiResponse.json(200, Json.type(Transferred.class), new Transferred(shard, leader));
   }
 
-  private Answer drain(Exchange exchange) throws InterruptedException {
+  private ApiResponse drain(Exchange exchange) throws InterruptedException {
     String name = exchange.param("node");
     boolean draining = exchange.body(DRAIN).draining();
     knownNode(name);
     LOG.info("An operator {} {}", draining ? "drains" : "ends the draining of", name);
-    if (operator == null) {
+    if (clusterAdminClient == null) {
       aloneDrains.set(draining);
     } else {
-      carryOut(() -> operator.drain(name, draining));
+      carryOut(() -> clusterAdminClient.drain(name, draining));
       await(nodes -> !draining || leads(nodes, name).isEmpty());
     }
-    List<String> leads = operator == null ? state.now().nodes().getFirst().leads() : leads(name);
-    return Answer.json(200, Json.type(Drained.class), new Drained(name, draining, leads));
+    List<String> leads =
+        clusterAdminClient == null ? state.now().nodes().getFirst().leads() : leads(name);
+    return ApiResponse.json(200, Json.type(Drained.class), new Drained(name, draining, leads));
   }
 
   private void knownNode(String name) {
     boolean known =
-        operator == null
+        clusterAdminClient == null
             ? name.equals(ClusterState.ALONE)
-            : operator.nodes().stream().anyMatch(seen -> seen.hello().name().equals(name));
+            : clusterAdminClient.nodes().stream()
+                .anyMatch(seen -> seen.hello().name().equals(name));
     if (!known) {
       throw Problem.of(
               ProblemCode.NODE_UNKNOWN,
@@ -192,22 +196,22 @@ public final class ClusterEndpoints implements AutoCloseable {
   /** What was done is heard of within a moment; who asks is to see it. */
   private void await(Predicate<List<Seen>> done) throws InterruptedException {
     long deadlineNanos = time.nanos() + SEEN_NANOS;
-    Operator sees = Objects.requireNonNull(operator);
+    ClusterAdminClient sees = Objects.requireNonNull(clusterAdminClient);
     while (!done.test(sees.nodes()) && time.nanos() - deadlineNanos < 0) {
       time.sleep(Duration.ofMillis(LOOK_MILLIS));
     }
   }
 
   private List<String> leads(String name) {
-    return leads(Objects.requireNonNull(operator).nodes(), name);
+    return leads(Objects.requireNonNull(clusterAdminClient).nodes(), name);
   }
 
   private static List<String> leads(List<Seen> nodes, String name) {
     return nodes.stream()
         .filter(seen -> seen.answers() && seen.hello().name().equals(name))
         .flatMap(seen -> seen.hello().groups().stream())
-        .filter(Hello.Log::leads)
-        .map(Hello.Log::group)
+        .filter(PeerStatus.Log::leads)
+        .map(PeerStatus.Log::group)
         .toList();
   }
 
@@ -215,7 +219,7 @@ public final class ClusterEndpoints implements AutoCloseable {
     String leader = null;
     long term = -1;
     for (Seen seen : nodes) {
-      for (Hello.Log log : seen.hello().groups()) {
+      for (PeerStatus.Log log : seen.hello().groups()) {
         if (seen.answers() && log.group().equals(shard) && log.leads() && log.term() > term) {
           leader = seen.hello().name();
           term = log.term();

@@ -3,14 +3,14 @@ package io.seatkeeper.server.cluster;
 import io.avaje.json.JsonException;
 import io.avaje.jsonb.JsonType;
 import io.seatkeeper.replication.Build;
-import io.seatkeeper.replication.LogVotes;
-import io.seatkeeper.replication.cluster.Hello;
-import io.seatkeeper.replication.cluster.Operator;
-import io.seatkeeper.replication.cluster.Operator.Seen;
+import io.seatkeeper.replication.QuorumStatus;
+import io.seatkeeper.replication.cluster.ClusterAdminClient;
+import io.seatkeeper.replication.cluster.ClusterAdminClient.Seen;
+import io.seatkeeper.replication.cluster.PeerStatus;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.cluster.ClusterAnswers.Clock;
-import io.seatkeeper.server.cluster.ClusterAnswers.Cluster;
-import io.seatkeeper.server.cluster.ClusterAnswers.ClusterNode;
+import io.seatkeeper.server.cluster.ClusterResponses.Clock;
+import io.seatkeeper.server.cluster.ClusterResponses.Cluster;
+import io.seatkeeper.server.cluster.ClusterResponses.ClusterNode;
 import io.seatkeeper.server.cluster.NodeReport.ReplicaReport;
 import io.seatkeeper.server.json.Json;
 import java.lang.management.ManagementFactory;
@@ -40,18 +40,19 @@ final class ClusterState {
 
   private final TimeSource time;
   private final NodeReporter reporter;
-  private final @Nullable Operator operator;
+  private final @Nullable ClusterAdminClient clusterAdminClient;
   private final Map<String, NodeReport> lastReports = new HashMap<>();
   private @Nullable Cluster last;
   private long lastNanos;
 
   /**
-   * @param operator what this node knows of the others; null where it is alone for good
+   * @param clusterAdminClient what this node knows of the others; null where it is alone for good
    */
-  ClusterState(NodeReporter reporter, @Nullable Operator operator, TimeSource time) {
+  ClusterState(
+      NodeReporter reporter, @Nullable ClusterAdminClient clusterAdminClient, TimeSource time) {
     this.time = time;
     this.reporter = reporter;
-    this.operator = operator;
+    this.clusterAdminClient = clusterAdminClient;
   }
 
   /** A node with what it said, or what is left of that. */
@@ -72,7 +73,7 @@ final class ClusterState {
   private Cluster look() {
     List<Known> nodes = new ArrayList<>();
     NodeReport own = reporter.report();
-    Operator others = operator;
+    ClusterAdminClient others = clusterAdminClient;
     if (others == null) {
       nodes.add(new Known(alone(own), own.all()));
     } else {
@@ -86,7 +87,7 @@ final class ClusterState {
       others.unheard().forEach(member -> nodes.add(new Known(unheard(member), List.of())));
       nodes.sort(Comparator.comparing(known -> known.node().name()));
     }
-    List<LogVotes> votes = others == null ? List.of() : reporter.node().votes();
+    List<QuorumStatus> votes = others == null ? List.of() : reporter.node().votes();
     ShardTable table = ShardTable.of(nodes, own, votes);
     List<ClusterNode> named = nodes.stream().map(each -> table.withLeads(each.node())).toList();
     String self =
@@ -97,10 +98,10 @@ final class ClusterState {
         time.instant().truncatedTo(ChronoUnit.MILLIS).toString(),
         named,
         table.shards(),
-        new ClusterChecks(named, table.shards(), nodes).all());
+        new ClusterHealthChecks(named, table.shards(), nodes).all());
   }
 
-  private static Map<String, NodeReport> ask(Operator others) {
+  private static Map<String, NodeReport> ask(ClusterAdminClient others) {
     Map<String, NodeReport> reports = new HashMap<>();
     others
         .reports(SUBJECT, 0, DEADLINE_MILLIS)
@@ -121,27 +122,28 @@ final class ClusterState {
   }
 
   private static ClusterNode alone(NodeReport own) {
-    return node(new Hello.Peer(ALONE, "", true), ALONE, "", new Seen(lone(), true, true, 0), own);
+    return node(
+        new PeerStatus.Peer(ALONE, "", true), ALONE, "", new Seen(lone(), true, true, 0), own);
   }
 
-  private static Hello lone() {
-    return new Hello(
+  private static PeerStatus lone() {
+    return new PeerStatus(
         ALONE, "", 0, 1, ALONE, "", "", true, false, 0, List.of(), List.of(), Build.own());
   }
 
   private static Known known(Seen seen, @Nullable NodeReport report) {
-    Hello hello = seen.hello();
-    Hello.Peer peer = new Hello.Peer(hello.node(), hello.address(), hello.votes());
-    ClusterNode node = node(peer, hello.name(), hello.region(), seen, report);
+    PeerStatus status = seen.hello();
+    PeerStatus.Peer peer = new PeerStatus.Peer(status.node(), status.address(), status.votes());
+    ClusterNode node = node(peer, status.name(), status.region(), seen, report);
     return new Known(
         node,
         report == null || report.all().isEmpty()
-            ? hello.groups().stream().map(ClusterState::replica).toList()
+            ? status.groups().stream().map(ClusterState::replica).toList()
             : report.all());
   }
 
   private static ClusterNode node(
-      Hello.Peer peer, String name, String region, Seen seen, @Nullable NodeReport report) {
+      PeerStatus.Peer peer, String name, String region, Seen seen, @Nullable NodeReport report) {
     NodeReport told = report == null ? NodeReport.NOTHING : report;
     boolean draining = Objects.requireNonNullElse(told.draining(), seen.hello().draining());
     return new ClusterNode(
@@ -170,14 +172,14 @@ final class ClusterState {
   }
 
   /** A member that has not answered since this process was started: only its address is known. */
-  private static ClusterNode unheard(Hello.Peer member) {
+  private static ClusterNode unheard(PeerStatus.Peer member) {
     long silentMillis = ManagementFactory.getRuntimeMXBean().getUptime();
     Seen seen = new Seen(lone(), false, false, silentMillis);
     return node(member, member.address(), "", seen, null);
   }
 
   /** What a node of a build without reports says of its logs. */
-  private static ReplicaReport replica(Hello.Log log) {
+  private static ReplicaReport replica(PeerStatus.Log log) {
     return new ReplicaReport(
         log.group(),
         log.role(),

@@ -7,7 +7,7 @@ import io.seatkeeper.core.state.WorkspaceView;
 import io.seatkeeper.replication.ReplicaStatus;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardStatus;
-import io.seatkeeper.replication.cluster.ClusterLink;
+import io.seatkeeper.replication.cluster.ClusterParticipant;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.cluster.NodeReport.ReplicaReport;
@@ -46,7 +46,7 @@ public record NodeReporter(
         ManagementFactory.getRuntimeMXBean().getUptime(),
         readiness.ready(),
         drains,
-        node.cluster().map(ClusterLink::isClockTrusted).orElse(true),
+        node.cluster().map(ClusterParticipant::isClockTrusted).orElse(true),
         disk.getUsableSpace(),
         disk.getTotalSpace(),
         watchers.getAsInt(),

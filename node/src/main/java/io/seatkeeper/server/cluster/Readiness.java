@@ -1,10 +1,10 @@
 package io.seatkeeper.server.cluster;
 
-import io.seatkeeper.replication.LogVotes;
+import io.seatkeeper.replication.QuorumStatus;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardStatus;
-import io.seatkeeper.replication.cluster.Hello;
-import io.seatkeeper.replication.cluster.Operator.Seen;
+import io.seatkeeper.replication.cluster.ClusterAdminClient.Seen;
+import io.seatkeeper.replication.cluster.PeerStatus;
 import io.seatkeeper.replication.node.Node;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +50,7 @@ public record Readiness(boolean serving, String reason) {
    * leads does, while this node lacks a part of it or does not reach the leader: others do better.
    * A node that waits for a vote sells, too, but its cluster can spare no other one.
    */
-  static Readiness of(List<Log> logs, List<LogVotes> votes) {
+  static Readiness of(List<Log> logs, List<QuorumStatus> votes) {
     Optional<Log> lacking =
         logs.stream().filter(log -> !log.takesRequests() && log.led()).findFirst();
     if (lacking.isPresent()) {
@@ -64,8 +64,8 @@ public record Readiness(boolean serving, String reason) {
         : unfit("The node reaches no leader of any shard.");
   }
 
-  private static String awaited(List<LogVotes> votes) {
-    for (LogVotes log : votes) {
+  private static String awaited(List<QuorumStatus> votes) {
+    for (QuorumStatus log : votes) {
       if (log.voteAwaited() != null) {
         return log.voteAwaited();
       }
@@ -91,7 +91,7 @@ public record Readiness(boolean serving, String reason) {
         .anyMatch(log -> log.leads() || follows(log, self));
   }
 
-  private static boolean follows(Hello.Log log, String self) {
+  private static boolean follows(PeerStatus.Log log, String self) {
     return log.role().equals(FOLLOWER) && !log.leader().isEmpty() && !log.leader().equals(self);
   }
 

@@ -1,10 +1,10 @@
 package io.seatkeeper.server.cluster;
 
-import io.seatkeeper.replication.LogVotes;
-import io.seatkeeper.server.cluster.ClusterAnswers.ClusterMember;
-import io.seatkeeper.server.cluster.ClusterAnswers.ClusterNode;
-import io.seatkeeper.server.cluster.ClusterAnswers.ClusterReplica;
-import io.seatkeeper.server.cluster.ClusterAnswers.ClusterShard;
+import io.seatkeeper.replication.QuorumStatus;
+import io.seatkeeper.server.cluster.ClusterResponses.ClusterMember;
+import io.seatkeeper.server.cluster.ClusterResponses.ClusterNode;
+import io.seatkeeper.server.cluster.ClusterResponses.ClusterReplica;
+import io.seatkeeper.server.cluster.ClusterResponses.ClusterShard;
 import io.seatkeeper.server.cluster.ClusterState.Known;
 import io.seatkeeper.server.cluster.NodeReport.ReplicaReport;
 import java.util.ArrayList;
@@ -26,18 +26,18 @@ record ShardTable(List<ClusterShard> shards) {
    * @param own what this node said, which knows every shard
    * @param votes who votes in each log
    */
-  static ShardTable of(List<Known> nodes, NodeReport own, List<LogVotes> votes) {
+  static ShardTable of(List<Known> nodes, NodeReport own, List<QuorumStatus> votes) {
     List<ClusterShard> shards = new ArrayList<>();
     for (ReplicaReport each : own.all()) {
       String name = each.shard();
-      LogVotes ofShard =
+      QuorumStatus ofShard =
           votes.stream().filter(log -> log.shard().equals(name)).findFirst().orElse(null);
       shards.add(shard(name, nodes, ofShard));
     }
     return new ShardTable(shards);
   }
 
-  private static ClusterShard shard(String name, List<Known> nodes, @Nullable LogVotes votes) {
+  private static ClusterShard shard(String name, List<Known> nodes, @Nullable QuorumStatus votes) {
     String leader = null;
     ReplicaReport leading = null;
     for (Known known : nodes) {
@@ -61,7 +61,7 @@ record ShardTable(List<ClusterShard> shards) {
         name, leader, replicas, votes == null ? null : votes.lossesLeft(), members(votes));
   }
 
-  private static List<ClusterMember> members(@Nullable LogVotes votes) {
+  private static List<ClusterMember> members(@Nullable QuorumStatus votes) {
     List<ClusterMember> members = new ArrayList<>();
     if (votes != null) {
       votes.voters().forEach(member -> members.add(member(member, true)));
@@ -70,7 +70,7 @@ record ShardTable(List<ClusterShard> shards) {
     return members;
   }
 
-  private static ClusterMember member(LogVotes.Member member, boolean votes) {
+  private static ClusterMember member(QuorumStatus.Member member, boolean votes) {
     String name = member.name().isEmpty() ? member.address() : member.name();
     return new ClusterMember(name, member.id(), votes, member.heard());
   }

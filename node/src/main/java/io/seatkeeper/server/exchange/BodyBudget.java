@@ -8,13 +8,13 @@ public final class BodyBudget {
   /** What of each body counts as its beginning. */
   static final int BEGINNING_BYTES = 64 * 1024;
 
-  private final Budget beginnings;
-  private final Budget rest;
+  private final ConcurrencyBudget beginnings;
+  private final ConcurrencyBudget rest;
 
   /** Up to {@code bytes} at once. */
   public BodyBudget(long bytes) {
-    this.beginnings = new Budget(bytes / 2);
-    this.rest = new Budget(bytes - bytes / 2);
+    this.beginnings = new ConcurrencyBudget(bytes / 2);
+    this.rest = new ConcurrencyBudget(bytes - bytes / 2);
   }
 
   /**

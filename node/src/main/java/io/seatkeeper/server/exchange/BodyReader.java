@@ -10,16 +10,16 @@ import java.util.function.Consumer;
 /** Reads a request's body, or answers why not. */
 final class BodyReader {
   private final Exchange exchange;
-  private final GatheredBody body;
+  private final BodyBuffer bodyBuffer;
   private final Consumer<List<byte[]>> whenRead;
   private final long beganNanos;
   private boolean over;
 
-  BodyReader(Exchange exchange, GatheredBody body, Consumer<List<byte[]>> whenRead) {
+  BodyReader(Exchange exchange, BodyBuffer bodyBuffer, Consumer<List<byte[]>> whenRead) {
     this.exchange = exchange;
-    this.body = body;
+    this.bodyBuffer = bodyBuffer;
     this.whenRead = whenRead;
-    this.beganNanos = Loop.nanos();
+    this.beganNanos = EventLoopMailbox.nanos();
   }
 
   void start() {
@@ -42,7 +42,7 @@ final class BodyReader {
   }
 
   private void chunk(Buffer chunk) {
-    Problem problem = over ? null : body.add(chunk);
+    Problem problem = over ? null : bodyBuffer.add(chunk);
     if (problem != null) {
       fail(problem);
     }
@@ -52,7 +52,7 @@ final class BodyReader {
     if (over) {
       return;
     }
-    List<byte[]> whole = body.pieces();
+    List<byte[]> whole = bodyBuffer.pieces();
     release();
     whenRead.accept(whole);
   }
@@ -74,6 +74,6 @@ final class BodyReader {
   private void release() {
     over = true;
     exchange.loop().read(this);
-    body.release();
+    bodyBuffer.release();
   }
 }

@@ -91,7 +91,7 @@ public final class CausalReads {
 
   private static void caughtUp(Exchange exchange, Route route, @Nullable Throwable failure) {
     if (failure == null) {
-      Front.attempt(exchange, () -> route.endpoint().handle(exchange));
+      RequestPipeline.attempt(exchange, () -> route.endpoint().handle(exchange));
     } else {
       exchange.refuse(notCaughtUp(failure));
     }
@@ -100,7 +100,7 @@ public final class CausalReads {
   private static @Nullable String causalToken(Exchange exchange, Route route) {
     String parameter = route.causalParameter();
     String inQuery = parameter == null ? null : exchange.query(parameter);
-    return inQuery != null ? inQuery : exchange.header(Front.SEATKEEPER_TOKEN);
+    return inQuery != null ? inQuery : exchange.header(RequestPipeline.SEATKEEPER_TOKEN);
   }
 
   private static CausalToken parse(String text) {

@@ -18,6 +18,6 @@ public interface Endpoint {
   @FunctionalInterface
   interface Blocking {
     /** The answer; what is thrown is answered as a problem. */
-    Answer answer(Exchange exchange) throws Exception;
+    ApiResponse answer(Exchange exchange) throws Exception;
   }
 }

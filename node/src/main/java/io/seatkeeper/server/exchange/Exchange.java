@@ -33,19 +33,19 @@ import org.slf4j.MDC;
  * been read of the request (parameters, key, body) may be looked at from any thread.
  */
 public final class Exchange {
-  private final Front front;
-  private final Loop loop;
+  private final RequestPipeline pipeline;
+  private final EventLoopMailbox loop;
   private final HttpServerRequest request;
-  private final long beganNanos = Loop.nanos();
+  private final long beganNanos = EventLoopMailbox.nanos();
   private @Nullable Route route;
   private List<String> values = List.of();
   private Map<String, String> query = Map.of();
   private @Nullable Credential credential;
-  private @Nullable Shown shown;
+  private @Nullable PresentedCredential presentedCredential;
   private String idempotencyKey = "";
   private ReceivedBody body = ReceivedBody.NONE;
   private byte @Nullable [] digest;
-  private @Nullable Consumer<Answer> beforeAnswer;
+  private @Nullable Consumer<ApiResponse> beforeAnswer;
   private boolean answered;
   private @Nullable String requestId;
   private @Nullable RequestTrace trace;
@@ -57,8 +57,8 @@ public final class Exchange {
   private boolean joining;
   private volatile boolean left;
 
-  Exchange(Front front, Loop loop, HttpServerRequest request) {
-    this.front = front;
+  Exchange(RequestPipeline pipeline, EventLoopMailbox loop, HttpServerRequest request) {
+    this.pipeline = pipeline;
     this.loop = loop;
     this.request = request;
   }
@@ -69,7 +69,7 @@ public final class Exchange {
   }
 
   /** Where the exchange lives. */
-  public Loop loop() {
+  public EventLoopMailbox loop() {
     return loop;
   }
 
@@ -80,7 +80,7 @@ public final class Exchange {
 
   /** Whether the body is a table, such as CSV or a workbook, and no JSON. */
   public boolean hasTable() {
-    return Gate.isTable(request.getHeader(HttpHeaders.CONTENT_TYPE));
+    return RequestValidator.isTable(request.getHeader(HttpHeaders.CONTENT_TYPE));
   }
 
   /** This node's origin as the client knows it; empty when it does not say. */
@@ -93,7 +93,7 @@ public final class Exchange {
    * ask at an address that only it reaches. Empty when nobody says.
    */
   public String buyersOrigin() {
-    return front.pagesFor(request);
+    return pipeline.pagesFor(request);
   }
 
   /** The decoded value of one of the path's parameters. */
@@ -164,7 +164,7 @@ public final class Exchange {
    */
   public @Nullable Credential credentialAt(String workspace) {
     return credential != null
-            && shown instanceof Shown.Pass
+            && presentedCredential instanceof PresentedCredential.Pass
             && !credential.workspace().equals(workspace)
         ? null
         : credential;
@@ -183,7 +183,7 @@ public final class Exchange {
    * before they send.
    */
   public boolean isStillAuthenticated() {
-    return shown != null && front.isValid(shown);
+    return presentedCredential != null && pipeline.isValid(presentedCredential);
   }
 
   /** The body. */
@@ -194,7 +194,7 @@ public final class Exchange {
   /**
    * The body as a record.
    *
-   * @throws io.seatkeeper.server.json.JsonFault when it is not one
+   * @throws io.seatkeeper.server.json.InvalidJsonException when it is not one
    */
   public <T extends Record> T body(JsonBody<T> type) {
     return body.read(type);
@@ -207,7 +207,7 @@ public final class Exchange {
    *     often
    */
   public HoldToken holdToken(String text) {
-    return front.holdToken(this, text);
+    return pipeline.holdToken(this, text);
   }
 
   /** The idempotency key; empty when there is none. */
@@ -287,7 +287,7 @@ public final class Exchange {
    * What it throws is answered as a problem; so is too much work of that kind.
    */
   public <T> void offload(Callable<T> work, Consumer<T> then) {
-    front.offload(this, work, then);
+    pipeline.offload(this, work, then);
   }
 
   /**
@@ -295,7 +295,7 @@ public final class Exchange {
    * its caller would be told that nothing was executed.
    */
   public <T> void finish(Callable<T> work, Consumer<T> then) {
-    front.finish(this, work, then);
+    pipeline.finish(this, work, then);
   }
 
   /**
@@ -304,32 +304,32 @@ public final class Exchange {
    * @throws io.seatkeeper.server.problem.ProblemException when too many wait for that
    */
   public void waitToJoin() {
-    if (!front.waitsToJoin()) {
+    if (!pipeline.waitsToJoin()) {
       throw Problems.overloaded(1).thrown();
     }
     joining = true;
   }
 
   /** Hands the endpoint's answer to a step that answers in its place. Refusals are not handed. */
-  public void beforeAnswer(Consumer<Answer> step) {
+  public void beforeAnswer(Consumer<ApiResponse> step) {
     beforeAnswer = step;
   }
 
   /** Answers. Only the first answer counts. */
-  public void answer(Answer answer) {
-    Consumer<Answer> step = beforeAnswer;
+  public void answer(ApiResponse response) {
+    Consumer<ApiResponse> step = beforeAnswer;
     beforeAnswer = null;
     if (step != null) {
-      step.accept(answer);
+      step.accept(response);
     } else if (claim()) {
-      front.write(this, answer);
+      pipeline.write(this, response);
     }
   }
 
   /** Answers with a problem. */
   public void refuse(Problem problem) {
     if (claim()) {
-      front.write(this, problem);
+      pipeline.write(this, problem);
     }
   }
 
@@ -373,7 +373,7 @@ public final class Exchange {
     if (!claim()) {
       throw new IllegalStateException("answered already");
     }
-    front.opened(this);
+    pipeline.opened(this);
     return request.response();
   }
 
@@ -469,9 +469,9 @@ public final class Exchange {
   }
 
   /** Notes who asks, and by which key or cookie. */
-  void authenticated(Credential caller, Shown by) {
+  void authenticated(Credential caller, PresentedCredential by) {
     credential = caller;
-    shown = by;
+    presentedCredential = by;
   }
 
   void keyed(String key) {

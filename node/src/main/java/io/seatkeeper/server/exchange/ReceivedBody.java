@@ -34,7 +34,7 @@ public final class ReceivedBody {
 
   /** What was meant, from its beginning. */
   public InputStream open() throws IOException {
-    InputStream bytes = new PiecesStream(pieces);
+    InputStream bytes = new ChunkInputStream(pieces);
     return packed ? new GZIPInputStream(bytes, UNPACKING_BYTES) : bytes;
   }
 
@@ -58,7 +58,7 @@ public final class ReceivedBody {
     if (!packed) {
       throw new IllegalStateException("the body was not packed");
     }
-    return GatheredBody.joined(pieces);
+    return BodyBuffer.joined(pieces);
   }
 
   /**
@@ -69,7 +69,7 @@ public final class ReceivedBody {
    */
   public void requireAtMost(int bytes) {
     if (packed && packedBytes() > Integer.BYTES && saidBytes() > bytes && hasMoreThan(bytes)) {
-      throw GatheredBody.tooLarge(bytes).thrown();
+      throw BodyBuffer.tooLarge(bytes).thrown();
     }
   }
 
@@ -121,7 +121,7 @@ public final class ReceivedBody {
   }
 
   <T extends Record> T read(JsonBody<T> type) {
-    return type.read(pieces.size() == 1 ? pieces.getFirst() : GatheredBody.joined(pieces));
+    return type.read(pieces.size() == 1 ? pieces.getFirst() : BodyBuffer.joined(pieces));
   }
 
   /** Adds what was meant to a digest: the same whether it came packed or not. */

@@ -1,7 +1,7 @@
 package io.seatkeeper.server.exchange;
 
 import io.seatkeeper.core.command.KeyRole;
-import io.seatkeeper.server.auth.KeyRing;
+import io.seatkeeper.server.auth.ApiKeyCache;
 import io.vertx.core.http.HttpMethod;
 import java.util.List;
 import java.util.Set;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public record Route(
     HttpMethod method,
     String template,
-    Access access,
+    RouteAccess access,
     Set<KeyRole> roles,
     int bodyBytes,
     boolean packed,
@@ -80,12 +80,12 @@ public record Route(
   }
 
   /** A read. */
-  public static Route get(String template, Access access, Endpoint endpoint) {
+  public static Route get(String template, RouteAccess access, Endpoint endpoint) {
     return plain(HttpMethod.GET, template, access, 0, endpoint).replaying(Replay.BY_ENDPOINT);
   }
 
   /** A read of the state, which waits for causal tokens. */
-  public static Route read(String template, Access access, Endpoint endpoint) {
+  public static Route read(String template, RouteAccess access, Endpoint endpoint) {
     return new Route(
         HttpMethod.GET,
         template,
@@ -103,7 +103,8 @@ public record Route(
   }
 
   /** A change that needs an idempotency key. */
-  public static Route change(HttpMethod method, String template, Access access, Endpoint endpoint) {
+  public static Route change(
+      HttpMethod method, String template, RouteAccess access, Endpoint endpoint) {
     return new Route(
         method,
         template,
@@ -121,23 +122,23 @@ public record Route(
   }
 
   /** A replacement; its idempotency key is optional. */
-  public static Route put(String template, Access access, Endpoint endpoint) {
+  public static Route put(String template, RouteAccess access, Endpoint endpoint) {
     return plain(HttpMethod.PUT, template, access, BODY_BYTES, endpoint);
   }
 
   /** A request with a body that changes nothing durable. */
-  public static Route ask(String template, Access access, Endpoint endpoint) {
+  public static Route ask(String template, RouteAccess access, Endpoint endpoint) {
     return plain(HttpMethod.POST, template, access, BODY_BYTES, endpoint)
         .replaying(Replay.BY_ENDPOINT);
   }
 
   /** A removal; its idempotency key is optional. */
-  public static Route delete(String template, Access access, Endpoint endpoint) {
+  public static Route delete(String template, RouteAccess access, Endpoint endpoint) {
     return plain(HttpMethod.DELETE, template, access, 0, endpoint);
   }
 
   private static Route plain(
-      HttpMethod method, String template, Access access, int bodyBytes, Endpoint endpoint) {
+      HttpMethod method, String template, RouteAccess access, int bodyBytes, Endpoint endpoint) {
     return new Route(
         method,
         template,
@@ -156,11 +157,11 @@ public record Route(
 
   /** The same as the HTTPS port has it. */
   Route overTls() {
-    return access == Access.INSIDE
+    return access == RouteAccess.INSIDE
         ? new Route(
             method,
             template,
-            Access.SECRET,
+            RouteAccess.SECRET,
             roles,
             bodyBytes,
             packed,
@@ -176,7 +177,7 @@ public record Route(
 
   /** Whether it asks for no key, and looks at none. */
   boolean isOpen() {
-    return access == Access.OPEN || access == Access.INSIDE;
+    return access == RouteAccess.OPEN || access == RouteAccess.INSIDE;
   }
 
   /** The same route, open to secret keys with these roles as well as to the owner. */
@@ -221,7 +222,7 @@ public record Route(
   }
 
   /** The same, but what it changes is not for the keys of a trial beside a real sale. */
-  public Route forAllNodes(KeyRing keys) {
+  public Route forAllNodes(ApiKeyCache keys) {
     Endpoint guarded =
         exchange -> {
           keys.requireSay(exchange.credential());

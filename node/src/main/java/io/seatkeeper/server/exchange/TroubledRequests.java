@@ -19,7 +19,7 @@ public final class TroubledRequests {
   private static final Rate LINES = new Rate(20, 100);
 
   private final long slowNanos;
-  private final Buckets<String> lines = new Buckets<>(LINES, 1);
+  private final RateBuckets<String> lines = new RateBuckets<>(LINES, 1);
   private final LongAdder untold = new LongAdder();
 
   /**
@@ -37,7 +37,7 @@ public final class TroubledRequests {
    * @param code the problem's code; empty for none
    */
   void answered(Exchange exchange, int status, String code) {
-    long nowNanos = Loop.nanos();
+    long nowNanos = EventLoopMailbox.nanos();
     long nanos = nowNanos - exchange.beganNanos();
     if ((status < 500 || isHealth(exchange)) && nanos <= slowNanos) {
       return;

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.exchange;
 
-import io.seatkeeper.server.network.Network;
+import io.seatkeeper.server.network.CidrRange;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.SocketAddress;
@@ -31,10 +31,10 @@ public final class TrustedProxies {
   /** What tells that a connection is a proxy's, which sends several callers' requests over it. */
   private static final List<String> OF_PROXIES = List.of("via", "forwarded", FORWARDED_FOR);
 
-  private final List<Network> networks;
+  private final List<CidrRange> networks;
   private final int gatewayPort;
 
-  private TrustedProxies(List<Network> networks, int gatewayPort) {
+  private TrustedProxies(List<CidrRange> networks, int gatewayPort) {
     this.networks = List.copyOf(networks);
     this.gatewayPort = gatewayPort;
   }
@@ -59,9 +59,9 @@ public final class TrustedProxies {
     if (texts.size() > MOST) {
       throw new IllegalArgumentException("can list " + MOST + " proxies at most");
     }
-    List<Network> networks = new ArrayList<>();
+    List<CidrRange> networks = new ArrayList<>();
     for (String text : texts) {
-      networks.add(Network.of(text));
+      networks.add(CidrRange.of(text));
     }
     return new TrustedProxies(networks, 0);
   }
@@ -186,7 +186,7 @@ public final class TrustedProxies {
     boolean ported = bracketed ? text.indexOf("]:") > 0 : colon > 0 && text.indexOf(':') == colon;
     String address = ported ? text.substring(0, colon) : text;
     InetAddress parsed =
-        Network.parsed(
+        CidrRange.parsed(
             bracketed && address.endsWith("]")
                 ? address.substring(1, address.length() - 1)
                 : address);

@@ -1,9 +1,9 @@
 package io.seatkeeper.server.gateway;
 
 import io.seatkeeper.server.charts.DrawingImporter;
-import io.seatkeeper.server.exchange.AnnouncedBody;
 import io.seatkeeper.server.exchange.BodyBudget;
-import io.seatkeeper.server.exchange.GatheredBody;
+import io.seatkeeper.server.exchange.BodyBuffer;
+import io.seatkeeper.server.exchange.BodyHeaders;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
@@ -30,16 +30,16 @@ final class BodyCollector {
   private static final int PLAIN_DIGITS = 7;
 
   private final HttpServerRequest request;
-  private final GatheredBody body;
+  private final BodyBuffer bodyBuffer;
   private boolean over;
 
   BodyCollector(HttpServerRequest request, BodyBudget budget) {
     this.request = request;
     int mostBytes = isDrawing(request) ? DrawingImporter.MOST_BYTES : Route.BODY_BYTES;
-    this.body =
-        packs(request) || GatheredBody.isPacked(request)
-            ? GatheredBody.packed(request, mostBytes, budget)
-            : new GatheredBody(mostBytes, budget);
+    this.bodyBuffer =
+        packs(request) || BodyBuffer.isPacked(request)
+            ? BodyBuffer.packed(request, mostBytes, budget)
+            : new BodyBuffer(mostBytes, budget);
   }
 
   private static boolean isDrawing(HttpServerRequest request) {
@@ -50,8 +50,8 @@ final class BodyCollector {
   static boolean packs(HttpServerRequest request) {
     String length = request.getHeader(HttpHeaders.CONTENT_LENGTH);
     return isDrawing(request)
-        && AnnouncedBody.mayCome(request)
-        && !GatheredBody.isPacked(request)
+        && BodyHeaders.mayCome(request)
+        && !BodyBuffer.isPacked(request)
         && (length == null || length.length() > PLAIN_DIGITS);
   }
 
@@ -84,13 +84,13 @@ final class BodyCollector {
           vertx.cancelTimer(timer);
           if (!over) {
             over = true;
-            whole.accept(Buffer.buffer(GatheredBody.joined(body.pieces())));
+            whole.accept(Buffer.buffer(BodyBuffer.joined(bodyBuffer.pieces())));
           }
         });
   }
 
   private void add(Buffer chunk, Consumer<Problem> refuse) {
-    Problem problem = over ? null : body.add(chunk);
+    Problem problem = over ? null : bodyBuffer.add(chunk);
     if (problem != null) {
       end(refuse, problem);
     }
@@ -105,6 +105,6 @@ final class BodyCollector {
 
   /** Gives back what the body took of the budget. */
   void release() {
-    body.release();
+    bodyBuffer.release();
   }
 }

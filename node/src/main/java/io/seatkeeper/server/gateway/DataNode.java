@@ -10,7 +10,7 @@ final class DataNode {
   private final String address;
   private final String host;
   private final int port;
-  private final Map<Traffic, AtomicInteger> underWay = new EnumMap<>(Traffic.class);
+  private final Map<TrafficClass, AtomicInteger> underWay = new EnumMap<>(TrafficClass.class);
   private volatile boolean ready;
   private volatile boolean suspect;
 
@@ -21,8 +21,8 @@ final class DataNode {
     String name = address.substring(0, colon);
     this.host = name.startsWith("[") ? name.substring(1, name.length() - 1) : name;
     this.port = Integer.parseInt(address.substring(colon + 1));
-    for (Traffic traffic : Traffic.values()) {
-      underWay.put(traffic, new AtomicInteger());
+    for (TrafficClass trafficClass : TrafficClass.values()) {
+      underWay.put(trafficClass, new AtomicInteger());
     }
   }
 
@@ -60,19 +60,19 @@ final class DataNode {
   }
 
   /** What this gateway has there of one sort that is not answered to the end. */
-  int underWay(Traffic traffic) {
-    return counter(traffic).get();
+  int underWay(TrafficClass trafficClass) {
+    return counter(trafficClass).get();
   }
 
-  void begin(Traffic traffic) {
-    counter(traffic).incrementAndGet();
+  void begin(TrafficClass trafficClass) {
+    counter(trafficClass).incrementAndGet();
   }
 
-  void end(Traffic traffic) {
-    counter(traffic).decrementAndGet();
+  void end(TrafficClass trafficClass) {
+    counter(trafficClass).decrementAndGet();
   }
 
-  private AtomicInteger counter(Traffic traffic) {
-    return Objects.requireNonNull(underWay.get(traffic));
+  private AtomicInteger counter(TrafficClass trafficClass) {
+    return Objects.requireNonNull(underWay.get(trafficClass));
   }
 }

@@ -26,10 +26,10 @@ final class DataNodes {
   private static final int NO = 503;
 
   private final List<DataNode> all;
-  private final Leaders leaders;
+  private final LeaderCache leaderCache;
 
   DataNodes(List<String> addresses, TimeSource time) {
-    this.leaders = new Leaders(time::nanos);
+    this.leaderCache = new LeaderCache(time::nanos);
     all = addresses.stream().map(DataNode::new).toList();
   }
 
@@ -37,15 +37,15 @@ final class DataNodes {
     return all;
   }
 
-  Leaders leaders() {
-    return leaders;
+  LeaderCache leaders() {
+    return leaderCache;
   }
 
   /** Begins to ask. */
   void watch(Vertx vertx, HttpClient client, boolean tls) {
     all.forEach(node -> ask(client, tls, node));
     vertx.setPeriodic(EVERY_MILLIS, _ -> all.forEach(node -> ask(client, tls, node)));
-    vertx.setPeriodic(EVERY_MILLIS, _ -> leaders.tidy());
+    vertx.setPeriodic(EVERY_MILLIS, _ -> leaderCache.tidy());
   }
 
   private static void ask(HttpClient client, boolean tls, DataNode node) {
@@ -95,14 +95,14 @@ final class DataNodes {
    * The ready node with the least of that sort under way of those that were not tried, one that is
    * suspect only where all are; null for none.
    */
-  @Nullable DataNode choose(Traffic traffic, Collection<DataNode> tried) {
+  @Nullable DataNode choose(TrafficClass trafficClass, Collection<DataNode> tried) {
     int turn = ThreadLocalRandom.current().nextInt(all.size());
     return IntStream.range(0, all.size())
         .mapToObj(place -> all.get((place + turn) % all.size()))
         .filter(node -> node.isReady() && !tried.contains(node))
         .min(
             Comparator.comparing(DataNode::isSuspect)
-                .thenComparingInt(node -> node.underWay(traffic)))
+                .thenComparingInt(node -> node.underWay(trafficClass)))
         .orElse(null);
   }
 }

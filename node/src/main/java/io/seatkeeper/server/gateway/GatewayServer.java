@@ -3,12 +3,12 @@ package io.seatkeeper.server.gateway;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.replication.tls.PeerCertificates;
 import io.seatkeeper.replication.tls.TlsFileException;
-import io.seatkeeper.server.http.ConnectionRules;
+import io.seatkeeper.server.http.ConnectionLimits;
 import io.seatkeeper.server.http.HttpsPort;
 import io.seatkeeper.server.http.HttpsSettings;
 import io.seatkeeper.server.http.Listeners;
 import io.seatkeeper.server.http.TlsPort;
-import io.seatkeeper.server.metrics.Meters;
+import io.seatkeeper.server.metrics.MetricRegistry;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
@@ -49,8 +49,8 @@ public final class GatewayServer implements AutoCloseable {
   private final @Nullable PeerCertificates certificates;
   private final @Nullable PeerCertificates shown;
   private final TimeSource time = TimeSource.SYSTEM;
-  private final Meters meters = new Meters(time);
-  private final Edge edge;
+  private final MetricRegistry metricRegistry = new MetricRegistry(time);
+  private final GatewayRequestHandler requestHandler;
   private final Listeners listeners;
   private boolean closed;
 
@@ -65,23 +65,24 @@ public final class GatewayServer implements AutoCloseable {
     Vertx vertx = Listeners.vertx();
     int answerSeconds = (int) TimeUnit.MILLISECONDS.toSeconds(config.answerMillis()) + 1;
     int requestSeconds = Math.max(SILENT_SECONDS, 2 * answerSeconds);
-    Map<Traffic, HttpClient> clients = new EnumMap<>(Traffic.class);
-    clients.put(Traffic.REQUESTS, client(vertx, MOST_CONNECTIONS, requestSeconds));
-    clients.put(Traffic.BEGINNINGS, client(vertx, MOST_CONNECTIONS, requestSeconds));
-    clients.put(Traffic.JOINS, client(vertx, MOST_JOINING, requestSeconds));
-    clients.put(Traffic.FEEDS, client(vertx, config.watchers(), SILENT_SECONDS));
+    Map<TrafficClass, HttpClient> clients = new EnumMap<>(TrafficClass.class);
+    clients.put(TrafficClass.REQUESTS, client(vertx, MOST_CONNECTIONS, requestSeconds));
+    clients.put(TrafficClass.BEGINNINGS, client(vertx, MOST_CONNECTIONS, requestSeconds));
+    clients.put(TrafficClass.JOINS, client(vertx, MOST_JOINING, requestSeconds));
+    clients.put(TrafficClass.FEEDS, client(vertx, config.watchers(), SILENT_SECONDS));
     DataNodes nodes = new DataNodes(config.nodes(), time);
-    this.edge = new Edge(config, vertx, nodes, clients, meters, time);
+    this.requestHandler =
+        new GatewayRequestHandler(config, vertx, nodes, clients, metricRegistry, time);
     nodes.watch(vertx, client(vertx, 2, SILENT_SECONDS), config.tls() != null);
     if (certificates != null) {
-      meters.gauge(
+      metricRegistry.gauge(
           "certificate.expiry.timestamp.seconds",
           "When the first certificate in use towards data nodes expires, authorities included",
           () -> certificates.firstExpiry().toEpochMilli() / 1000.0);
     }
     List<TlsPort> others = new ArrayList<>();
     if (shown != null && config.https() != null) {
-      HttpsSettings.watch(shown, meters);
+      HttpsSettings.watch(shown, metricRegistry);
       others.add(new HttpsPort(config.host(), config.https().port(), shown));
     }
     this.listeners =
@@ -89,9 +90,9 @@ public final class GatewayServer implements AutoCloseable {
             vertx,
             config.host(),
             config.port(),
-            edge,
+            requestHandler,
             others,
-            new ConnectionRules(config.bounds(), config.proxies()));
+            new ConnectionLimits(config.bounds(), config.proxies()));
   }
 
   /**
@@ -151,7 +152,7 @@ public final class GatewayServer implements AutoCloseable {
   /** How it fares, in a line. */
   public String statusLine() {
     return "gateway: %d of %d data nodes are ready"
-        .formatted(edge.nodes().ready(), edge.nodes().all().size());
+        .formatted(requestHandler.nodes().ready(), requestHandler.nodes().all().size());
   }
 
   /** The port it listens on. */
@@ -169,18 +170,18 @@ public final class GatewayServer implements AutoCloseable {
       return;
     }
     closed = true;
-    edge.stop();
+    requestHandler.stop();
     try {
       time.sleep(Duration.ofMillis(config.bounds().drainMillis()));
     } catch (InterruptedException _) {
       // Whoever closes the gateway does not want to wait.
       Thread.currentThread().interrupt();
     }
-    edge.drain();
+    requestHandler.drain();
     listeners.close();
     close(certificates);
     close(shown);
-    meters.close();
+    metricRegistry.close();
     LOG.info("The gateway has stopped");
   }
 }

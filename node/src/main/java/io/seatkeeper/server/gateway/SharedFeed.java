@@ -1,7 +1,7 @@
 package io.seatkeeper.server.gateway;
 
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.live.LiveBounds;
+import io.seatkeeper.server.live.LiveFeedLimits;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 final class SharedFeed {
   private static final long PAUSE_NANOS_AN_ONLOOKER = 50_000;
   private static final long LAG_NANOS =
-      TimeUnit.MILLISECONDS.toNanos(LiveBounds.DEFAULT.lagMillis());
+      TimeUnit.MILLISECONDS.toNanos(LiveFeedLimits.DEFAULT.lagMillis());
 
   /** How soon it looks again whether somebody reads on. */
   private static final long LOOK_AGAIN_MILLIS = 500;
@@ -30,12 +30,12 @@ final class SharedFeed {
 
   private final TimeSource time;
   private final Vertx vertx;
-  private final Source source;
-  private final FeedReader reader;
+  private final UpstreamStream upstreamStream;
+  private final FeedStreamParser parser;
   private final Runnable ended;
   private final RecentMessages recent;
-  private final List<Onlooker> onlookers = new ArrayList<>();
-  private final Set<OwnFeed> waiting = new LinkedHashSet<>();
+  private final List<GatewayWatcher> onlookers = new ArrayList<>();
+  private final Set<CatchUpFeed> waiting = new LinkedHashSet<>();
   private Buffer begun = Buffer.buffer();
   private boolean sending;
   private boolean lookingAgain;
@@ -47,56 +47,61 @@ final class SharedFeed {
    *
    * @param ended hears once that nobody can join any more
    */
-  SharedFeed(Vertx vertx, Source source, FeedReader reader, Runnable ended, TimeSource time) {
+  SharedFeed(
+      Vertx vertx,
+      UpstreamStream upstreamStream,
+      FeedStreamParser parser,
+      Runnable ended,
+      TimeSource time) {
     this.time = time;
     this.sentNanos = time.nanos();
     this.vertx = vertx;
-    this.source = source;
-    this.reader = reader;
+    this.upstreamStream = upstreamStream;
+    this.parser = parser;
     this.ended = ended;
-    this.recent = new RecentMessages(reader.version());
+    this.recent = new RecentMessages(parser.version());
   }
 
-  void start(Onlooker first) {
+  void start(GatewayWatcher first) {
     add(first);
-    source.answer().handler(this::take);
-    source.answer().endHandler(_ -> lost());
-    source.answer().exceptionHandler(_ -> lost());
+    upstreamStream.answer().handler(this::take);
+    upstreamStream.answer().endHandler(_ -> lost());
+    upstreamStream.answer().exceptionHandler(_ -> lost());
   }
 
   /** Takes an onlooker in who knows the event up to a version; false when it is not known here. */
-  boolean join(Onlooker onlooker, long version) {
+  boolean join(GatewayWatcher gatewayWatcher, long version) {
     long next = recent.after(version, time.nanos());
     if (next < 0) {
       return false;
     }
-    onlooker.next = next;
-    add(onlooker);
-    send(onlooker);
+    gatewayWatcher.next = next;
+    add(gatewayWatcher);
+    send(gatewayWatcher);
     sendSoon();
     return true;
   }
 
-  void waits(OwnFeed early) {
+  void waits(CatchUpFeed early) {
     waiting.add(early);
   }
 
-  private void add(Onlooker onlooker) {
-    onlooker.place = onlookers.size();
-    onlookers.add(onlooker);
-    onlooker.whenGone(() -> remove(onlooker));
+  private void add(GatewayWatcher gatewayWatcher) {
+    gatewayWatcher.place = onlookers.size();
+    onlookers.add(gatewayWatcher);
+    gatewayWatcher.whenGone(() -> remove(gatewayWatcher));
   }
 
-  private void remove(Onlooker onlooker) {
-    Onlooker last = onlookers.removeLast();
-    if (last != onlooker) {
-      onlookers.set(onlooker.place, last);
-      last.place = onlooker.place;
+  private void remove(GatewayWatcher gatewayWatcher) {
+    GatewayWatcher last = onlookers.removeLast();
+    if (last != gatewayWatcher) {
+      onlookers.set(gatewayWatcher.place, last);
+      last.place = gatewayWatcher.place;
     }
     if (onlookers.isEmpty() && !over) {
       over = true;
       ended.run();
-      source.drop();
+      upstreamStream.drop();
     }
   }
 
@@ -107,25 +112,25 @@ final class SharedFeed {
     }
     over = true;
     ended.run();
-    source.released().run();
-    for (Onlooker onlooker : List.copyOf(onlookers)) {
-      send(onlooker);
-      onlooker.end();
+    upstreamStream.released().run();
+    for (GatewayWatcher gatewayWatcher : List.copyOf(onlookers)) {
+      send(gatewayWatcher);
+      gatewayWatcher.end();
     }
   }
 
   private void take(Buffer piece) {
     int start = 0;
-    int end = reader.next(piece, 0);
+    int end = parser.next(piece, 0);
     while (end >= 0) {
-      recent.add(begun.appendBuffer(piece, start, end - start), reader.version(), time.nanos());
+      recent.add(begun.appendBuffer(piece, start, end - start), parser.version(), time.nanos());
       begun = Buffer.buffer();
       start = end;
-      end = reader.next(piece, start);
+      end = parser.next(piece, start);
     }
     begun.appendBuffer(piece, start, piece.length() - start);
     if (start > 0) {
-      waiting.removeIf(OwnFeed::join);
+      waiting.removeIf(CatchUpFeed::join);
       sendSoon();
     }
   }
@@ -160,27 +165,27 @@ final class SharedFeed {
     }
   }
 
-  private void send(Onlooker onlooker) {
-    if (onlooker.next == recent.end() || onlooker.isGone()) {
+  private void send(GatewayWatcher gatewayWatcher) {
+    if (gatewayWatcher.next == recent.end() || gatewayWatcher.isGone()) {
       return;
     }
-    if (onlooker.response().writeQueueFull()) {
-      lags(onlooker);
-    } else if (recent.has(onlooker.next)) {
-      onlooker.fullSinceNanos = 0;
-      var _ = onlooker.response().write(recent.from(onlooker.next));
-      onlooker.next = recent.end();
+    if (gatewayWatcher.response().writeQueueFull()) {
+      lags(gatewayWatcher);
+    } else if (recent.has(gatewayWatcher.next)) {
+      gatewayWatcher.fullSinceNanos = 0;
+      var _ = gatewayWatcher.response().write(recent.from(gatewayWatcher.next));
+      gatewayWatcher.next = recent.end();
     } else {
-      onlooker.end();
+      gatewayWatcher.end();
     }
   }
 
-  private void lags(Onlooker onlooker) {
+  private void lags(GatewayWatcher gatewayWatcher) {
     long nowNanos = time.nanos();
-    if (onlooker.fullSinceNanos == 0) {
-      onlooker.fullSinceNanos = nowNanos;
-    } else if (nowNanos - onlooker.fullSinceNanos > LAG_NANOS) {
-      onlooker.cutOff();
+    if (gatewayWatcher.fullSinceNanos == 0) {
+      gatewayWatcher.fullSinceNanos = nowNanos;
+    } else if (nowNanos - gatewayWatcher.fullSinceNanos > LAG_NANOS) {
+      gatewayWatcher.cutOff();
       return;
     }
     if (!lookingAgain) {

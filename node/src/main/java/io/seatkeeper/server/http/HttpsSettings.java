@@ -2,7 +2,7 @@ package io.seatkeeper.server.http;
 
 import io.seatkeeper.replication.tls.PeerCertificates;
 import io.seatkeeper.replication.tls.TlsFileException;
-import io.seatkeeper.server.metrics.Meters;
+import io.seatkeeper.server.metrics.MetricRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -21,8 +21,8 @@ public record HttpsSettings(int port, Path certificate, Path key) {
   static final String EXPIRY_MEANS = "When the certificate for browsers expires";
 
   /** Shows when the certificate for browsers ends. */
-  public static void watch(PeerCertificates shown, Meters meters) {
-    meters.gauge(EXPIRY, EXPIRY_MEANS, () -> shown.firstExpiry().toEpochMilli() / 1000.0);
+  public static void watch(PeerCertificates shown, MetricRegistry metricRegistry) {
+    metricRegistry.gauge(EXPIRY, EXPIRY_MEANS, () -> shown.firstExpiry().toEpochMilli() / 1000.0);
   }
 
   /**

@@ -1,9 +1,9 @@
 package io.seatkeeper.server.http;
 
 import io.seatkeeper.replication.raft.ListenCheck;
-import io.seatkeeper.server.exchange.Doorway;
-import io.seatkeeper.server.exchange.Loop;
-import io.seatkeeper.server.exchange.Reception;
+import io.seatkeeper.server.exchange.AdmissionQueue;
+import io.seatkeeper.server.exchange.EventLoopMailbox;
+import io.seatkeeper.server.exchange.RequestListener;
 import io.vertx.core.Context;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
@@ -43,12 +43,13 @@ public final class Listeners implements AutoCloseable {
 
   private final Vertx vertx;
   private final List<HttpServer> servers;
-  private final Reception front;
-  private final ConnectionRules rules;
+  private final RequestListener front;
+  private final ConnectionLimits limits;
 
-  private Listeners(Vertx vertx, List<HttpServer> servers, Reception front, ConnectionRules rules) {
+  private Listeners(
+      Vertx vertx, List<HttpServer> servers, RequestListener front, ConnectionLimits limits) {
     this.front = front;
-    this.rules = rules;
+    this.limits = limits;
     this.vertx = vertx;
     this.servers = servers;
   }
@@ -78,16 +79,16 @@ public final class Listeners implements AutoCloseable {
    *
    * @param vertx the event loops, which are closed with the listeners
    * @param others the other ports it listens on as well
-   * @param rules what connections may do
+   * @param limits what connections may do
    * @throws IOException when a port cannot be listened on
    */
   public static Listeners open(
       Vertx vertx,
       String host,
       int port,
-      Reception front,
+      RequestListener front,
       List<? extends TlsPort> others,
-      ConnectionRules rules)
+      ConnectionLimits limits)
       throws IOException {
     int loops = Runtime.getRuntime().availableProcessors();
     List<HttpServer> servers = new CopyOnWriteArrayList<>();
@@ -96,12 +97,12 @@ public final class Listeners implements AutoCloseable {
           port == 0
               ? SocketAddress.sharedRandomPort(1, host)
               : SocketAddress.inetSocketAddress(port, host);
-      listen(vertx, address, options(rules), front, rules, servers, loops);
+      listen(vertx, address, options(limits), front, limits, servers, loops);
       for (TlsPort other : others) {
         SocketAddress own = SocketAddress.inetSocketAddress(other.port(), other.host());
-        listen(vertx, own, other.secured(options(rules)), front, rules, servers, loops);
+        listen(vertx, own, other.secured(options(limits)), front, limits, servers, loops);
       }
-      return new Listeners(vertx, servers, front, rules);
+      return new Listeners(vertx, servers, front, limits);
     } catch (IOException e) {
       var _ = vertx.close();
       throw e;
@@ -124,7 +125,7 @@ public final class Listeners implements AutoCloseable {
     List<HttpServer> its = new CopyOnWriteArrayList<>();
     int loops = Runtime.getRuntime().availableProcessors();
     String deployment =
-        listen(vertx, address, other.secured(options(rules)), front, rules, its, loops);
+        listen(vertx, address, other.secured(options(limits)), front, limits, its, loops);
     servers.addAll(its);
     return () -> {
       servers.removeAll(its);
@@ -142,7 +143,7 @@ public final class Listeners implements AutoCloseable {
     HttpServer server =
         started(
             address,
-            () -> vertx.createHttpServer(options(rules)).requestHandler(handler).listen(address));
+            () -> vertx.createHttpServer(options(limits)).requestHandler(handler).listen(address));
     return () -> {
       var _ = server.close();
     };
@@ -171,13 +172,13 @@ public final class Listeners implements AutoCloseable {
     }
   }
 
-  private static HttpServerOptions options(ConnectionRules rules) {
+  private static HttpServerOptions options(ConnectionLimits limits) {
     return new HttpServerOptions()
         .setAcceptBacklog(BACKLOG)
         .setTcpNoDelay(true)
         // Load balancers speak HTTP/1.1 to what is behind them, and so does everything here.
         .setHttp2ClearTextEnabled(false)
-        .setIdleTimeout(rules.strangersMillis())
+        .setIdleTimeout(limits.strangersMillis())
         .setIdleTimeoutUnit(TimeUnit.MILLISECONDS)
         // It would count what all people of a proxy do together: the rules have one of their own.
         .setHttp2RstFloodMaxRstFramePerWindow(0)
@@ -194,8 +195,8 @@ public final class Listeners implements AutoCloseable {
       Vertx vertx,
       SocketAddress address,
       HttpServerOptions options,
-      Reception front,
-      ConnectionRules rules,
+      RequestListener front,
+      ConnectionLimits limits,
       List<HttpServer> servers,
       int instances)
       throws IOException {
@@ -203,7 +204,7 @@ public final class Listeners implements AutoCloseable {
         address,
         () ->
             vertx.deployVerticle(
-                () -> new Listener(options, address, front, rules, servers),
+                () -> new Listener(options, address, front, limits, servers),
                 new DeploymentOptions().setInstances(instances)));
   }
 
@@ -239,29 +240,29 @@ public final class Listeners implements AutoCloseable {
   private static final class Listener extends VerticleBase {
     private final HttpServerOptions options;
     private final SocketAddress address;
-    private final Reception front;
-    private final ConnectionRules rules;
+    private final RequestListener front;
+    private final ConnectionLimits limits;
     private final List<HttpServer> servers;
 
     Listener(
         HttpServerOptions options,
         SocketAddress address,
-        Reception front,
-        ConnectionRules rules,
+        RequestListener front,
+        ConnectionLimits limits,
         List<HttpServer> servers) {
       this.options = options;
       this.address = address;
       this.front = front;
-      this.rules = rules;
+      this.limits = limits;
       this.servers = servers;
     }
 
     @Override
     public Future<?> start() {
       Context own = context;
-      Loop loop = new Loop(own);
+      EventLoopMailbox loop = new EventLoopMailbox(own);
       vertx.setPeriodic(SWEEP_MILLIS, _ -> front.sweep(loop));
-      vertx.setPeriodic(Loop.TICK_MILLIS, _ -> loop.tick());
+      vertx.setPeriodic(EventLoopMailbox.TICK_MILLIS, _ -> loop.tick());
       return vertx
           .createHttpServer(options)
           .connectionHandler(came(loop))
@@ -271,15 +272,15 @@ public final class Listeners implements AutoCloseable {
           .onSuccess(servers::add);
     }
 
-    private Handler<HttpConnection> came(Loop loop) {
-      Doorway doorway = front.doorway(loop);
-      Newcomers newcomers = new Newcomers(doorway == null);
+    private Handler<HttpConnection> came(EventLoopMailbox loop) {
+      AdmissionQueue admissionQueue = front.doorway(loop);
+      ConnectionThrottle connectionThrottle = new ConnectionThrottle(admissionQueue == null);
       return connection -> {
-        rules.came(connection);
+        limits.came(connection);
         if (connection instanceof ConnectionBase base) {
-          newcomers.came(base.channel());
-          if (doorway != null) {
-            doorway.came(base.channel());
+          connectionThrottle.came(base.channel());
+          if (admissionQueue != null) {
+            admissionQueue.came(base.channel());
           }
         }
       };

@@ -12,6 +12,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The secret key of whoever runs a node: in a file of its data directory while it runs, new at each
@@ -23,6 +25,7 @@ import java.util.List;
  * @param url where the node answers on this machine
  */
 public record OperatorKey(URI url, String secretKey) {
+  private static final Logger LOG = LoggerFactory.getLogger(OperatorKey.class);
   private static final String NAME = "operator.key";
 
   /** A new key, not written yet. */
@@ -35,9 +38,13 @@ public record OperatorKey(URI url, String secretKey) {
     PrivateFile.write(dataDirectory.resolve(NAME), url + "\n" + secretKey + "\n");
   }
 
-  /** Ends it. */
-  static void forget(Path dataDirectory) throws IOException {
-    Files.deleteIfExists(dataDirectory.resolve(NAME));
+  /** Deletes the key's file. A failure does not stop the node's shutdown. */
+  static void forget(Path dataDirectory) {
+    try {
+      Files.deleteIfExists(dataDirectory.resolve(NAME));
+    } catch (IOException e) {
+      LOG.warn("The operator's key stays in the data directory; it opens nothing", e);
+    }
   }
 
   /**

@@ -5,49 +5,49 @@ import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.ShardStatus;
 import io.seatkeeper.replication.backup.BackupSettings;
-import io.seatkeeper.replication.backup.FollowingBackup;
-import io.seatkeeper.replication.cluster.ClusterLink;
+import io.seatkeeper.replication.backup.ContinuousBackup;
+import io.seatkeeper.replication.cluster.ClusterParticipant;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.storage.Stop;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.Api;
-import io.seatkeeper.server.api.Condition;
+import io.seatkeeper.server.api.NodeCondition;
 import io.seatkeeper.server.api.SessionEndpoints;
-import io.seatkeeper.server.api.ask.Ground;
-import io.seatkeeper.server.api.ask.SetupListener;
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.SetupListener;
 import io.seatkeeper.server.api.events.FiguresEndpoint;
 import io.seatkeeper.server.api.events.LiveEndpoints;
-import io.seatkeeper.server.api.room.ShopPasses;
 import io.seatkeeper.server.api.setup.OutsideSettings;
-import io.seatkeeper.server.auth.KeyRing;
+import io.seatkeeper.server.api.waitingroom.ShopRedirectPasses;
+import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.certificate.AcmeSettings;
 import io.seatkeeper.server.cluster.BackupEndpoints;
 import io.seatkeeper.server.cluster.ClusterEndpoints;
 import io.seatkeeper.server.cluster.NodeReporter;
 import io.seatkeeper.server.cluster.Readiness;
-import io.seatkeeper.server.exchange.Front;
 import io.seatkeeper.server.exchange.RateLimits;
+import io.seatkeeper.server.exchange.RequestPipeline;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.exchange.RouteTable;
 import io.seatkeeper.server.exchange.TroubledRequests;
-import io.seatkeeper.server.live.EventMaps;
-import io.seatkeeper.server.live.LiveBounds;
+import io.seatkeeper.server.live.EventMapCache;
 import io.seatkeeper.server.live.LiveFeed;
-import io.seatkeeper.server.mail.MailChoice;
-import io.seatkeeper.server.metrics.BackupMeters;
-import io.seatkeeper.server.metrics.Meters;
-import io.seatkeeper.server.metrics.StopMeters;
-import io.seatkeeper.server.moves.GroupMover;
-import io.seatkeeper.server.moves.MoveStep;
-import io.seatkeeper.server.page.Page;
-import io.seatkeeper.server.payment.PageSale;
+import io.seatkeeper.server.live.LiveFeedLimits;
+import io.seatkeeper.server.mail.ActiveMailServer;
+import io.seatkeeper.server.metrics.BackupMetrics;
+import io.seatkeeper.server.metrics.MetricRegistry;
+import io.seatkeeper.server.metrics.ShutdownMetrics;
+import io.seatkeeper.server.page.PageHandler;
+import io.seatkeeper.server.payment.PageSalePolicy;
 import io.seatkeeper.server.payment.PaymentSettings;
-import io.seatkeeper.server.people.PeopleBook;
+import io.seatkeeper.server.personaldata.PersonalDataStore;
+import io.seatkeeper.server.rebalance.GroupMover;
+import io.seatkeeper.server.rebalance.MoveStep;
+import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.telemetry.Tracing;
-import io.seatkeeper.server.work.Upkeep;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
@@ -80,18 +80,18 @@ public final class SeatkeeperServer implements AutoCloseable {
   private final Node node;
   private final TimeSource time;
   private final Tracing tracing;
-  private final UntoldKeys untoldKeys;
+  private final InitialKeysFile initialKeysFile;
   private final @Nullable WorkspaceKeys freshKeys;
-  private final RetryUpkeep retryUpkeep;
-  private final Meters meters;
+  private final IdempotencySizingTask idempotencySizingTask;
+  private final MetricRegistry metricRegistry;
   private final Api api;
   private final ExecutorService liveThreads = Executors.newVirtualThreadPerTaskExecutor();
   private final LiveFeed feed;
-  private final Page page;
-  private final Front front;
+  private final PageHandler page;
+  private final RequestPipeline pipeline;
   private final TlsPorts ports;
   private final Listeners listeners;
-  private final OwnHttps https;
+  private final AcmeHttpsPorts https;
   private final ScheduledTask keyUpkeep;
   private final ScheduledTask textUpkeep;
   private final Path dataDirectory;
@@ -99,7 +99,7 @@ public final class SeatkeeperServer implements AutoCloseable {
   private final ClusterEndpoints cluster;
   private final long drainMillis;
   private final AtomicBoolean aloneDrains = new AtomicBoolean();
-  private volatile @Nullable FollowingBackup backup;
+  private volatile @Nullable ContinuousBackup backup;
   private volatile boolean stopping;
   private boolean closed;
 
@@ -119,34 +119,35 @@ public final class SeatkeeperServer implements AutoCloseable {
     this.node = node;
     this.tracing = tracing;
     this.drainMillis = config.bounds().drainMillis();
-    this.untoldKeys = new UntoldKeys(config.node().dataDirectory());
-    this.freshKeys = Founding.of(config, node, untoldKeys);
+    this.initialKeysFile = new InitialKeysFile(config.node().dataDirectory());
+    this.freshKeys = LogBootstrap.of(config, node, initialKeysFile);
     boolean delivered = freshKeys != null && deliverKeys.test(freshKeys);
-    this.retryUpkeep = new RetryUpkeep(node, config.retries());
-    retryUpkeep.start(scheduler);
-    this.meters = new Meters(config.telemetry().metered(), time);
-    meters.watch(node, config.node().dataDirectory());
-    StopMeters.watch(node, meters);
-    meters.gauge(
+    this.idempotencySizingTask = new IdempotencySizingTask(node, config.retries());
+    idempotencySizingTask.start(scheduler);
+    this.metricRegistry = new MetricRegistry(config.telemetry().metered(), time);
+    metricRegistry.watch(node, config.node().dataDirectory());
+    ShutdownMetrics.watch(node, metricRegistry);
+    metricRegistry.gauge(
         "draining", "1 while the node hands its work over", () -> this.isDraining() ? 1 : 0);
-    PageSale pageSale = new PageSale(payments.providers(), config.limits().signedBuyers());
+    PageSalePolicy pageSalePolicy =
+        new PageSalePolicy(payments.providers(), config.limits().signedBuyers());
     String operatorKey = OperatorKey.random(config.mode());
-    KeyRing keys =
-        new KeyRing(
+    ApiKeyCache keys =
+        new ApiKeyCache(
             () -> node.shard().read(ShardView::workspaces),
             () -> node.shard().read(SessionEndpoints::ended),
             () -> node.shard().status().index(),
             operatorKey,
-            pageSale::isPossible);
+            pageSalePolicy::isPossible);
     keys.refresh();
-    MailChoice mail = new MailChoice(config.mail());
+    ActiveMailServer mail = new ActiveMailServer(config.mail());
     RateLimits limits = config.limits().withGatewaysAt(config.gatewayPort());
     this.api =
         new Api(
-            Ground.over(
+            ApiContext.over(
                 node.router(),
-                new PeopleBook(node.people(), time),
-                meters,
+                new PersonalDataStore(node.people(), time),
+                metricRegistry,
                 setups,
                 payments,
                 mail,
@@ -158,24 +159,24 @@ public final class SeatkeeperServer implements AutoCloseable {
             condition(),
             outside,
             node.cluster().isPresent() ? MAIL_HANDOVER : Duration.ZERO);
-    meters.findEvents(api::eventNumber);
-    EventMaps maps = new EventMaps(node.router(), liveThreads, time);
+    metricRegistry.findEvents(api::eventNumber);
+    EventMapCache cache = new EventMapCache(node.router(), liveThreads, time);
     this.feed =
         new LiveFeed(
             node.router(),
-            maps,
+            cache,
             liveThreads,
-            LiveBounds.DEFAULT.withWatchers(config.bounds().watchers()),
+            LiveFeedLimits.DEFAULT.withWatchers(config.bounds().watchers()),
             api.announcements(),
             time);
-    ServerMeters.watch(feed.counters(), meters);
+    ServerMetrics.watch(feed.counters(), metricRegistry);
     this.mover = new GroupMover(node.router(), steps, movesEveryMillis, time);
-    ServerMeters.watch(mover, meters);
+    ServerMetrics.watch(mover, metricRegistry);
     List<Route> routes = new ArrayList<>(api.routes());
-    routes.addAll(new LiveEndpoints(maps, feed, liveThreads, time).routes());
-    node.router().ofEvents().forEach(shard -> shard.subscribe(meters.rates()));
-    node.router().ofEvents().forEach(shard -> shard.subscribe(meters.witness()));
-    routes.addAll(new FiguresEndpoint(api.events(), meters, feed::watchers, time).routes());
+    routes.addAll(new LiveEndpoints(cache, feed, liveThreads, time).routes());
+    node.router().ofEvents().forEach(shard -> shard.subscribe(metricRegistry.rates()));
+    node.router().ofEvents().forEach(shard -> shard.subscribe(metricRegistry.witness()));
+    routes.addAll(new FiguresEndpoint(api.events(), metricRegistry, feed::watchers, time).routes());
     this.cluster =
         new ClusterEndpoints(
             new NodeReporter(
@@ -184,7 +185,7 @@ public final class SeatkeeperServer implements AutoCloseable {
                 this::isDraining,
                 () -> feed.counters().watchers(),
                 time),
-            meters.commandRates(),
+            metricRegistry.commandRates(),
             config.telemetry().alertmanager(),
             aloneDrains,
             time);
@@ -192,21 +193,21 @@ public final class SeatkeeperServer implements AutoCloseable {
             cluster.routes().stream(), new BackupEndpoints(node, () -> backup).routes().stream())
         .forEach(route -> routes.add(route.forAllNodes(keys)));
     this.page =
-        new Page(
+        new PageHandler(
             config.origins(),
             api::pageKey,
             api::hasRoom,
-            new ShopPasses(api.events(), keys, time),
+            new ShopRedirectPasses(api.events(), keys, time),
             api.shows(),
             api.texts().pages(),
-            pageSale,
+            pageSalePolicy,
             mail::sends);
-    this.front =
-        new Front(
+    this.pipeline =
+        new RequestPipeline(
             new RouteTable(routes),
             keys,
             node.router(),
-            meters,
+            metricRegistry,
             config.bounds(),
             limits,
             config.origins(),
@@ -215,23 +216,25 @@ public final class SeatkeeperServer implements AutoCloseable {
             mail::pages,
             pages(config, page),
             time);
-    this.ports = TlsPorts.open(config, meters);
+    this.ports = TlsPorts.open(config, metricRegistry);
     this.listeners =
         Listeners.open(
             Listeners.vertx(),
             config.host(),
             config.port(),
-            front,
+            pipeline,
             ports.ports(),
-            new ConnectionRules(config.bounds(), limits.proxies()));
+            new ConnectionLimits(config.bounds(), limits.proxies()));
     this.dataDirectory = config.node().dataDirectory();
-    this.https = new OwnHttps(api.certificates(), listeners, dataDirectory, meters, scheduler);
+    this.https =
+        new AcmeHttpsPorts(api.certificates(), listeners, dataDirectory, metricRegistry, scheduler);
     tellOperator(config.host(), operatorKey);
     if (delivered) {
       keysTold();
     }
-    this.keyUpkeep = Upkeep.every(scheduler, KEYS_MILLIS, "key-upkeep", keys::refresh);
-    this.textUpkeep = Upkeep.every(scheduler, TEXTS_MILLIS, "text-upkeep", api.texts()::refresh);
+    this.keyUpkeep = PeriodicTask.every(scheduler, KEYS_MILLIS, "key-upkeep", keys::refresh);
+    this.textUpkeep =
+        PeriodicTask.every(scheduler, TEXTS_MILLIS, "text-upkeep", api.texts()::refresh);
     if (node.router().ofEvents().size() > 1) {
       mover.start(scheduler);
       node.cluster().ifPresent(cluster -> cluster.onMove(mover));
@@ -332,12 +335,12 @@ public final class SeatkeeperServer implements AutoCloseable {
    * @param name what the node is called
    */
   public synchronized void backUp(BackupSettings settings, String name) {
-    FollowingBackup follows = FollowingBackup.start(node, settings, name);
-    BackupMeters.watch(follows, meters);
+    ContinuousBackup follows = ContinuousBackup.start(node, settings, name);
+    BackupMetrics.watch(follows, metricRegistry);
     backup = follows;
   }
 
-  /** Shows the pages that a developer edits in a folder: {@link Page#follow}. */
+  /** Shows the pages that a developer edits in a folder: {@link PageHandler#follow}. */
   public void followPages(Path sources) {
     page.follow(sources);
   }
@@ -358,7 +361,7 @@ public final class SeatkeeperServer implements AutoCloseable {
   /** Forgets the keys: they were shown. */
   public void keysTold() {
     try {
-      untoldKeys.forget();
+      initialKeysFile.forget();
     } catch (IOException e) {
       LOG.warn("The keys will be shown again at the next start", e);
     }
@@ -367,17 +370,9 @@ public final class SeatkeeperServer implements AutoCloseable {
   /** A node that cannot write it sells all the same. */
   private void tellOperator(String host, String key) {
     try {
-      new OperatorKey(OwnUrl.of(host, port()), key).write(dataDirectory);
+      new OperatorKey(LocalUrl.of(host, port()), key).write(dataDirectory);
     } catch (IOException e) {
       LOG.warn("The operator's key cannot be written: 'admin keys' will not reach this node", e);
-    }
-  }
-
-  private void forgetOperatorKey() {
-    try {
-      OperatorKey.forget(dataDirectory);
-    } catch (IOException e) {
-      LOG.warn("The operator's key stays in the data directory; it opens nothing", e);
     }
   }
 
@@ -420,7 +415,7 @@ public final class SeatkeeperServer implements AutoCloseable {
 
   /** Every route that is mounted, for tests. */
   List<Route> routes() {
-    return front.routes();
+    return pipeline.routes();
   }
 
   /**
@@ -436,12 +431,12 @@ public final class SeatkeeperServer implements AutoCloseable {
     closed = true;
     stopping = true;
     serveOn();
-    forgetOperatorKey();
-    retryUpkeep.close();
+    OperatorKey.forget(dataDirectory);
+    idempotencySizingTask.close();
     keyUpkeep.close();
     textUpkeep.close();
     mover.close();
-    front.drain();
+    pipeline.drain();
     feed.close();
     https.close();
     listeners.close();
@@ -449,13 +444,13 @@ public final class SeatkeeperServer implements AutoCloseable {
     cluster.close();
     api.close();
     ports.close();
-    FollowingBackup follows = backup;
+    ContinuousBackup follows = backup;
     if (follows != null) {
       follows.close();
     }
     node.close();
     tracing.close();
-    meters.close();
+    metricRegistry.close();
     LOG.info("The node has stopped");
   }
 
@@ -474,16 +469,17 @@ public final class SeatkeeperServer implements AutoCloseable {
   }
 
   private boolean isDraining() {
-    return stopping || node.cluster().map(ClusterLink::isDraining).orElseGet(aloneDrains::get);
+    return stopping
+        || node.cluster().map(ClusterParticipant::isDraining).orElseGet(aloneDrains::get);
   }
 
-  private static Handler<HttpServerRequest> pages(ServerConfig config, Page page) {
+  private static Handler<HttpServerRequest> pages(ServerConfig config, PageHandler page) {
     HttpsSettings https = config.https();
-    return https == null ? page : new ToHttps(https.port(), page);
+    return https == null ? page : new HttpsRedirect(https.port(), page);
   }
 
-  private Condition condition() {
-    return new Condition() {
+  private NodeCondition condition() {
+    return new NodeCondition() {
       @Override
       public Readiness readiness() {
         return Readiness.of(node, isDraining());

@@ -4,7 +4,7 @@ import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.tls.PeerCertificates;
 import io.seatkeeper.replication.tls.TlsFileException;
 import io.seatkeeper.replication.tls.TlsFiles;
-import io.seatkeeper.server.metrics.Meters;
+import io.seatkeeper.server.metrics.MetricRegistry;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +17,7 @@ record TlsPorts(List<TlsPort> ports, List<PeerCertificates> certificates) implem
    *
    * @throws IOException when they are not right
    */
-  static TlsPorts open(ServerConfig config, Meters meters) throws IOException {
+  static TlsPorts open(ServerConfig config, MetricRegistry metricRegistry) throws IOException {
     List<TlsPort> ports = new ArrayList<>();
     List<PeerCertificates> certificates = new ArrayList<>();
     ClusterConfig cluster = config.node().cluster();
@@ -36,7 +36,7 @@ record TlsPorts(List<TlsPort> ports, List<PeerCertificates> certificates) implem
       PeerCertificates shown = settings.open();
       certificates.add(shown);
       ports.add(new HttpsPort(config.host(), settings.port(), shown));
-      HttpsSettings.watch(shown, meters);
+      HttpsSettings.watch(shown, metricRegistry);
       return new TlsPorts(ports, certificates);
     } catch (IOException e) {
       certificates.forEach(PeerCertificates::close);

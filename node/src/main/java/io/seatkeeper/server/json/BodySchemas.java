@@ -19,7 +19,7 @@ public final class BodySchemas {
 
   /**
    * The schemas of records, by their names: of these classes, and of those in them, whatever {@link
-   * Says} or {@link Answered} describes.
+   * ApiDoc} or {@link ResponseSchema} describes.
    *
    * @throws IllegalStateException when two have the same name
    */
@@ -39,35 +39,35 @@ public final class BodySchemas {
 
   /** Whether a record's schema has a name. */
   static boolean described(Class<?> type) {
-    return type.isAnnotationPresent(Says.class) || answered(type) != null;
+    return type.isAnnotationPresent(ApiDoc.class) || answered(type) != null;
   }
 
-  private static @Nullable Answered answered(Class<?> type) {
-    return type.getAnnotation(Answered.class);
+  private static @Nullable ResponseSchema answered(Class<?> type) {
+    return type.getAnnotation(ResponseSchema.class);
   }
 
   private static Map<String, Object> schema(Class<? extends Record> type) {
-    Answered answered = answered(type);
-    return answered == null
+    ResponseSchema responseSchema = answered(type);
+    return responseSchema == null
         ? body(type)
-        : AnswerSchemas.of(type, answered.value(), answered.nulls());
+        : ResponseSchemas.of(type, responseSchema.value(), responseSchema.nulls());
   }
 
   /** What the schema of a record is called. */
   static String name(Class<?> type) {
-    Says says = type.getAnnotation(Says.class);
-    Answered answered = answered(type);
-    String name = says != null ? says.as() : answered != null ? answered.as() : "";
+    ApiDoc says = type.getAnnotation(ApiDoc.class);
+    ResponseSchema responseSchema = answered(type);
+    String name = says != null ? says.as() : responseSchema != null ? responseSchema.as() : "";
     return name.isEmpty() ? type.getSimpleName() : name;
   }
 
   private static Map<String, Object> body(Class<? extends Record> type) {
-    Shape.Fields shape = Shape.of(type);
+    JsonShape.Fields shape = JsonShape.of(type);
     Map<String, Object> properties = new LinkedHashMap<>();
     List<String> required = new ArrayList<>();
     RecordComponent[] components = type.getRecordComponents();
     for (int index = 0; index < components.length; index++) {
-      Shape.Field field = shape.fields().get(index);
+      JsonShape.Field field = shape.fields().get(index);
       properties.put(field.name(), property(components[index], field));
       if (field.required()) {
         required.add(field.name());
@@ -78,18 +78,18 @@ public final class BodySchemas {
     schema.put("properties", properties);
     schema.put("required", required);
     schema.put("additionalProperties", false);
-    TextForm text = type.getAnnotation(TextForm.class);
+    StringShorthand text = type.getAnnotation(StringShorthand.class);
     Map<String, Object> whole = text == null ? schema : new LinkedHashMap<>();
     if (text != null) {
-      Shape alone = new Shape.Text(1, text.most(), List.of());
+      JsonShape alone = new JsonShape.Text(1, text.most(), List.of());
       whole.put("oneOf", List.of(value(alone, text.says(), "", false), schema));
     }
-    describe(whole, type.getAnnotation(Says.class));
+    describe(whole, type.getAnnotation(ApiDoc.class));
     return whole;
   }
 
-  private static Map<String, Object> property(RecordComponent component, Shape.Field field) {
-    Says says = component.getAnnotation(Says.class);
+  private static Map<String, Object> property(RecordComponent component, JsonShape.Field field) {
+    ApiDoc says = component.getAnnotation(ApiDoc.class);
     if (component.getType().isRecord()) {
       Map<String, Object> reference = reference(component.getType());
       if (field.required()) {
@@ -119,21 +119,21 @@ public final class BodySchemas {
     return Map.of("$ref", REFERENCE + name(type));
   }
 
-  private static void describe(Map<String, Object> schema, @Nullable Says says) {
+  private static void describe(Map<String, Object> schema, @Nullable ApiDoc says) {
     if (says != null && !says.value().isEmpty()) {
       schema.put("description", says.value());
     }
   }
 
   private static Map<String, Object> value(
-      Shape shape, String says, String each, boolean nullable) {
+      JsonShape shape, String says, String each, boolean nullable) {
     String type =
         switch (shape) {
-          case Shape.Text _ -> "string";
-          case Shape.Whole _ -> "integer";
-          case Shape.Flag _ -> "boolean";
-          case Shape.Items _ -> "array";
-          case Shape.Fields _, Shape.TextOrFields _, Shape.Pairs _ -> "object";
+          case JsonShape.Text _ -> "string";
+          case JsonShape.Whole _ -> "integer";
+          case JsonShape.Flag _ -> "boolean";
+          case JsonShape.Items _ -> "array";
+          case JsonShape.Fields _, JsonShape.TextOrFields _, JsonShape.Pairs _ -> "object";
         };
     Map<String, Object> schema = new LinkedHashMap<>();
     schema.put("type", nullable ? List.of(type, "null") : type);
@@ -141,25 +141,25 @@ public final class BodySchemas {
       schema.put("description", says);
     }
     switch (shape) {
-      case Shape.Text text when text.words().isEmpty() -> {
+      case JsonShape.Text text when text.words().isEmpty() -> {
         bound(schema, "minLength", text.least(), 0);
         schema.put("maxLength", text.most());
       }
-      case Shape.Text text -> schema.put("enum", text.words());
-      case Shape.Whole whole -> {
+      case JsonShape.Text text -> schema.put("enum", text.words());
+      case JsonShape.Whole whole -> {
         schema.put("minimum", whole.least());
         bound(schema, "maximum", whole.most(), Long.MAX_VALUE);
       }
-      case Shape.Items items -> {
+      case JsonShape.Items items -> {
         schema.put("items", value(items.item(), each, "", false));
         bound(schema, "minItems", items.least(), 0);
         schema.put("maxItems", items.most());
       }
-      case Shape.Pairs pairs -> {
+      case JsonShape.Pairs pairs -> {
         schema.put("additionalProperties", value(pairs.value(), each, "", false));
         schema.put("maxProperties", pairs.most());
       }
-      case Shape.Flag _, Shape.Fields _, Shape.TextOrFields _ -> {}
+      case JsonShape.Flag _, JsonShape.Fields _, JsonShape.TextOrFields _ -> {}
     }
     return schema;
   }

@@ -2,18 +2,19 @@ package io.seatkeeper.server.json;
 
 import io.avaje.json.JsonException;
 import io.avaje.jsonb.JsonType;
-import io.seatkeeper.server.json.JsonFault.Kind;
+import io.seatkeeper.server.json.InvalidJsonException.Kind;
 
 /**
- * Reads bodies of one kind: first holds them to the record's {@link Shape}, then makes the record.
+ * Reads bodies of one kind: first holds them to the record's {@link JsonShape}, then makes the
+ * record.
  */
 public final class JsonBody<T extends Record> {
-  private final Shape.Fields shape;
+  private final JsonShape.Fields shape;
   private final JsonType<T> type;
   private final Class<T> record;
 
   private JsonBody(Class<T> record) {
-    this.shape = Shape.of(record);
+    this.shape = JsonShape.of(record);
     this.type = Json.type(record);
     this.record = record;
   }
@@ -24,24 +25,24 @@ public final class JsonBody<T extends Record> {
   }
 
   /** What bodies must look like. */
-  public Shape.Fields shape() {
+  public JsonShape.Fields shape() {
     return shape;
   }
 
   /**
    * The record that {@code json} stands for.
    *
-   * @throws JsonFault when it stands for none
+   * @throws InvalidJsonException when it stands for none
    */
   public T read(byte[] json) {
-    JsonCheck.check(json, shape);
+    JsonValidator.check(json, shape);
     try {
       // The generated readers cannot make a record without components.
       return shape.fields().isEmpty() ? record.getConstructor().newInstance() : type.fromJson(json);
     } catch (ReflectiveOperationException e) {
       throw new IllegalArgumentException(record + " is not public", e);
     } catch (JsonException | IllegalStateException e) {
-      throw new JsonFault(
+      throw new InvalidJsonException(
           Kind.JSON_MALFORMED, "", "The body cannot be read: " + e.getMessage() + ". Correct it.");
     }
   }

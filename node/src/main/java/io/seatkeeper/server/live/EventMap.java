@@ -22,14 +22,14 @@ public final class EventMap {
   private final List<String> statuses;
   private final byte[] beginning;
   private final Buffer beginningBuffer;
-  private @Nullable AgedGzip gzip;
+  private @Nullable PrecompressedGzip gzip;
 
-  EventMap(MapCopy copy, CausalToken token) {
-    this.event = copy.event();
-    this.version = copy.version();
+  EventMap(EventMapSnapshot snapshot, CausalToken token) {
+    this.event = snapshot.event();
+    this.version = snapshot.version();
     this.token = token;
-    this.statuses = copy.statuses();
-    this.beginning = write(copy, token).getBytes(US_ASCII);
+    this.statuses = snapshot.statuses();
+    this.beginning = write(snapshot, token).getBytes(US_ASCII);
     this.beginningBuffer = Buffer.buffer(beginning);
   }
 
@@ -99,29 +99,29 @@ public final class EventMap {
     return ("\"ageMillis\":" + ageMillis + '}').getBytes(US_ASCII);
   }
 
-  private synchronized AgedGzip compressed() {
-    AgedGzip known = gzip;
+  private synchronized PrecompressedGzip compressed() {
+    PrecompressedGzip known = gzip;
     if (known == null) {
-      known = new AgedGzip(beginning);
+      known = new PrecompressedGzip(beginning);
       gzip = known;
     }
     return known;
   }
 
   /** Keys, statuses and tokens have only characters that need no escaping in JSON. */
-  private static String write(MapCopy copy, CausalToken token) {
-    String objects = new String(Base64.getEncoder().encode(copy.objects()), ISO_8859_1);
-    StringBuilder json = new StringBuilder(objects.length() + 40 * copy.areas().length + 512);
-    json.append("{\"event\":\"").append(copy.key());
-    json.append("\",\"version\":").append(copy.version());
-    json.append(",\"chartVersion\":").append(copy.chartVersion());
+  private static String write(EventMapSnapshot snapshot, CausalToken token) {
+    String objects = new String(Base64.getEncoder().encode(snapshot.objects()), ISO_8859_1);
+    StringBuilder json = new StringBuilder(objects.length() + 40 * snapshot.areas().length + 512);
+    json.append("{\"event\":\"").append(snapshot.key());
+    json.append("\",\"version\":").append(snapshot.version());
+    json.append(",\"chartVersion\":").append(snapshot.chartVersion());
     json.append(",\"token\":\"").append(token);
-    json.append("\",\"fenced\":").append(copy.fenced());
+    json.append("\",\"fenced\":").append(snapshot.fenced());
     json.append(",\"statuses\":");
-    appendStatuses(json, copy.statuses());
+    appendStatuses(json, snapshot.statuses());
     json.append(",\"objects\":\"").append(objects);
     json.append("\",\"areas\":{");
-    int[] areas = copy.areas();
+    int[] areas = snapshot.areas();
     for (int at = 0; at < areas.length; at += 4) {
       int capacity = areas[at + 1];
       int held = areas[at + 2];

@@ -4,8 +4,8 @@ import io.seatkeeper.core.outcome.Change.EventChanged;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.exchange.Caching;
-import io.seatkeeper.server.exchange.EarlyEnd;
+import io.seatkeeper.server.exchange.CacheHeaders;
+import io.seatkeeper.server.exchange.RequestAborter;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -43,9 +43,9 @@ public final class LiveFeed implements AutoCloseable {
 
   private final TimeSource time;
   private final ShardRouter router;
-  private final EventMaps maps;
+  private final EventMapCache cache;
   private final Executor executor;
-  private final LiveBounds bounds;
+  private final LiveFeedLimits limits;
   private final LiveCounters counters = new LiveCounters();
   private final List<ShardFeed> feeds;
 
@@ -61,23 +61,23 @@ public final class LiveFeed implements AutoCloseable {
    */
   public LiveFeed(
       ShardRouter router,
-      EventMaps maps,
+      EventMapCache cache,
       Executor executor,
-      LiveBounds bounds,
-      List<Announcement> announcements,
+      LiveFeedLimits limits,
+      List<LiveAnnouncement> announcements,
       TimeSource time) {
     this.time = time;
     this.router = router;
-    this.maps = maps;
+    this.cache = cache;
     this.executor = executor;
-    this.bounds = bounds;
+    this.limits = limits;
     this.feeds =
         router.ofEvents().stream()
             .map(
                 shard ->
                     new ShardFeed(
                         shard,
-                        bounds,
+                        limits,
                         counters,
                         announcements,
                         event -> arrived(shard, event),
@@ -87,7 +87,7 @@ public final class LiveFeed implements AutoCloseable {
 
   /** Who watched the event where it was comes back, and is shown it where it is. */
   private void arrived(Shard there, EventChanged event) {
-    maps.forget(event.detail());
+    cache.forget(event.detail());
     for (ShardFeed feed : feeds) {
       if (!feed.shard().equals(there)) {
         feed.moved(event.event());
@@ -127,17 +127,17 @@ public final class LiveFeed implements AutoCloseable {
       HttpServerRequest request,
       Supplier<HttpServerResponse> open) {
     Context context = Vertx.currentContext();
-    if (counters.watching.incrementAndGet() > bounds.watchers()) {
+    if (counters.watching.incrementAndGet() > limits.watchers()) {
       counters.watching.decrementAndGet();
       counters.refused.increment();
-      return Future.failedFuture(new TooManyWatchersException(bounds.watchers()));
+      return Future.failedFuture(new TooManyWatchersException(limits.watchers()));
     }
     Promise<Void> begun = Promise.promise();
     executor.execute(
         () -> {
           try {
             ShardFeed feed = feedOf(event);
-            Channel channel = feed.enter(event);
+            EventSubscribers channel = feed.enter(event);
             context.runOnContext(
                 _ -> {
                   if (channel == null) {
@@ -157,7 +157,7 @@ public final class LiveFeed implements AutoCloseable {
   }
 
   private ShardFeed feedOf(String event) {
-    Shard shard = EventMaps.shardOf(router, event);
+    Shard shard = EventMapCache.shardOf(router, event);
     for (ShardFeed feed : feeds) {
       if (feed.shard().equals(shard)) {
         return feed;
@@ -169,7 +169,7 @@ public final class LiveFeed implements AutoCloseable {
   /** What is known of a watcher before its answer begins. */
   private record Opening(
       ShardFeed feed,
-      Channel channel,
+      EventSubscribers channel,
       String event,
       @Nullable String lastEventId,
       Context context) {}
@@ -177,24 +177,24 @@ public final class LiveFeed implements AutoCloseable {
   private void begin(
       Opening opening, HttpServerRequest request, Supplier<HttpServerResponse> open) {
     HttpServerResponse response = open.get();
-    Channel channel = opening.channel();
+    EventSubscribers channel = opening.channel();
     if (response.closed()) {
       forget(opening);
       return;
     }
-    Watcher watcher =
-        new Watcher(
+    LiveFeedWatcher watcher =
+        new LiveFeedWatcher(
             opening.context(),
             response,
             channel.event(),
-            () -> maps.readFresh(opening.event()),
+            () -> cache.readFresh(opening.event()),
             opening.feed()::ageMillis,
             greeting(channel, request),
-            () -> EarlyEnd.cutOff(request),
-            bounds,
+            () -> RequestAborter.cutOff(request),
+            limits,
             counters,
             time);
-    Channel.Group group = channel.join(opening.context(), watcher);
+    EventSubscribers.Group group = channel.join(opening.context(), watcher);
     Runnable leave =
         once(
             () -> {
@@ -208,9 +208,9 @@ public final class LiveFeed implements AutoCloseable {
     response
         .setChunked(true)
         .putHeader(HttpHeaders.CONTENT_TYPE, "text/event-stream")
-        .putHeader(HttpHeaders.CACHE_CONTROL, Caching.NEVER)
+        .putHeader(HttpHeaders.CACHE_CONTROL, CacheHeaders.NEVER)
         .putHeader("x-accel-buffering", "no");
-    response.write(Messages.OPENING);
+    response.write(SseMessages.OPENING);
     String lastEventId = opening.lastEventId();
     if (lastEventId == null) {
       watcher.begin();
@@ -224,13 +224,14 @@ public final class LiveFeed implements AutoCloseable {
   }
 
   /** A gateway is told, too, when it knows enough to have others join whom it sends this to. */
-  private static LongFunction<List<Buffer>> greeting(Channel channel, HttpServerRequest request) {
+  private static LongFunction<List<Buffer>> greeting(
+      EventSubscribers channel, HttpServerRequest request) {
     if (!request.headers().contains(SHARED)) {
       return _ -> channel.notices().greeting();
     }
     return version -> {
       List<Buffer> greeting = channel.notices().greeting();
-      greeting.add(Messages.told(version));
+      greeting.add(SseMessages.told(version));
       return greeting;
     };
   }
@@ -240,13 +241,14 @@ public final class LiveFeed implements AutoCloseable {
     counters.watching.decrementAndGet();
   }
 
-  private @Nullable EncodedChanges missed(Shard shard, Channel channel, String lastEventId) {
+  private @Nullable EncodedChanges missed(
+      Shard shard, EventSubscribers channel, String lastEventId) {
     try {
       if (!resumptions.tryAcquire(LONGEST_TURN_MILLIS, TimeUnit.MILLISECONDS)) {
         return null;
       }
       try {
-        return Resumption.missed(shard, channel, lastEventId, bounds.resumeChanges());
+        return MissedChangesReader.missed(shard, channel, lastEventId, limits.resumeChanges());
       } finally {
         resumptions.release();
       }

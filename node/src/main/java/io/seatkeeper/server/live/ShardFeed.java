@@ -44,11 +44,11 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
 
   private final TimeSource time;
   private final Shard shard;
-  private final LiveBounds bounds;
+  private final LiveFeedLimits limits;
   private final LiveCounters counters;
-  private final List<Announcement> announcements;
+  private final List<LiveAnnouncement> announcements;
   private final Consumer<EventChanged> arrivals;
-  private final Map<Integer, Channel> channels = new ConcurrentHashMap<>();
+  private final Map<Integer, EventSubscribers> channels = new ConcurrentHashMap<>();
   private final ChangeBuffer buffer;
   private final Shard.Subscription subscription;
   private final Thread thread;
@@ -64,18 +64,18 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
    */
   ShardFeed(
       Shard shard,
-      LiveBounds bounds,
+      LiveFeedLimits limits,
       LiveCounters counters,
-      List<Announcement> announcements,
+      List<LiveAnnouncement> announcements,
       Consumer<EventChanged> arrivals,
       TimeSource time) {
     this.time = time;
     this.announcements = announcements;
     this.arrivals = arrivals;
     this.shard = shard;
-    this.bounds = bounds;
+    this.limits = limits;
     this.counters = counters;
-    this.buffer = new ChangeBuffer(bounds.bufferedChanges(), time);
+    this.buffer = new ChangeBuffer(limits.bufferedChanges(), time);
     this.thread = Thread.ofVirtual().name("live-feed").unstarted(this::run);
     this.subscription = shard.subscribe(this);
     thread.start();
@@ -132,31 +132,32 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
   }
 
   /** Enters the channel of an event; its changes are carried from now on. Null: no such event. */
-  @Nullable Channel enter(String key) {
-    Channel fresh = shard.read(view -> channel(view, view.eventByKey(key)));
+  @Nullable EventSubscribers enter(String key) {
+    EventSubscribers fresh = shard.read(view -> channel(view, view.eventByKey(key)));
     if (fresh == null) {
       return null;
     }
-    Channel channel =
+    EventSubscribers eventSubscribers =
         channels.compute(fresh.event(), (_, known) -> (known == null ? fresh : known).enter());
     // Between the reading above and the entering, changes passed by unseen.
-    learn(channel, channel == fresh);
-    return channel;
+    learn(eventSubscribers, eventSubscribers == fresh);
+    return eventSubscribers;
   }
 
-  private @Nullable Channel channel(ShardView view, @Nullable EventView event) {
+  private @Nullable EventSubscribers channel(ShardView view, @Nullable EventView event) {
     return event == null
         ? null
-        : new Channel(
+        : new EventSubscribers(
             event.event(),
             event.venue(),
-            MapCopy.statusesOf(event),
-            new Notices(announcements, Notices.read(announcements, view, event)));
+            EventMapSnapshot.statusesOf(event),
+            new CurrentAnnouncements(
+                announcements, CurrentAnnouncements.read(announcements, view, event)));
   }
 
   /** Reads again what is told besides the map. */
-  private void learnNotices(Channel channel) {
-    learn(channel, false);
+  private void learnNotices(EventSubscribers eventSubscribers) {
+    learn(eventSubscribers, false);
   }
 
   /**
@@ -164,29 +165,29 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
    *
    * @param venue whether to read the venue, too: not while somebody has a map of the one before
    */
-  private void learn(Channel channel, boolean venue) {
-    Notices.Known read =
+  private void learn(EventSubscribers eventSubscribers, boolean venue) {
+    CurrentAnnouncements.Known read =
         shard.read(
             view -> {
-              EventView event = view.event(channel.event());
+              EventView event = view.event(eventSubscribers.event());
               if (event == null) {
                 return null;
               }
               if (venue) {
-                channel.renew(event.venue());
+                eventSubscribers.renew(event.venue());
               }
-              return Notices.read(announcements, view, event);
+              return CurrentAnnouncements.read(announcements, view, event);
             });
     if (read != null) {
-      channel.notices().learn(read);
+      eventSubscribers.notices().learn(read);
     }
   }
 
   /** Ends the answers to who watches an event here: it goes on elsewhere. */
   void moved(int event) {
-    Channel channel = channels.get(event);
-    if (channel != null) {
-      channel.post(Watcher::end);
+    EventSubscribers eventSubscribers = channels.get(event);
+    if (eventSubscribers != null) {
+      eventSubscribers.post(LiveFeedWatcher::end);
     }
   }
 
@@ -195,19 +196,19 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
     int[] watchers = {0};
     channels.computeIfPresent(
         event,
-        (_, channel) -> {
-          watchers[0] = channel.entered();
-          return channel;
+        (_, eventSubscribers) -> {
+          watchers[0] = eventSubscribers.entered();
+          return eventSubscribers;
         });
     return watchers[0];
   }
 
-  void exit(Channel channel) {
-    channels.computeIfPresent(channel.event(), (_, known) -> known.exit());
+  void exit(EventSubscribers eventSubscribers) {
+    channels.computeIfPresent(eventSubscribers.event(), (_, known) -> known.exit());
   }
 
   private void run() {
-    long heartbeatNanos = TimeUnit.MILLISECONDS.toNanos(bounds.heartbeatMillis());
+    long heartbeatNanos = TimeUnit.MILLISECONDS.toNanos(limits.heartbeatMillis());
     long heartbeatAt = time.nanos() + heartbeatNanos;
     try {
       while (!buffer.isClosed()) {
@@ -231,7 +232,7 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
 
   private long pauseNanos() {
     return Math.max(
-        TimeUnit.MILLISECONDS.toNanos(bounds.pauseMillis()),
+        TimeUnit.MILLISECONDS.toNanos(limits.pauseMillis()),
         counters.watchers() * PAUSE_NANOS_A_WATCHER);
   }
 
@@ -246,7 +247,7 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
       }
     } catch (RuntimeException e) {
       LOG.error("Changes could not be sent; everyone who watches gets a whole map", e);
-      post(Watcher::lose);
+      post(LiveFeedWatcher::lose);
     }
   }
 
@@ -255,9 +256,9 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
     channels.values().forEach(this::startOver);
   }
 
-  private void startOver(Channel channel) {
-    learn(channel, true);
-    channel.post(Watcher::lose);
+  private void startOver(EventSubscribers eventSubscribers) {
+    learn(eventSubscribers, true);
+    eventSubscribers.post(LiveFeedWatcher::lose);
   }
 
   private static boolean isOfAnotherChart(Change change) {
@@ -278,24 +279,29 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
     byEvent.forEach(
         (event, heard) -> {
           List<Change> changes = unbroken(heard);
-          Channel channel = channels.get(event);
-          if (channel != null && heard.stream().anyMatch(ShardFeed::isOfAnotherChart)) {
-            startOver(channel);
-          } else if (channel != null) {
-            boolean tellStatuses = learnStatuses(channel, changes);
+          EventSubscribers eventSubscribers = channels.get(event);
+          if (eventSubscribers != null && heard.stream().anyMatch(ShardFeed::isOfAnotherChart)) {
+            startOver(eventSubscribers);
+          } else if (eventSubscribers != null) {
+            boolean tellStatuses = learnStatuses(eventSubscribers, changes);
             EncodedChanges batch =
-                Messages.changes(
-                    token, channel.venue(), changes, channel.statuses(), tellStatuses, ageMillis());
+                SseMessages.changes(
+                    token,
+                    eventSubscribers.venue(),
+                    changes,
+                    eventSubscribers.statuses(),
+                    tellStatuses,
+                    ageMillis());
             counters.encoded.increment();
-            channel.post(watcher -> watcher.deliver(batch));
-            if (channel.notices().concern(changes)) {
-              learnNotices(channel);
-              List<Buffer> notices = channel.notices().after(changes);
-              channel.post(watcher -> watcher.tell(notices));
+            eventSubscribers.post(watcher -> watcher.deliver(batch));
+            if (eventSubscribers.notices().concern(changes)) {
+              learnNotices(eventSubscribers);
+              List<Buffer> notices = eventSubscribers.notices().after(changes);
+              eventSubscribers.post(watcher -> watcher.tell(notices));
             }
             if (changes.getLast() instanceof EventChanged left
                 && left.fact() == EventFact.MOVED_AWAY) {
-              channel.post(Watcher::end);
+              eventSubscribers.post(LiveFeedWatcher::end);
             }
           }
         });
@@ -315,8 +321,8 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
   }
 
   /** Looks statuses up that the channel has not met; false when there are none. */
-  private boolean learnStatuses(Channel channel, List<Change> changes) {
-    List<String> known = channel.statuses();
+  private boolean learnStatuses(EventSubscribers eventSubscribers, List<Change> changes) {
+    List<String> known = eventSubscribers.statuses();
     boolean unknown =
         changes.stream()
             .anyMatch(
@@ -325,21 +331,21 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
     if (!unknown) {
       return false;
     }
-    List<String> statuses = shard.read(view -> statusesOf(view.event(channel.event())));
+    List<String> statuses = shard.read(view -> statusesOf(view.event(eventSubscribers.event())));
     if (statuses == null) {
       return false;
     }
-    channel.learn(statuses);
+    eventSubscribers.learn(statuses);
     return true;
   }
 
   private static @Nullable List<String> statusesOf(@Nullable EventView event) {
-    return event == null ? null : MapCopy.statusesOf(event);
+    return event == null ? null : EventMapSnapshot.statusesOf(event);
   }
 
-  private void post(Consumer<Watcher> action) {
-    for (Channel channel : channels.values()) {
-      channel.post(action);
+  private void post(Consumer<LiveFeedWatcher> action) {
+    for (EventSubscribers eventSubscribers : channels.values()) {
+      eventSubscribers.post(action);
     }
   }
 
@@ -349,6 +355,6 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
     subscription.close();
     buffer.close();
     thread.interrupt();
-    post(Watcher::end);
+    post(LiveFeedWatcher::end);
   }
 }

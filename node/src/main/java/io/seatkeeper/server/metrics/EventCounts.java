@@ -42,7 +42,7 @@ final class EventCounts {
   }
 
   /** Shows them as those of an event. */
-  void show(String event, Families families) {
+  void show(String event, MetricFamilies families) {
     counter("holds", "Places held", event, holds, families);
     counter("bookings", "Places booked", event, bookings, families);
     counter("expiries", "Places whose hold has expired", event, expiries, families);
@@ -61,7 +61,7 @@ final class EventCounts {
   }
 
   /** Shows them as those of all events. */
-  void showTotals(Families families) {
+  void showTotals(MetricFamilies families) {
     total("places_held", "Places held, all events" + EACH_NODE, holds, families);
     total("places_booked", "Places booked, all events" + EACH_NODE, bookings, families);
     total(
@@ -76,12 +76,12 @@ final class EventCounts {
         families);
   }
 
-  private static void total(String name, String help, LongAdder count, Families families) {
+  private static void total(String name, String help, LongAdder count, MetricFamilies families) {
     families.counter(name, help, count.sum());
   }
 
   private static void counter(
-      String what, String help, String event, LongAdder count, Families families) {
+      String what, String help, String event, LongAdder count, MetricFamilies families) {
     families.counter("event_" + what, help, count.sum(), "event", event);
   }
 }

@@ -30,12 +30,12 @@ public final class EventRates implements ChangeListener {
 
   /** What happens to one event. */
   private static final class Rings {
-    private final SecondRing sold = new SecondRing();
-    private final SecondRing attempts = new SecondRing();
-    private final SecondRing refusals = new SecondRing();
-    private final SecondRing held = new SecondRing();
-    private final SecondRing expired = new SecondRing();
-    private final SecondRing askedToWait = new SecondRing();
+    private final PerSecondCounter sold = new PerSecondCounter();
+    private final PerSecondCounter attempts = new PerSecondCounter();
+    private final PerSecondCounter refusals = new PerSecondCounter();
+    private final PerSecondCounter held = new PerSecondCounter();
+    private final PerSecondCounter expired = new PerSecondCounter();
+    private final PerSecondCounter askedToWait = new PerSecondCounter();
     private volatile int touched;
 
     /** The second in which its sale was opened, paused or closed last; 0 for none seen. */
@@ -75,7 +75,7 @@ public final class EventRates implements ChangeListener {
 
     /** For how long nothing was sold although people ask; 0 when it sells or nobody asks. */
     public int standstillSeconds() {
-      return SaleStandstill.seconds(this);
+      return SaleStallDetector.seconds(this);
     }
   }
 
@@ -123,8 +123,9 @@ public final class EventRates implements ChangeListener {
   public Series series(int event) {
     Rings rings = events.get(event);
     if (rings == null) {
-      List<Integer> nothing = Collections.nCopies(SecondRing.SECONDS, 0);
-      return new Series(nothing, nothing, nothing, nothing, nothing, nothing, SecondRing.SECONDS);
+      List<Integer> nothing = Collections.nCopies(PerSecondCounter.SECONDS, 0);
+      return new Series(
+          nothing, nothing, nothing, nothing, nothing, nothing, PerSecondCounter.SECONDS);
     }
     int end = second();
     int changed = rings.saleChanged;
@@ -135,7 +136,9 @@ public final class EventRates implements ChangeListener {
         rings.held.before(end),
         rings.expired.before(end),
         rings.askedToWait.before(end),
-        changed == 0 ? SecondRing.SECONDS : Math.min(SecondRing.SECONDS, end - changed));
+        changed == 0
+            ? PerSecondCounter.SECONDS
+            : Math.min(PerSecondCounter.SECONDS, end - changed));
   }
 
   /** The events that something is remembered of. */

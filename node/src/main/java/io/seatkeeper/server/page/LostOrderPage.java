@@ -17,7 +17,7 @@ final class LostOrderPage {
   /**
    * @param mails whether buyers get mail
    */
-  LostOrderPage(PageTexts texts, BooleanSupplier mails, EditedPages edited) {
+  LostOrderPage(PageTexts texts, BooleanSupplier mails, LiveReloadFiles edited) {
     this.texts = texts;
     this.mails = mails;
     this.document = new PageDocument(edited, "shows/orders.html");

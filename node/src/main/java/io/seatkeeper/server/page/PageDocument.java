@@ -3,7 +3,7 @@ package io.seatkeeper.server.page;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.server.page.files.PageFile;
-import io.seatkeeper.server.page.files.ShippedFiles;
+import io.seatkeeper.server.page.files.StaticFiles;
 import io.seatkeeper.server.page.files.WebLibrary;
 import io.seatkeeper.server.payment.CardForm;
 import java.util.Map;
@@ -25,62 +25,62 @@ final class PageDocument {
 
   private static final Pattern CODE = Pattern.compile("`([^`]*)`");
 
-  private final EditedPages edited;
+  private final LiveReloadFiles edited;
   private final String file;
   private final String texts;
-  private final DocumentForm shipped;
+  private final HtmlInliner shipped;
 
   /** A document of the folder {@code /page} without modules that say something. */
-  PageDocument(EditedPages edited, String file) {
-    this(edited, file, ShippedFiles.PAGE, "");
+  PageDocument(LiveReloadFiles edited, String file) {
+    this(edited, file, StaticFiles.PAGE, "");
   }
 
   /**
    * A document of the folder {@code /page}.
    *
    * @param edited may have a newer one
-   * @param parts the texts that its modules need at once
+   * @param bundles the texts that its modules need at once
    */
-  PageDocument(EditedPages edited, String file, PageParts parts) {
-    this(edited, file, ShippedFiles.PAGE, script(parts, ""));
+  PageDocument(LiveReloadFiles edited, String file, PageTextBundles bundles) {
+    this(edited, file, StaticFiles.PAGE, script(bundles, ""));
   }
 
-  private PageDocument(EditedPages edited, String file, String folder, String texts) {
+  private PageDocument(LiveReloadFiles edited, String file, String folder, String texts) {
     this.edited = edited;
     this.file = file;
     this.texts = texts;
-    this.shipped = DocumentForm.of(source(), folder, texts, PageDocument::shippedFile);
+    this.shipped = HtmlInliner.of(source(), folder, texts, PageDocument::shippedFile);
   }
 
   /**
    * The same for a document whose files browsers keep for ever. Not for those that a service worker
    * keeps: it would not know the files of the next release.
    */
-  static PageDocument kept(EditedPages edited, String file, PageParts parts) {
-    String version = '?' + PageFile.VERSION + '@' + TEXTS_OF + parts.file() + '@';
-    return new PageDocument(edited, file, ShippedFiles.OURS.folder(), script(parts, version));
+  static PageDocument kept(LiveReloadFiles edited, String file, PageTextBundles bundles) {
+    String version = '?' + PageFile.VERSION + '@' + TEXTS_OF + bundles.file() + '@';
+    return new PageDocument(edited, file, StaticFiles.OURS.folder(), script(bundles, version));
   }
 
-  private static String script(PageParts parts, String version) {
+  private static String script(PageTextBundles bundles, String version) {
     return "<script type=\"module\" src=\"%s\"></script>"
-        .formatted(PageTexts.path("@lang@", parts.file()) + version);
+        .formatted(PageTexts.path("@lang@", bundles.file()) + version);
   }
 
   private String source() {
     byte[] newer = edited.read(file);
-    return new String(newer == null ? WebLibrary.read(ShippedFiles.PAGE + file) : newer, UTF_8);
+    return new String(newer == null ? WebLibrary.read(StaticFiles.PAGE + file) : newer, UTF_8);
   }
 
   private static PageFile shippedFile(String path) {
-    return Objects.requireNonNull(ShippedFiles.OURS.files().get(path), path);
+    return Objects.requireNonNull(StaticFiles.OURS.files().get(path), path);
   }
 
   /** A developer reads every file anew. */
-  private DocumentForm form() {
+  private HtmlInliner form() {
     return edited.isFollowed()
-        ? DocumentForm.of(
+        ? HtmlInliner.of(
             source(),
-            ShippedFiles.PAGE,
+            StaticFiles.PAGE,
             texts,
             path -> Objects.requireNonNullElseGet(edited.file(path), () -> shippedFile(path)))
         : shipped;
@@ -119,12 +119,13 @@ final class PageDocument {
    */
   byte[] html(
       PageTexts texts, String language, Map<String, String> names, Map<String, String> markup) {
-    DocumentForm form = form();
+    HtmlInliner inliner = form();
     return PLACE
-        .matcher(form.template())
+        .matcher(inliner.template())
         .replaceAll(
             place -> {
-              String part = markup.getOrDefault(place.group(1), form.inlined().get(place.group(1)));
+              String part =
+                  markup.getOrDefault(place.group(1), inliner.inlined().get(place.group(1)));
               return Matcher.quoteReplacement(
                   part == null ? said(place.group(1), texts, language, names) : part);
             })

@@ -69,7 +69,7 @@ public final class PageTexts {
             .keySet()
             .forEach(
                 part -> files.put(path(language, part), file(language, parts, List.of(part), "")));
-        for (PageParts page : PageParts.values()) {
+        for (PageTextBundles page : PageTextBundles.values()) {
           files.put(path(language, page.file()), file(language, parts, page.parts(), FIRST));
         }
       }
@@ -151,7 +151,7 @@ public final class PageTexts {
   }
 
   /** Takes the texts that a developer edits. */
-  synchronized void readFrom(EditedPages edited) {
+  synchronized void readFrom(LiveReloadFiles edited) {
     source =
         language -> {
           byte[] file = edited.read(TextFiles.of(language));

@@ -2,7 +2,7 @@ package io.seatkeeper.server.page;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.seatkeeper.server.text.PlainWords;
+import io.seatkeeper.server.text.PlainTextRenderer;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -42,7 +42,7 @@ final class ShowFeeds {
         line(text, "DTEND", STAMP.format(ends));
         line(text, "SUMMARY", escaped(show.name()));
         line(text, "LOCATION", escaped(show.place().whole()));
-        line(text, "DESCRIPTION", escaped(PlainWords.of(show.text())));
+        line(text, "DESCRIPTION", escaped(PlainTextRenderer.of(show.text())));
         line(text, "URL", origin + ShowListPage.path(show));
         line(text, "END", "VEVENT");
       }
@@ -93,7 +93,7 @@ final class ShowFeeds {
   }
 
   /** The shows as an Atom feed, the newest first. */
-  static byte[] feed(List<ListedShow> shows, ShowWords words, String origin) {
+  static byte[] feed(List<ListedShow> shows, ShowTexts texts, String origin) {
     Instant changed =
         shows.stream().map(ListedShow::changed).max(Instant::compareTo).orElse(Instant.EPOCH);
     StringBuilder xml =
@@ -104,19 +104,19 @@ final class ShowFeeds {
             <id>%1$s/</id><title>%2$s</title><updated>%3$s</updated>
             <link rel="self" href="%1$s/shows.atom"/><link href="%1$s/"/>
             """
-                .formatted(xml(origin), xml(words.text("shows.title")), changed));
+                .formatted(xml(origin), xml(texts.text("shows.title")), changed));
     shows.stream()
         .sorted((one, other) -> other.changed().compareTo(one.changed()))
-        .forEach(show -> xml.append(entry(show, words, origin)));
+        .forEach(show -> xml.append(entry(show, texts, origin)));
     return xml.append("</feed>\n").toString().getBytes(UTF_8);
   }
 
-  private static String entry(ListedShow show, ShowWords words, String origin) {
+  private static String entry(ListedShow show, ShowTexts texts, String origin) {
     Instant starts = show.starts();
     String when =
         starts == null
             ? ""
-            : "%s, %s. ".formatted(words.day(starts, show.zone()), words.time(starts, show.zone()));
+            : "%s, %s. ".formatted(texts.day(starts, show.zone()), texts.time(starts, show.zone()));
     return """
     <entry><id>%1$s</id><link href="%1$s"/><title>%2$s</title><updated>%3$s</updated>
     <author><name>%4$s</name></author><summary>%5$s</summary></entry>
@@ -126,7 +126,7 @@ final class ShowFeeds {
             xml(show.name()),
             show.changed(),
             xml(show.organiser().isEmpty() ? host(origin) : show.organiser()),
-            xml((isCalledOff(show) ? words.sale(show) + ". " : "") + when + show.place().whole()));
+            xml((isCalledOff(show) ? texts.sale(show) + ". " : "") + when + show.place().whole()));
   }
 
   /** What XML cannot carry at all is left out. */

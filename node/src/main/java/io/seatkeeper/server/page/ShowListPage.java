@@ -12,7 +12,7 @@ import java.util.Map;
 final class ShowListPage {
   private final PageDocument document;
 
-  ShowListPage(EditedPages edited) {
+  ShowListPage(LiveReloadFiles edited) {
     this.document = new PageDocument(edited, "shows/list.html");
   }
 
@@ -27,7 +27,7 @@ final class ShowListPage {
    */
   byte[] html(
       List<ListedShow> shows, PageTexts texts, String language, String origin, String find) {
-    String items = items(shows, new ShowWords(texts, language));
+    String items = items(shows, new ShowTexts(texts, language));
     Letterhead house = shows.getFirst().house();
     String title = texts.text(language, "shows.title");
     return document.html(
@@ -36,7 +36,7 @@ final class ShowListPage {
         Map.of("title", house.name().isEmpty() ? title : house.name() + " · " + title),
         Map.of(
             "head",
-            ShowData.script(shows, origin),
+            StructuredEventData.script(shows, origin),
             "house",
             letterhead(house),
             "items",
@@ -55,33 +55,33 @@ final class ShowListPage {
         : "<p class=\"house\">" + logo + PageDocument.escape(house.name()) + "</p>";
   }
 
-  private static String items(List<ListedShow> shows, ShowWords words) {
+  private static String items(List<ListedShow> shows, ShowTexts showTexts) {
     StringBuilder html = new StringBuilder();
     String month = "";
     for (ListedShow show : shows) {
       Instant starts = show.starts();
-      String its = starts == null ? "" : words.month(starts, show.zone());
+      String its = starts == null ? "" : showTexts.month(starts, show.zone());
       if (html.isEmpty() || !its.equals(month)) {
         html.append(html.isEmpty() ? "" : "</ul>\n")
             .append(its.isEmpty() ? "" : "<h2>" + PageDocument.escape(its) + "</h2>\n")
             .append("<ul>\n");
       }
       month = its;
-      html.append(item(show, words));
+      html.append(item(show, showTexts));
     }
     return html.append(html.isEmpty() ? "" : "</ul>").toString();
   }
 
-  private static String item(ListedShow show, ShowWords words) {
+  private static String item(ListedShow show, ShowTexts showTexts) {
     Instant starts = show.starts();
     String day =
         starts == null
             ? ""
             : "%s<b>%s</b>%s"
                 .formatted(
-                    PageDocument.escape(words.part(starts, show.zone(), "EEE")),
-                    words.part(starts, show.zone(), "d"),
-                    PageDocument.escape(words.time(starts, show.zone())));
+                    PageDocument.escape(showTexts.part(starts, show.zone(), "EEE")),
+                    showTexts.part(starts, show.zone(), "d"),
+                    PageDocument.escape(showTexts.time(starts, show.zone())));
     String picture =
         show.picture().isEmpty()
             ? ""
@@ -100,8 +100,8 @@ final class ShowListPage {
             line(show.subtitle()),
             line(show.place().brief()),
             open,
-            PageDocument.escape(words.sale(show)),
-            PageDocument.escape(words.price(show)),
+            PageDocument.escape(showTexts.sale(show)),
+            PageDocument.escape(showTexts.price(show)),
             picture);
   }
 

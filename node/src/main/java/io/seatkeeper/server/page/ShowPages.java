@@ -30,7 +30,7 @@ final class ShowPages {
   private final LostOrderPage lost;
   private final ShowListPage page;
 
-  ShowPages(ShowList list, PageTexts texts, LostOrderPage lost, EditedPages edited) {
+  ShowPages(ShowList list, PageTexts texts, LostOrderPage lost, LiveReloadFiles edited) {
     this.list = list;
     this.texts = texts;
     this.lost = lost;
@@ -65,7 +65,7 @@ final class ShowPages {
             send(
                 request,
                 "application/atom+xml; charset=utf-8",
-                ShowFeeds.feed(shows, new ShowWords(texts, language), origin));
+                ShowFeeds.feed(shows, new ShowTexts(texts, language), origin));
           } else if (shows.isEmpty()) {
             request.response().setStatusCode(302).putHeader(HttpHeaders.LOCATION, BOX_OFFICE);
             send(request, "text/plain; charset=utf-8", SEE_BOX_OFFICE);
@@ -93,10 +93,11 @@ final class ShowPages {
   /** What search engines and shared links find in the head of an event's page. */
   String head(HttpServerRequest request, @Nullable ListedShow show) {
     String origin = OwnOrigin.of(request);
-    ShowWords words = new ShowWords(texts, VisitorLanguage.of(request));
+    ShowTexts showTexts = new ShowTexts(texts, VisitorLanguage.of(request));
     return show == null
         ? ""
-        : ShowData.preview(show, words, origin) + ShowData.script(List.of(show), origin);
+        : StructuredEventData.preview(show, showTexts, origin)
+            + StructuredEventData.script(List.of(show), origin);
   }
 
   private void with(Consumer<List<ListedShow>> then) {
@@ -109,6 +110,6 @@ final class ShowPages {
         .response()
         .putHeader(HttpHeaders.CACHE_CONTROL, "private, no-cache")
         .putHeader(HttpHeaders.VARY, HttpHeaders.ACCEPT_LANGUAGE);
-    Page.end(request, type, Buffer.buffer(body));
+    PageHandler.end(request, type, Buffer.buffer(body));
   }
 }

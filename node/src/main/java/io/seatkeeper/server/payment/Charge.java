@@ -28,7 +28,7 @@ public record Charge(
         ordered.order().idempotencyId(),
         ordered.order().currency(),
         ordered.order().charged(),
-        HousePayment.of(ordered.order()) == null ? ordered.order().payment() : "",
+        OfflinePayment.of(ordered.order()) == null ? ordered.order().payment() : "",
         ordered.remainingMillis());
   }
 

@@ -34,9 +34,9 @@ final class DifferencePayments {
 
   private final OrderSteps orders;
   private final ProviderCalls calls;
-  private final LoggedSteps log;
+  private final RetriedOrderSteps log;
 
-  DifferencePayments(OrderSteps orders, ProviderCalls calls, LoggedSteps log) {
+  DifferencePayments(OrderSteps orders, ProviderCalls calls, RetriedOrderSteps log) {
     this.orders = orders;
     this.calls = calls;
     this.log = log;
@@ -51,8 +51,8 @@ final class DifferencePayments {
       @Nullable RequestKey key)
       throws InterruptedException {
     for (int tried = 0; tried < MOST_TRIES; tried++) {
-      Difference difference = Difference.of(ordered.order(), tried);
-      Charge charge = charge(order, ordered, difference);
+      DifferenceAttempt attempt = DifferenceAttempt.of(ordered.order(), tried);
+      Charge charge = charge(order, ordered, attempt);
       Standing known = calls.ask(() -> provider.find(charge));
       if (known instanceof Declined || known instanceof GivenUp || known instanceof Returned) {
         continue;
@@ -61,7 +61,7 @@ final class DifferencePayments {
       Standing now = taken ? known : calls.ask(() -> provider.authorise(charge, card));
       // Another node knows that this try was declined, and its provider gave it up.
       if (!(now instanceof GivenUp)) {
-        return follow(charge, difference, provider, now, key);
+        return follow(charge, attempt, provider, now, key);
       }
     }
     LOG.warn("No card pays the difference of {}: the buyer has to pay it elsewhere", order);
@@ -71,30 +71,30 @@ final class DifferencePayments {
   /** Goes on with a payment that somebody left half way, or of which its provider speaks. */
   Standing goOn(OrderName name, Ordered ordered, PaymentProvider provider)
       throws InterruptedException {
-    Difference difference = Difference.read(name.difference());
-    if (difference == null) {
+    DifferenceAttempt attempt = DifferenceAttempt.read(name.difference());
+    if (attempt == null) {
       LOG.warn("The provider speaks of {}, which nobody has begun", name);
       return new Unknown();
     }
-    Charge charge = charge(name, ordered, difference);
-    return follow(charge, difference, provider, calls.ask(() -> provider.find(charge)), null);
+    Charge charge = charge(name, ordered, attempt);
+    return follow(charge, attempt, provider, calls.ask(() -> provider.find(charge)), null);
   }
 
-  private static Charge charge(OrderName order, Ordered ordered, Difference difference) {
-    String text = difference.text();
+  private static Charge charge(OrderName order, Ordered ordered, DifferenceAttempt attempt) {
+    String text = attempt.text();
     return new Charge(
         order.withDifference(text),
         ordered.mode(),
         ordered.order().idempotencyId() + ":" + text,
         ordered.order().currency(),
-        difference.amount(),
+        attempt.amount(),
         "",
         0);
   }
 
   private Standing follow(
       Charge charge,
-      Difference difference,
+      DifferenceAttempt attempt,
       PaymentProvider provider,
       Standing first,
       @Nullable RequestKey key)
@@ -103,14 +103,14 @@ final class DifferencePayments {
     for (int steps = 0; steps < MOST_STEPS; steps++) {
       Standing next =
           switch (standing) {
-            case Authorised(String payment) when owes(charge.name(), difference) ->
+            case Authorised(String payment) when owes(charge.name(), attempt) ->
                 calls.ask(() -> provider.capture(charge.reserved(payment)));
             case Authorised(String payment) ->
                 calls.ask(() -> provider.giveUp(charge.reserved(payment)));
-            case AwaitsBuyer _ when !owes(charge.name(), difference) ->
+            case AwaitsBuyer _ when !owes(charge.name(), attempt) ->
                 calls.ask(() -> provider.giveUp(charge));
             case Taken(String payment) -> {
-              record(charge.name(), payment, difference.amount(), key);
+              record(charge.name(), payment, attempt.amount(), key);
               yield standing;
             }
             case AwaitsBuyer _, Unknown _, Pending _, Declined _, GivenUp _, Returned _ -> standing;
@@ -124,9 +124,9 @@ final class DifferencePayments {
   }
 
   /** Somebody may have changed the order again, or taken the money at the counter. */
-  private boolean owes(OrderName name, Difference difference) {
+  private boolean owes(OrderName name, DifferenceAttempt attempt) {
     Ordered ordered = orders.findLatest(name);
-    return ordered != null && ordered.order().owed() == difference.amount();
+    return ordered != null && ordered.order().owed() == attempt.amount();
   }
 
   /** What an order does not owe any more is to be returned then. */

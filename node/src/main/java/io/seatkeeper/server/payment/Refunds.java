@@ -31,9 +31,9 @@ final class Refunds {
   private final OrderSteps orders;
   private final Providers providers;
   private final ProviderCalls calls;
-  private final LoggedSteps log;
+  private final RetriedOrderSteps log;
 
-  Refunds(OrderSteps orders, Providers providers, ProviderCalls calls, LoggedSteps log) {
+  Refunds(OrderSteps orders, Providers providers, ProviderCalls calls, RetriedOrderSteps log) {
     this.orders = orders;
     this.providers = providers;
     this.calls = calls;
@@ -90,7 +90,7 @@ final class Refunds {
             Stream.of(order.payment()),
             order.corrections().payments().stream().map(FurtherPayment::payment))
         .filter(payment -> order.dueOf(payment) > 0)
-        .filter(payment -> HousePayment.of(payment, order.reference()) == null)
+        .filter(payment -> OfflinePayment.of(payment, order.reference()) == null)
         .findFirst()
         .orElse("");
   }

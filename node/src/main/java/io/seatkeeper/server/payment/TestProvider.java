@@ -9,7 +9,7 @@ import io.seatkeeper.server.payment.Standing.Pending;
 import io.seatkeeper.server.payment.Standing.Returned;
 import io.seatkeeper.server.payment.Standing.Taken;
 import io.seatkeeper.server.payment.Standing.Unknown;
-import io.seatkeeper.server.work.Upkeep;
+import io.seatkeeper.server.scheduling.PeriodicTask;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -168,12 +168,12 @@ public final class TestProvider implements PaymentProvider {
       case SUCCEEDS, TWICE -> CompletableFuture.completedFuture(new Authorised(payment));
       case DECLINED -> CompletableFuture.completedFuture(new Declined());
       case SLOW -> {
-        Upkeep.after(time, slowMillis, () -> decision.complete(new Authorised(payment)));
+        PeriodicTask.after(time, slowMillis, () -> decision.complete(new Authorised(payment)));
         yield decision;
       }
       case LATE -> {
         long millis = charge.remainingMillis() + LATE_MILLIS;
-        Upkeep.after(time, millis, () -> decision.complete(new Taken(payment)));
+        PeriodicTask.after(time, millis, () -> decision.complete(new Taken(payment)));
         var _ = decision.thenRunAsync(() -> tell(charge), Thread::startVirtualThread);
         yield decision;
       }

@@ -8,7 +8,7 @@ import io.seatkeeper.replication.OutcomeUnknownException;
 import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.replication.ShardOverloadedException;
 import io.seatkeeper.replication.ShardUnavailableException;
-import io.seatkeeper.server.json.JsonFault;
+import io.seatkeeper.server.json.InvalidJsonException;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -31,7 +31,7 @@ public final class Problems {
     }
     return switch (cause) {
       case ProblemException refusal -> refusal.problem();
-      case JsonFault fault -> of(fault);
+      case InvalidJsonException exception -> of(exception);
       case ShardException noReply -> of(noReply);
       case CausalTokenException token ->
           Problem.of(ProblemCode.CAUSAL_TOKEN_FOREIGN, String.valueOf(token.getMessage()));
@@ -39,9 +39,10 @@ public final class Problems {
     };
   }
 
-  private static Problem of(JsonFault fault) {
-    return Problem.of(ProblemCode.valueOf(fault.kind().name()), String.valueOf(fault.getMessage()))
-        .at(fault.pointer());
+  private static Problem of(InvalidJsonException exception) {
+    return Problem.of(
+            ProblemCode.valueOf(exception.kind().name()), String.valueOf(exception.getMessage()))
+        .at(exception.pointer());
   }
 
   private static Problem of(ShardException noReply) {

@@ -1,9 +1,9 @@
 package io.seatkeeper.server.receipt;
 
 import io.avaje.jsonb.Json;
-import io.seatkeeper.server.json.Answered;
-import io.seatkeeper.server.json.Bounds;
-import io.seatkeeper.server.json.Says;
+import io.seatkeeper.server.json.ApiDoc;
+import io.seatkeeper.server.json.FieldLimits;
+import io.seatkeeper.server.json.ResponseSchema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -20,52 +20,57 @@ public final class TaxRequests {
 
   /** The taxes of an event. */
   @Json
-  @Says
+  @ApiDoc
   public record Taxes(
-      @Says(
+      @ApiDoc(
               "Whether buyers are shown prices with their tax in them, as in Europe. Otherwise they"
                   + " read the net price, the tax and the sum. What a ticket costs in `prices` is"
                   + " what its buyer pays, either way.")
           boolean included,
-      @Says("What receipts call the tax, such as `Sales tax`; VAT in their language when left out.")
-          @Bounds(most = 40)
+      @ApiDoc(
+              "What receipts call the tax, such as `Sales tax`; VAT in their language when left"
+                  + " out.")
+          @FieldLimits(most = 40)
           @Nullable String name,
-      @Says("The rate of all tickets but those in ticketTypes.") Rate tickets,
-      @Says("The rate of the booking fees; that of the tickets when left out.") @Nullable Rate fees,
-      @Says("The ticket types that have another rate.") @Bounds(most = 100)
+      @ApiDoc("The rate of all tickets but those in ticketTypes.") Rate tickets,
+      @ApiDoc("The rate of the booking fees; that of the tickets when left out.")
+          @Nullable Rate fees,
+      @ApiDoc("The ticket types that have another rate.") @FieldLimits(most = 100)
           @Nullable List<TypeRate> ticketTypes) {}
 
   /** A rate. */
   @Json
-  @Says(as = "TaxRate")
+  @ApiDoc(as = "TaxRate")
   public record Rate(
-      @Says(PERCENT) @Bounds(least = 1, most = 6) String percent,
-      @Says(REASON_SAYS) @Bounds(most = REASON) @Nullable String reason) {}
+      @ApiDoc(PERCENT) @FieldLimits(least = 1, most = 6) String percent,
+      @ApiDoc(REASON_SAYS) @FieldLimits(most = REASON) @Nullable String reason) {}
 
   /** The rate of a ticket type. */
   @Json
-  @Says(as = "TicketTaxRate")
+  @ApiDoc(as = "TicketTaxRate")
   public record TypeRate(
-      @Says("The ticket type's key.") @Bounds(least = 1, most = 64) String ticketType,
-      @Says(PERCENT) @Bounds(least = 1, most = 6) String percent,
-      @Says(REASON_SAYS) @Bounds(most = REASON) @Nullable String reason) {}
+      @ApiDoc("The ticket type's key.") @FieldLimits(least = 1, most = 64) String ticketType,
+      @ApiDoc(PERCENT) @FieldLimits(least = 1, most = 6) String percent,
+      @ApiDoc(REASON_SAYS) @FieldLimits(most = REASON) @Nullable String reason) {}
 
   /** Taxes as they are kept. */
   @Json
-  @Answered
+  @ResponseSchema
   public record KeptTaxes(
-      @Says("The event's key.") String event,
-      @Says(value = "From when on orders have them.", format = "date-time") @Nullable String since,
+      @ApiDoc("The event's key.") String event,
+      @ApiDoc(value = "From when on orders have them.", format = "date-time")
+          @Nullable String since,
       @Nullable Taxes taxes) {}
 
   /** To whom a receipt is made out. */
   @Json
-  @Says("With an empty name it is made out to the buyer of the order again.")
+  @ApiDoc("With an empty name it is made out to the buyer of the order again.")
   public record NewRecipient(
-      @Says("The company or person.") @Bounds(most = 200) String name,
-      @Says("Street, town, country; line by line.") @Bounds(most = 400) @Nullable String address,
-      @Says("Its VAT number, if it has one.") @Bounds(most = 40) @Nullable String vatNumber,
-      @Says("The order's key, with which its buyer says this. A shop leaves it out.")
-          @Bounds(least = 1, most = 64)
+      @ApiDoc("The company or person.") @FieldLimits(most = 200) String name,
+      @ApiDoc("Street, town, country; line by line.") @FieldLimits(most = 400)
+          @Nullable String address,
+      @ApiDoc("Its VAT number, if it has one.") @FieldLimits(most = 40) @Nullable String vatNumber,
+      @ApiDoc("The order's key, with which its buyer says this. A shop leaves it out.")
+          @FieldLimits(least = 1, most = 64)
           @Nullable String key) {}
 }

@@ -1,7 +1,7 @@
 package io.seatkeeper.server.receipt;
 
 import io.avaje.jsonb.Json;
-import io.seatkeeper.server.receipt.ReceiptDocuments.ReceiptSeller;
+import io.seatkeeper.server.receipt.ReceiptBodies.ReceiptSeller;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.sheets;
 
-import io.seatkeeper.server.cells.SeatNames;
+import io.seatkeeper.server.cells.SeatRangeCell;
 import java.math.BigDecimal;
 import java.text.Normalizer;
 import java.util.regex.Pattern;
@@ -47,7 +47,7 @@ final class CellText {
   /** A number as people write it, which programs may write in another way; null for no number. */
   static @Nullable String number(String written) {
     boolean isPadded = written.length() > 1 && written.charAt(0) == '0';
-    if (!isPadded && SeatNames.isNumber(written)) {
+    if (!isPadded && SeatRangeCell.isNumber(written)) {
       return written;
     }
     try {

@@ -1,8 +1,8 @@
 package io.seatkeeper.server.sheets;
 
-import static io.seatkeeper.server.sheets.BookXml.attribute;
-import static io.seatkeeper.server.sheets.BookXml.endsWith;
-import static io.seatkeeper.server.sheets.BookXml.number;
+import static io.seatkeeper.server.sheets.WorkbookXml.attribute;
+import static io.seatkeeper.server.sheets.WorkbookXml.endsWith;
+import static io.seatkeeper.server.sheets.WorkbookXml.number;
 
 import io.seatkeeper.server.cells.CellFills;
 import java.io.IOException;
@@ -50,7 +50,7 @@ final class ExcelFills {
   }
 
   void read(ZipFile book, String sheet) throws IOException, XMLStreamException {
-    BookXml.walk(
+    WorkbookXml.walk(
         book,
         "xl/workbook.xml",
         (path, element) -> {
@@ -58,7 +58,7 @@ final class ExcelFills {
             relation = attribute(element, "id");
           }
         });
-    BookXml.walk(
+    WorkbookXml.walk(
         book,
         "xl/_rels/workbook.xml.rels",
         (_, element) -> {
@@ -66,9 +66,9 @@ final class ExcelFills {
             file = attribute(element, "Target");
           }
         });
-    BookXml.walk(book, "xl/theme/theme1.xml", this::takeTheme);
-    BookXml.walk(book, "xl/styles.xml", this::takeStyle);
-    BookXml.walk(book, file.startsWith("/") ? file.substring(1) : "xl/" + file, this::takeCell);
+    WorkbookXml.walk(book, "xl/theme/theme1.xml", this::takeTheme);
+    WorkbookXml.walk(book, "xl/styles.xml", this::takeStyle);
+    WorkbookXml.walk(book, file.startsWith("/") ? file.substring(1) : "xl/" + file, this::takeCell);
   }
 
   private void takeTheme(List<String> path, XMLStreamReader element) {

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.sheets;
 
-import io.seatkeeper.server.cells.SheetLine;
+import io.seatkeeper.server.cells.SheetRow;
 import java.util.List;
 
 /**
@@ -8,4 +8,4 @@ import java.util.List;
  *
  * @param name empty for the only one of a text
  */
-public record NamedSheet(String name, List<SheetLine> lines) {}
+public record NamedSheet(String name, List<SheetRow> lines) {}

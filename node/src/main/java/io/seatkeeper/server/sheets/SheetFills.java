@@ -16,10 +16,10 @@ public final class SheetFills {
     CellFills fills = new CellFills();
     try (ZipFile book =
         ZipFile.builder().setSeekableByteChannel(new SeekableInMemoryByteChannel(workbook)).get()) {
-      if (book.getEntry(OpenBook.CONTENT) == null) {
+      if (book.getEntry(OdsReader.CONTENT) == null) {
         new ExcelFills(fills).read(book, sheet);
       } else {
-        new OpenFills(fills, sheet).read(book);
+        new OdsFills(fills, sheet).read(book);
       }
       return fills;
     } catch (IOException | XMLStreamException | UncheckedStreamException _) {

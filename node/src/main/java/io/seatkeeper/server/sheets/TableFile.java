@@ -52,19 +52,20 @@ public record TableFile(List<NamedSheet> sheets, boolean isBook, Map<Charset, St
    * @param encoding that of a text; empty for what it shows
    * @param watches who looks at the lines of a sheet with a name
    */
-  public static TableFile read(byte[] bytes, String encoding, Function<String, SheetWatch> watches)
-      throws UnreadableException, LineIntake.TooMuchException {
-    if (TableBook.isOld(bytes)) {
+  public static TableFile read(
+      byte[] bytes, String encoding, Function<String, RowInspector> watches)
+      throws UnreadableException, RowCollector.TooMuchException {
+    if (WorkbookReader.isOld(bytes)) {
       throw new UnreadableException(
           0,
           "This is a workbook of an old kind (.xls), or one with a password. Save it as .xlsx,"
               + " without a password.");
     }
     try {
-      return TableBook.isOne(bytes)
-          ? new TableFile(TableBook.sheets(bytes, watches), true, Map.of())
-          : TableText.read(bytes, encoding, watches);
-    } catch (UnreadableException | LineIntake.TooMuchException e) {
+      return WorkbookReader.isOne(bytes)
+          ? new TableFile(WorkbookReader.sheets(bytes, watches), true, Map.of())
+          : DelimitedTextReader.read(bytes, encoding, watches);
+    } catch (UnreadableException | RowCollector.TooMuchException e) {
       throw e;
     } catch (BoundedStream.TooLongException _) {
       throw tooLong();
@@ -76,8 +77,8 @@ public record TableFile(List<NamedSheet> sheets, boolean isBook, Map<Charset, St
     }
   }
 
-  private static LineIntake.TooMuchException tooLong() {
-    return new LineIntake.TooMuchException(
+  private static RowCollector.TooMuchException tooLong() {
+    return new RowCollector.TooMuchException(
         "The list has more than the "
             + (MOST_BYTES >> 20)
             + " MiB that it may have, or "

@@ -39,7 +39,7 @@ final class WorkbookStream extends BoundedStream {
         cells++;
         lines += isFilled ? 0 : 1;
         isFilled = true;
-        LineIntake.requireFits(lines, cells, rows);
+        RowCollector.requireFits(lines, cells, rows);
       }
       last = last << Byte.SIZE | (bytes[at] & 0xFF);
       if (last == ROW) {
@@ -48,7 +48,7 @@ final class WorkbookStream extends BoundedStream {
       }
       text = isTag ? 0 : text + 1;
       if (text > LONGEST_TEXT) {
-        throw new LineIntake.TooMuchException(
+        throw new RowCollector.TooMuchException(
             "The workbook has a text of more than "
                 + LONGEST_TEXT
                 + " characters. Keep only the columns that tell about places.");

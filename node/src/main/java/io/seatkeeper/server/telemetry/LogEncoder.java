@@ -41,7 +41,7 @@ public final class LogEncoder extends EncoderBase<ILoggingEvent> {
 
   @Override
   public byte[] encode(ILoggingEvent event) {
-    return format == LogFormat.JSON ? JsonLine.of(event) : text.doLayout(event).getBytes(UTF_8);
+    return format == LogFormat.JSON ? JsonLogLine.of(event) : text.doLayout(event).getBytes(UTF_8);
   }
 
   @Override

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Brings spans to a collector, from a bounded queue on a thread of its own. */
 final class TraceExport implements AutoCloseable {
-  /** The library tells of each failure; {@link CollectorWatch} tells once. */
+  /** The library tells of each failure; {@link CollectorStatusLog} tells once. */
   private static final Logger LIBRARY = Logger.getLogger("io.opentelemetry");
 
   private static final Duration PAUSE = Duration.ofSeconds(1);
@@ -42,7 +42,7 @@ final class TraceExport implements AutoCloseable {
             .setMeterProvider(MeterProvider.noop())
             .build();
     BatchSpanProcessor queue =
-        BatchSpanProcessor.builder(new CollectorWatch(exporter, settings.endpoint()))
+        BatchSpanProcessor.builder(new CollectorStatusLog(exporter, settings.endpoint()))
             .setMaxQueueSize(settings.queueSpans())
             .setMaxExportBatchSize(Math.min(BATCH_SPANS, settings.queueSpans()))
             .setScheduleDelay(PAUSE)

@@ -22,9 +22,9 @@ public final class RollingUpgrade {
   private static final long HAND_OVER_MILLIS = 30_000;
   private static final long WELL_MILLIS = 60_000;
   private static final long LOOK_MILLIS = 200;
-  private static final Figures NONE = new Figures(0, 0, 0);
+  private static final RequestCounts NONE = new RequestCounts(0, 0, 0);
 
-  private final UpgradeStage stage;
+  private final UpgradeTarget target;
   private final Options options;
   private final Consumer<String> progress;
   private final Map<String, String> before = new HashMap<>();
@@ -50,11 +50,11 @@ public final class RollingUpgrade {
     }
   }
 
-  private RollingUpgrade(UpgradeStage stage, Options options, Consumer<String> progress) {
-    this.stage = stage;
+  private RollingUpgrade(UpgradeTarget target, Options options, Consumer<String> progress) {
+    this.target = target;
     this.options = options;
     this.progress = progress;
-    this.startMillis = stage.clockMillis();
+    this.startMillis = target.clockMillis();
   }
 
   /**
@@ -62,31 +62,31 @@ public final class RollingUpgrade {
    *
    * @param progress is told what is done, a line each
    */
-  public static UpgradeReport run(UpgradeStage stage, Options options, Consumer<String> progress)
+  public static UpgradeReport run(UpgradeTarget target, Options options, Consumer<String> progress)
       throws InterruptedException {
-    return new RollingUpgrade(stage, options, progress).run();
+    return new RollingUpgrade(target, options, progress).run();
   }
 
   private UpgradeReport run() throws InterruptedException {
-    String wrong = stage.whatIsWrong();
+    String wrong = target.whatIsWrong();
     if (!wrong.isEmpty()) {
       return report(Result.REFUSED, wrong);
     }
     List<String> order = order();
     if (order.isEmpty()) {
-      progress.accept("Every node runs " + stage.words(options.build()) + " already.");
+      progress.accept("Every node runs " + target.words(options.build()) + " already.");
       return report(Result.UPGRADED, "");
     }
     progress.accept(
         "Upgrading "
             + String.join(", ", order)
             + ", in this order, to "
-            + stage.words(options.build()));
-    for (String node : stage.nodes()) {
-      before.put(node, stage.build(node));
+            + target.words(options.build()));
+    for (String node : target.nodes()) {
+      before.put(node, target.build(node));
     }
     try {
-      Map<String, Figures> usual = watch(stage.nodes());
+      Map<String, RequestCounts> usual = watch(target.nodes());
       for (String node : order) {
         upgrade(node, Objects.requireNonNull(usual.get(node)));
       }
@@ -105,8 +105,8 @@ public final class RollingUpgrade {
     return new UpgradeReport(
         result,
         reason,
-        stage.words(options.build()),
-        (stage.clockMillis() - startMillis) / 1000.0,
+        target.words(options.build()),
+        (target.clockMillis() - startMillis) / 1000.0,
         List.copyOf(done));
   }
 
@@ -114,16 +114,16 @@ public final class RollingUpgrade {
   private List<String> order() throws InterruptedException {
     List<String> followers = new ArrayList<>();
     List<String> leaders = new ArrayList<>();
-    for (String node : stage.nodes()) {
-      if (!stage.build(node).equals(options.build())) {
-        (stage.leads(node) ? leaders : followers).add(node);
+    for (String node : target.nodes()) {
+      if (!target.build(node).equals(options.build())) {
+        (target.leads(node) ? leaders : followers).add(node);
       }
     }
     followers.addAll(leaders);
     return followers;
   }
 
-  private void upgrade(String node, Figures usual)
+  private void upgrade(String node, RequestCounts usual)
       throws NodeFailedException, InterruptedException {
     String wrong = awaitWell();
     if (!wrong.isEmpty()) {
@@ -138,14 +138,14 @@ public final class RollingUpgrade {
     if (!wrong.isEmpty()) {
       throw new NodeFailedException("The cluster is not well with " + node + ": " + wrong);
     }
-    Map<String, Figures> watched = watch(stage.nodes());
-    Figures own = Objects.requireNonNull(watched.remove(node));
-    Figures others = watched.values().stream().reduce(NONE, Figures::plus);
+    Map<String, RequestCounts> watched = watch(target.nodes());
+    RequestCounts own = Objects.requireNonNull(watched.remove(node));
+    RequestCounts others = watched.values().stream().reduce(NONE, RequestCounts::plus);
     done.add(
         new UpgradeReport.Node(
             node,
-            stage.words(Objects.requireNonNull(before.get(node))),
-            stage.words(options.build()),
+            target.words(Objects.requireNonNull(before.get(node))),
+            target.words(options.build()),
             awayMillis,
             own,
             others));
@@ -170,25 +170,25 @@ public final class RollingUpgrade {
   private void handOver(String node) throws NodeFailedException, InterruptedException {
     progress.accept(node + ": hands its leaderships over");
     try {
-      stage.drain(node, true);
+      target.drain(node, true);
     } catch (IOException e) {
       endDrain(node);
       throw new NodeFailedException(node + " cannot be drained: " + e.getMessage());
     }
-    long untilMillis = stage.clockMillis() + HAND_OVER_MILLIS;
-    while (stage.leads(node)) {
-      if (stage.clockMillis() > untilMillis) {
+    long untilMillis = target.clockMillis() + HAND_OVER_MILLIS;
+    while (target.leads(node)) {
+      if (target.clockMillis() > untilMillis) {
         endDrain(node);
         throw new NodeFailedException(
             node + " still led a log after " + HAND_OVER_MILLIS / 1000 + " s.");
       }
-      stage.pause(LOOK_MILLIS);
+      target.pause(LOOK_MILLIS);
     }
   }
 
   private void endDrain(String node) throws InterruptedException {
     try {
-      stage.drain(node, false);
+      target.drain(node, false);
     } catch (IOException e) {
       progress.accept(node + ": is still drained: " + e.getMessage());
     }
@@ -196,14 +196,15 @@ public final class RollingUpgrade {
 
   /** Gives a node a build and waits until it is ready with it; how long that took. */
   private long replace(String node, String build) throws NodeFailedException, InterruptedException {
-    double startSeconds = stage.figures(node).map(Figures::startSeconds).orElse(0.0);
-    long fromMillis = stage.clockMillis();
+    double startSeconds = target.figures(node).map(RequestCounts::startSeconds).orElse(0.0);
+    long fromMillis = target.clockMillis();
     touched.add(node);
-    progress.accept(node + ": stops, and starts with " + stage.words(build));
+    progress.accept(node + ": stops, and starts with " + target.words(build));
     try {
-      stage.install(node, build);
+      target.install(node, build);
     } catch (IOException e) {
-      String reason = node + " cannot be given " + stage.words(build) + ": " + e.getMessage() + ".";
+      String reason =
+          node + " cannot be given " + target.words(build) + ": " + e.getMessage() + ".";
       if (isStillUp(node, startSeconds)) {
         endDrain(node);
         touched.remove(node);
@@ -212,81 +213,81 @@ public final class RollingUpgrade {
       throw new NodeFailedException(reason);
     }
     while (!isUp(node, startSeconds)) {
-      if (stage.clockMillis() - fromMillis > options.readyMillis()) {
-        String words = stage.lastWords(node);
+      if (target.clockMillis() - fromMillis > options.readyMillis()) {
+        String words = target.lastWords(node);
         throw new NodeFailedException(
             String.format(
                 Locale.ROOT,
                 "%s was not ready within %.0f s with %s.%s",
                 node,
                 options.readyMillis() / 1000.0,
-                stage.words(build),
+                target.words(build),
                 words.isEmpty() ? "" : " It said last: " + words));
       }
-      stage.pause(LOOK_MILLIS);
+      target.pause(LOOK_MILLIS);
     }
-    return stage.clockMillis() - fromMillis;
+    return target.clockMillis() - fromMillis;
   }
 
   /** Whether another process than before runs and is ready. */
   private boolean isUp(String node, double startSecondsBefore) throws InterruptedException {
-    Optional<Figures> figures = stage.figures(node);
+    Optional<RequestCounts> figures = target.figures(node);
     return figures.isPresent()
         && figures.get().startSeconds() != startSecondsBefore
-        && stage.isReady(node);
+        && target.isReady(node);
   }
 
   private boolean isStillUp(String node, double startSecondsBefore) throws InterruptedException {
-    Optional<Figures> figures = stage.figures(node);
+    Optional<RequestCounts> figures = target.figures(node);
     return figures.isPresent() && figures.get().startSeconds() == startSecondsBefore;
   }
 
   private String awaitWell() throws InterruptedException {
-    long untilMillis = stage.clockMillis() + WELL_MILLIS;
+    long untilMillis = target.clockMillis() + WELL_MILLIS;
     while (true) {
-      String wrong = stage.whatIsWrong();
-      if (wrong.isEmpty() || stage.clockMillis() > untilMillis) {
+      String wrong = target.whatIsWrong();
+      if (wrong.isEmpty() || target.clockMillis() > untilMillis) {
         return wrong;
       }
-      stage.pause(LOOK_MILLIS);
+      target.pause(LOOK_MILLIS);
     }
   }
 
   /** What each node answers in the time that nodes are watched; all must stay up meanwhile. */
-  private Map<String, Figures> watch(List<String> nodes)
+  private Map<String, RequestCounts> watch(List<String> nodes)
       throws NodeFailedException, InterruptedException {
-    Map<String, Figures> first = look(nodes);
-    long untilMillis = stage.clockMillis() + options.watchMillis();
-    while (stage.clockMillis() < untilMillis) {
-      stage.pause(LOOK_MILLIS);
+    Map<String, RequestCounts> first = look(nodes);
+    long untilMillis = target.clockMillis() + options.watchMillis();
+    while (target.clockMillis() < untilMillis) {
+      target.pause(LOOK_MILLIS);
     }
-    Map<String, Figures> watched = new HashMap<>();
-    Map<String, Figures> last = look(nodes);
+    Map<String, RequestCounts> watched = new HashMap<>();
+    Map<String, RequestCounts> last = look(nodes);
     for (String node : nodes) {
-      Figures from = Objects.requireNonNull(first.get(node));
-      Figures to = Objects.requireNonNull(last.get(node));
+      RequestCounts from = Objects.requireNonNull(first.get(node));
+      RequestCounts to = Objects.requireNonNull(last.get(node));
       if (from.startSeconds() != to.startSeconds()) {
         throw new NodeFailedException(
-            node + " ended while it was watched. It said last: " + stage.lastWords(node));
+            node + " ended while it was watched. It said last: " + target.lastWords(node));
       }
       watched.put(node, to.since(from));
     }
     return watched;
   }
 
-  private Map<String, Figures> look(List<String> nodes)
+  private Map<String, RequestCounts> look(List<String> nodes)
       throws NodeFailedException, InterruptedException {
-    Map<String, Figures> figures = new HashMap<>();
+    Map<String, RequestCounts> figures = new HashMap<>();
     for (String node : nodes) {
-      long untilMillis = stage.clockMillis() + HAND_OVER_MILLIS;
-      Optional<Figures> some = stage.figures(node);
+      long untilMillis = target.clockMillis() + HAND_OVER_MILLIS;
+      Optional<RequestCounts> some = target.figures(node);
       while (some.isEmpty()) {
-        if (stage.clockMillis() > untilMillis) {
+        if (target.clockMillis() > untilMillis) {
           throw new NodeFailedException(
-              node + " does not show its figures. It said last: " + stage.lastWords(node));
+              node + " does not show its figures. It said last: " + target.lastWords(node));
         }
-        stage.pause(LOOK_MILLIS);
-        some = stage.figures(node);
+        target.pause(LOOK_MILLIS);
+        some = target.figures(node);
       }
       figures.put(node, some.get());
     }
@@ -307,19 +308,19 @@ public final class RollingUpgrade {
   }
 
   private boolean giveBack(String node, String build) throws InterruptedException {
-    if (stage.isReady(node)) {
+    if (target.isReady(node)) {
       String wrong = whyNotToSpare(node);
       if (!wrong.isEmpty()) {
         progress.accept(
             node
-                + (": keeps " + stage.words(options.build()))
+                + (": keeps " + target.words(options.build()))
                 + (" and sells on, for the cluster cannot spare it: " + wrong));
         return false;
       }
     }
-    progress.accept(node + ": goes back to " + stage.words(build));
+    progress.accept(node + ": goes back to " + target.words(build));
     try {
-      if (stage.isReady(node)) {
+      if (target.isReady(node)) {
         handOver(node);
       }
     } catch (NodeFailedException e) {
@@ -345,8 +346,8 @@ public final class RollingUpgrade {
     if (wrong.isEmpty()) {
       return "";
     }
-    for (String other : stage.nodes()) {
-      if (!other.equals(node) && !stage.isReady(other)) {
+    for (String other : target.nodes()) {
+      if (!other.equals(node) && !target.isReady(other)) {
         return wrong;
       }
     }

@@ -44,7 +44,12 @@ public record UpgradeReport(
    * @param others what the others answered meanwhile
    */
   public record Node(
-      String node, String from, String to, long awayMillis, Figures watched, Figures others) {
+      String node,
+      String from,
+      String to,
+      long awayMillis,
+      RequestCounts watched,
+      RequestCounts others) {
     private JsonObject json() {
       return new JsonObject()
           .put("node", node)

@@ -18,8 +18,8 @@ public final class AuditFuzz {
     } catch (UnreadableException expected) {
       return;
     }
-    ByteBuffer sealed = read.seal(Chain.START).bytes();
-    AuditBlock again = AuditBlock.read(sealed.slice(4, sealed.limit() - 4 - Chain.BYTES));
+    ByteBuffer sealed = read.seal(HashChainLink.START).bytes();
+    AuditBlock again = AuditBlock.read(sealed.slice(4, sealed.limit() - 4 - HashChainLink.BYTES));
     if (!again.equals(read)) {
       throw new AssertionError(read + " was written, but read as " + again);
     }
@@ -35,8 +35,8 @@ public final class AuditFuzz {
   }
 
   private static byte[] body(List<Change> changes) {
-    ByteBuffer sealed = new AuditBlock(7, 8, 9, 10, changes).seal(Chain.START).bytes();
-    byte[] body = new byte[sealed.limit() - 4 - Chain.BYTES];
+    ByteBuffer sealed = new AuditBlock(7, 8, 9, 10, changes).seal(HashChainLink.START).bytes();
+    byte[] body = new byte[sealed.limit() - 4 - HashChainLink.BYTES];
     sealed.get(4, body);
     return body;
   }

@@ -9,7 +9,7 @@ import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.ShardOverloadedException;
 import io.seatkeeper.replication.ShardUnavailableException;
 import io.seatkeeper.replication.batch.ForwardMessage;
-import io.seatkeeper.replication.batch.Forwarder;
+import io.seatkeeper.replication.batch.LeaderForwarder;
 import io.seatkeeper.replication.peer.PeerRefusedException;
 import java.util.Arrays;
 import java.util.List;
@@ -27,7 +27,7 @@ public final class PeerFuzz {
     byte[] message = Arrays.copyOfRange(bytes, 1, bytes.length);
     try {
       switch (bytes[0]) {
-        case 0 -> Hello.of(message).toBytes();
+        case 0 -> PeerStatus.of(message).toBytes();
         case 1 -> ForwardMessage.Ask.of(message).toBytes();
         case 2 -> ForwardMessage.answers(ForwardMessage.answers(message, ANSWERS));
         default -> {}
@@ -39,11 +39,19 @@ public final class PeerFuzz {
 
   /** One message of each kind. */
   public static List<byte[]> seeds() {
-    Hello.Log log =
-        new Hello.Log(
-            "s1", "leader", 3, 900, 77, 5000, "n1", List.of(new Hello.Peer("n1", "a:1", true)), 3);
-    Hello hello =
-        new Hello(
+    PeerStatus.Log log =
+        new PeerStatus.Log(
+            "s1",
+            "leader",
+            3,
+            900,
+            77,
+            5000,
+            "n1",
+            List.of(new PeerStatus.Peer("n1", "a:1", true)),
+            3);
+    PeerStatus status =
+        new PeerStatus(
             "n1",
             "c",
             5,
@@ -54,18 +62,18 @@ public final class PeerFuzz {
             true,
             false,
             1_700_000_000_000L,
-            List.of(new Hello.Clock("n2", 3, 1)),
+            List.of(new PeerStatus.Clock("n2", 3, 1)),
             List.of(log),
             new Build("1.0", 3));
     Reply reply =
         new Reply(9, 10, new Outcome.WorkspaceCreated("w"), false, new CausalToken(1, "s1", 1, 9));
-    List<Forwarder.Answer> answers =
+    List<LeaderForwarder.Answer> answers =
         List.of(
-            new Forwarder.Replied(reply),
-            new Forwarder.NotReplied(new ShardOverloadedException("full", 100)),
-            new Forwarder.NotReplied(new ShardUnavailableException("away")));
+            new LeaderForwarder.Replied(reply),
+            new LeaderForwarder.NotReplied(new ShardOverloadedException("full", 100)),
+            new LeaderForwarder.NotReplied(new ShardUnavailableException("away")));
     return List.of(
-        kind(0, hello.toBytes()),
+        kind(0, status.toBytes()),
         kind(
             1,
             new ForwardMessage.Ask("s1", List.of("one".getBytes(UTF_8)), List.of("00-1-2-01"))

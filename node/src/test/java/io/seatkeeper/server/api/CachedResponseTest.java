@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.core.state.PaperView;
+import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.server.api.IdempotencyCache.Bounds;
-import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.exchange.ApiResponse;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.crypto.AEADBadTagException;
@@ -15,18 +15,20 @@ import org.junit.jupiter.api.Test;
 
 /** How the idempotency cache stores responses, and which it evicts. */
 class CachedResponseTest {
-  private static final Answer ANSWER =
-      Answer.json(201, "{\"secret\":\"whsec_1\"}".getBytes(UTF_8)).with("etag", "7");
+  private static final ApiResponse ANSWER =
+      ApiResponse.json(201, "{\"secret\":\"whsec_1\"}".getBytes(UTF_8)).with("etag", "7");
 
   /** Each has 10 bytes, and was stored at the time of its revision. */
-  private static final List<PaperView> STORED =
+  private static final List<StoredDocument> STORED =
       Stream.of(2, 4, 1, 3)
-          .map(at -> new PaperView("main", "response/" + at, at, at, Bytes.copyOf(new byte[10])))
+          .map(
+              at ->
+                  new StoredDocument("main", "response/" + at, at, at, Bytes.copyOf(new byte[10])))
           .toList();
 
   private static List<Long> evicted(long oldest, int responses, long bytes) {
     return IdempotencyCache.evicted(STORED, oldest, new Bounds(responses, bytes)).stream()
-        .map(PaperView::revision)
+        .map(StoredDocument::revision)
         .toList();
   }
 
@@ -34,16 +36,16 @@ class CachedResponseTest {
   void shouldOpenWhatWasSealed() throws Exception {
     byte[] key = new byte[32];
 
-    assertThat(SealedResponse.open(SealedResponse.seal(ANSWER, key), key)).isEqualTo(ANSWER);
+    assertThat(EncryptedResponse.open(EncryptedResponse.seal(ANSWER, key), key)).isEqualTo(ANSWER);
   }
 
   @Test
   void shouldNotOpenWithAnotherKey() throws Exception {
     byte[] key = new byte[32];
-    byte[] sealed = SealedResponse.seal(ANSWER, key);
+    byte[] sealed = EncryptedResponse.seal(ANSWER, key);
     key[0] = 1;
 
-    assertThatThrownBy(() -> SealedResponse.open(sealed, key))
+    assertThatThrownBy(() -> EncryptedResponse.open(sealed, key))
         .isInstanceOf(AEADBadTagException.class);
   }
 

@@ -22,11 +22,11 @@ class SessionTest {
   private static final String PUBLIC_KEY = "pk_test_" + "c".repeat(32);
 
   private final SecureRandom random = new SecureRandom();
-  private final KeyRing here = node("a secret of the test workspace");
-  private final KeyRing there = node("a secret of the test workspace");
+  private final ApiKeyCache here = node("a secret of the test workspace");
+  private final ApiKeyCache there = node("a secret of the test workspace");
 
   /** A node's keys, as it reads them from its copy of the state. */
-  private static KeyRing node(String secret) {
+  private static ApiKeyCache node(String secret) {
     WorkspaceView test =
         new WorkspaceView(
             "test",
@@ -41,7 +41,7 @@ class SessionTest {
             WorkspaceKeys.hash(LIVE_KEY),
             WorkspaceKeys.hash("pk_live_" + "d".repeat(32)),
             Bytes.copyOf("a secret of the live workspace".getBytes(UTF_8)));
-    KeyRing keys = new KeyRing(() -> List.of(test, live), () -> 7);
+    ApiKeyCache keys = new ApiKeyCache(() -> List.of(test, live), () -> 7);
     keys.refresh();
     return keys;
   }
@@ -87,7 +87,7 @@ class SessionTest {
   @Test
   void shouldEndAfterTwelveHours() {
     Session begun = begin(TEST_KEY);
-    long end = NOW + KeyRing.SESSION.toMillis();
+    long end = NOW + ApiKeyCache.SESSION.toMillis();
 
     assertThat(here.session(begun.text(), end - 1)).isNotNull();
     assertThat(here.session(begun.text(), end)).isNull();

@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ArenaTest {
-  private static final Venue ARENA = Arena.venue();
+  private static final Venue ARENA = DemoArena.venue();
   private static final List<VenueObject> OBJECTS =
       IntStream.range(0, ARENA.objectCount()).mapToObj(ARENA::object).toList();
 
@@ -22,12 +22,12 @@ class ArenaTest {
 
   @Test
   void shouldFitIntoOneUpload() {
-    assertThat(Arena.drawing()).hasSizeLessThan(DrawingImporter.MOST_BYTES / 4);
+    assertThat(DemoArena.drawing()).hasSizeLessThan(DrawingImporter.MOST_BYTES / 4);
   }
 
   @Test
   void shouldDrawTheSameEachTime() {
-    assertThat(Arena.drawing()).isEqualTo(Arena.drawing());
+    assertThat(DemoArena.drawing()).isEqualTo(DemoArena.drawing());
   }
 
   @Test

@@ -28,9 +28,9 @@ class DrawingFaultsTest {
                     "{'label':'4','x':60,'y':0}",
                     seat("5", 80, 0))
                 + "]"),
-        fault(SEATS + "[1]", "A-1", Fault.Code.DUPLICATE_LABEL),
-        fault(SEATS + "[2]", "", Fault.Code.MISSING_LABEL),
-        fault(SEATS + "[3]", "A-4", Fault.Code.NO_CATEGORY));
+        fault(SEATS + "[1]", "A-1", ImportError.Code.DUPLICATE_LABEL),
+        fault(SEATS + "[2]", "", ImportError.Code.MISSING_LABEL),
+        fault(SEATS + "[3]", "A-4", ImportError.Code.NO_CATEGORY));
   }
 
   @Test
@@ -51,9 +51,9 @@ class DrawingFaultsTest {
                 + "]}],'sections':[{'label':'?','subChart':{'rows':["
                 + row("A", seat("1", 0, 0))
                 + "]}}]"),
-        fault("subChart.rows[0]", "", Fault.Code.MISSING_LABEL),
-        fault("subChart.tables[0]", "", Fault.Code.MISSING_LABEL),
-        fault("subChart.sections[0]", "", Fault.Code.MISSING_LABEL));
+        fault("subChart.rows[0]", "", ImportError.Code.MISSING_LABEL),
+        fault("subChart.tables[0]", "", ImportError.Code.MISSING_LABEL),
+        fault("subChart.sections[0]", "", ImportError.Code.MISSING_LABEL));
   }
 
   @Test
@@ -64,8 +64,8 @@ class DrawingFaultsTest {
                 + "'sections':[{'label':'S','zone':'nowhere','subChart':{'rows':["
                 + row("A", seat("1", 0, 0))
                 + "]}}]"),
-        fault(SEATS + "[0]", "A-1", Fault.Code.UNKNOWN_CATEGORY),
-        fault("subChart.sections[0]", "S", Fault.Code.UNKNOWN_ZONE));
+        fault(SEATS + "[0]", "A-1", ImportError.Code.UNKNOWN_CATEGORY),
+        fault("subChart.sections[0]", "S", ImportError.Code.UNKNOWN_ZONE));
   }
 
   @Test
@@ -76,8 +76,8 @@ class DrawingFaultsTest {
                 + seat("1", 0, 0)
                 + ",{'label':'2','x':1,'y':1,'categoryKey':'back'}]},"
                 + "{'label':'T2','bookAsAWhole':true,'seats':[]}]"),
-        fault("subChart.tables[0]", "T1", Fault.Code.MIXED_CATEGORIES),
-        fault("subChart.tables[1]", "T2", Fault.Code.EMPTY_TABLE));
+        fault("subChart.tables[0]", "T1", ImportError.Code.MIXED_CATEGORIES),
+        fault("subChart.tables[1]", "T2", ImportError.Code.EMPTY_TABLE));
   }
 
   @Test
@@ -94,11 +94,11 @@ class DrawingFaultsTest {
                     area.formatted("G4", ",'capacity':1e30"),
                     area.formatted("G5", ",'capacity':'5'"))
                 + "]"),
-        fault("subChart.generalAdmissionAreas[0]", "G1", Fault.Code.NO_CAPACITY),
-        fault("subChart.generalAdmissionAreas[1]", "G2", Fault.Code.NO_CAPACITY),
-        fault("subChart.generalAdmissionAreas[2]", "G3", Fault.Code.NO_CAPACITY),
-        fault("subChart.generalAdmissionAreas[3]", "G4", Fault.Code.NO_CAPACITY),
-        fault("subChart.generalAdmissionAreas[4]", "G5", Fault.Code.NO_CAPACITY));
+        fault("subChart.generalAdmissionAreas[0]", "G1", ImportError.Code.NO_CAPACITY),
+        fault("subChart.generalAdmissionAreas[1]", "G2", ImportError.Code.NO_CAPACITY),
+        fault("subChart.generalAdmissionAreas[2]", "G3", ImportError.Code.NO_CAPACITY),
+        fault("subChart.generalAdmissionAreas[3]", "G4", ImportError.Code.NO_CAPACITY),
+        fault("subChart.generalAdmissionAreas[4]", "G5", ImportError.Code.NO_CAPACITY));
   }
 
   @Test
@@ -114,21 +114,21 @@ class DrawingFaultsTest {
                     at.formatted("3", "'x':1e999,'y':0"),
                     at.formatted("4", "'x':0,'y':-1000001"))
                 + "],'focalPoint':{'x':true}"),
-        fault("subChart.focalPoint", "", Fault.Code.BAD_POSITION),
-        fault(SEATS + "[0]", "A-1", Fault.Code.BAD_POSITION),
-        fault(SEATS + "[1]", "A-2", Fault.Code.BAD_POSITION),
-        fault(SEATS + "[2]", "A-3", Fault.Code.BAD_POSITION),
-        fault(SEATS + "[3]", "A-4", Fault.Code.BAD_POSITION));
+        fault("subChart.focalPoint", "", ImportError.Code.BAD_POSITION),
+        fault(SEATS + "[0]", "A-1", ImportError.Code.BAD_POSITION),
+        fault(SEATS + "[1]", "A-2", ImportError.Code.BAD_POSITION),
+        fault(SEATS + "[2]", "A-3", ImportError.Code.BAD_POSITION),
+        fault(SEATS + "[3]", "A-4", ImportError.Code.BAD_POSITION));
   }
 
   @Test
   void shouldReportLabelsThatCannotBePrinted() {
     assertFaults(
         seatsio("'rows':[" + row("A", seat("x\\u0007", 0, 0)) + "]"),
-        fault(SEATS + "[0]", "A-x\u0007", Fault.Code.BAD_LABEL));
+        fault(SEATS + "[0]", "A-x\u0007", ImportError.Code.BAD_LABEL));
     assertThat(faults(seatsio("'rows':[" + row("A", seat("x".repeat(200), 0, 0)) + "]")))
-        .extracting(Fault::code)
-        .containsExactly(Fault.Code.BAD_LABEL);
+        .extracting(ImportError::code)
+        .containsExactly(ImportError.Code.BAD_LABEL);
   }
 
   @Test
@@ -136,9 +136,9 @@ class DrawingFaultsTest {
     assertFaults(
         "{'categories':{'list':[{'key':1},{'key':'1'},{'label':'No key'}]},"
             + "'zones':{'list':[{'key':'z'},{'key':'z'}]},'subChart':{}}",
-        fault("categories.list[1]", "1", Fault.Code.DUPLICATE_KEY),
-        fault("categories.list[2]", "No key", Fault.Code.MISSING_FIELD),
-        fault("zones.list[1]", "z", Fault.Code.DUPLICATE_KEY));
+        fault("categories.list[1]", "1", ImportError.Code.DUPLICATE_KEY),
+        fault("categories.list[2]", "No key", ImportError.Code.MISSING_FIELD),
+        fault("zones.list[1]", "z", ImportError.Code.DUPLICATE_KEY));
   }
 
   @Test
@@ -146,8 +146,8 @@ class DrawingFaultsTest {
     String key = "k".repeat(4097);
 
     assertThat(faults("{'categories':{'list':[{'key':'" + key + "'}]},'subChart':{}}"))
-        .extracting(Fault::place, Fault::code)
-        .containsExactly(tuple("categories.list[0]", Fault.Code.BAD_LABEL));
+        .extracting(ImportError::place, ImportError::code)
+        .containsExactly(tuple("categories.list[0]", ImportError.Code.BAD_LABEL));
   }
 
   @Test
@@ -160,8 +160,8 @@ class DrawingFaultsTest {
                 + ","
                 + section.formatted("E2", row("B", seat("1", 0, 0)), ",'sections':[{}]")
                 + "]"),
-        fault("subChart.sections[1].subChart.sections[0]", "", Fault.Code.NESTED_SECTION),
-        fault("subChart.sections[1]", "S", Fault.Code.DUPLICATE_SECTION));
+        fault("subChart.sections[1].subChart.sections[0]", "", ImportError.Code.NESTED_SECTION),
+        fault("subChart.sections[1]", "S", ImportError.Code.DUPLICATE_SECTION));
   }
 
   @Test
@@ -170,27 +170,27 @@ class DrawingFaultsTest {
         "{'name':{},"
             + CATEGORIES
             + ",'subChart':{'rows':{},'tables':[7],'sections':null,'booths':[{'label':[]}]}}",
-        fault("name", "", Fault.Code.WRONG_TYPE),
-        fault("subChart.rows", "", Fault.Code.WRONG_TYPE),
-        fault("subChart.tables[0]", "", Fault.Code.WRONG_TYPE),
-        fault("subChart.booths[0].label", "", Fault.Code.WRONG_TYPE),
-        fault("subChart.tables[0]", "", Fault.Code.MISSING_LABEL),
-        fault("subChart.booths[0]", "", Fault.Code.MISSING_LABEL),
-        fault("subChart.booths[0]", "", Fault.Code.NO_CATEGORY),
-        fault("subChart.booths[0]", "", Fault.Code.BAD_POSITION));
+        fault("name", "", ImportError.Code.WRONG_TYPE),
+        fault("subChart.rows", "", ImportError.Code.WRONG_TYPE),
+        fault("subChart.tables[0]", "", ImportError.Code.WRONG_TYPE),
+        fault("subChart.booths[0].label", "", ImportError.Code.WRONG_TYPE),
+        fault("subChart.tables[0]", "", ImportError.Code.MISSING_LABEL),
+        fault("subChart.booths[0]", "", ImportError.Code.MISSING_LABEL),
+        fault("subChart.booths[0]", "", ImportError.Code.NO_CATEGORY),
+        fault("subChart.booths[0]", "", ImportError.Code.BAD_POSITION));
   }
 
   @Test
   void shouldReportADrawingWithNothingForSale() {
-    assertFaults(seatsio("'rows':[]"), fault("", "", Fault.Code.NOTHING_FOR_SALE));
+    assertFaults(seatsio("'rows':[]"), fault("", "", ImportError.Code.NOTHING_FOR_SALE));
   }
 
   @Test
   void shouldReportOtherJson() {
-    assertFaults("{'zones':{},'rows':[]}", fault("", "", Fault.Code.UNKNOWN_FORMAT));
-    assertFaults("{'layout':'grid','rows':6}", fault("", "", Fault.Code.UNKNOWN_FORMAT));
-    assertFaults("{'layout':' '}", fault("", "", Fault.Code.UNKNOWN_FORMAT));
-    assertFaults("[1,2]", fault("", "", Fault.Code.UNKNOWN_FORMAT));
-    assertFaults("7", fault("", "", Fault.Code.UNKNOWN_FORMAT));
+    assertFaults("{'zones':{},'rows':[]}", fault("", "", ImportError.Code.UNKNOWN_FORMAT));
+    assertFaults("{'layout':'grid','rows':6}", fault("", "", ImportError.Code.UNKNOWN_FORMAT));
+    assertFaults("{'layout':' '}", fault("", "", ImportError.Code.UNKNOWN_FORMAT));
+    assertFaults("[1,2]", fault("", "", ImportError.Code.UNKNOWN_FORMAT));
+    assertFaults("7", fault("", "", ImportError.Code.UNKNOWN_FORMAT));
   }
 }

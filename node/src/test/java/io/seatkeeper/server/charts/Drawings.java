@@ -50,26 +50,26 @@ final class Drawings {
     return imported(drawing).venue();
   }
 
-  static List<Fault> faults(byte[] drawing) {
+  static List<ImportError> faults(byte[] drawing) {
     ImportResult result = DrawingImporter.read(drawing);
     assertThat(result).isInstanceOf(Refused.class);
-    List<Fault> faults = ((Refused) result).faults();
+    List<ImportError> faults = ((Refused) result).faults();
     assertThat(faults).allSatisfy(fault -> assertThat(fault.message()).isNotBlank().endsWith("."));
     return faults;
   }
 
-  static List<Fault> faults(String drawing) {
+  static List<ImportError> faults(String drawing) {
     return faults(json(drawing));
   }
 
   /** Holds a drawing to exactly these faults, each a place, a label and a code. */
   static void assertFaults(String drawing, Tuple... faults) {
     assertThat(faults(drawing))
-        .extracting(Fault::place, Fault::label, Fault::code)
+        .extracting(ImportError::place, ImportError::label, ImportError::code)
         .containsExactly(faults);
   }
 
-  static Tuple fault(String place, String label, Fault.Code code) {
+  static Tuple fault(String place, String label, ImportError.Code code) {
     return tuple(place, label, code);
   }
 

@@ -22,8 +22,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("integration")
 class HostileDrawingTest {
-  private static Fault only(byte[] drawing) {
-    List<Fault> faults = faults(drawing);
+  private static ImportError only(byte[] drawing) {
+    List<ImportError> faults = faults(drawing);
     assertThat(faults).hasSize(1);
     return faults.getFirst();
   }
@@ -43,21 +43,21 @@ class HostileDrawingTest {
         "{\u0001}"
       })
   void shouldReportWhatIsNotJson(String text) {
-    assertThat(only(json(text)).code()).isEqualTo(Fault.Code.BAD_JSON);
+    assertThat(only(json(text)).code()).isEqualTo(ImportError.Code.BAD_JSON);
   }
 
   @Test
   void shouldSayWhereTheJsonIsBroken() {
-    Fault fault = only(json("{'subChart':\n  {'rows': oops}}"));
+    ImportError error = only(json("{'subChart':\n  {'rows': oops}}"));
 
-    assertThat(fault.place()).startsWith("line 2, column ");
-    assertThat(fault.message()).contains(fault.place());
+    assertThat(error.place()).startsWith("line 2, column ");
+    assertThat(error.message()).contains(error.place());
   }
 
   @Test
   void shouldReportWhatIsNotText() {
     assertThat(only(new byte[] {'{', '"', (byte) 0xC3, (byte) 0x28, '"'}).code())
-        .isEqualTo(Fault.Code.BAD_JSON);
+        .isEqualTo(ImportError.Code.BAD_JSON);
   }
 
   @Test
@@ -69,17 +69,17 @@ class HostileDrawingTest {
       broken[at] = (byte) 0xFF;
       System.arraycopy(sound, at, broken, at + 1, sound.length - at);
 
-      assertThat(only(broken).code()).as("at %d", at).isEqualTo(Fault.Code.BAD_JSON);
+      assertThat(only(broken).code()).as("at %d", at).isEqualTo(ImportError.Code.BAD_JSON);
     }
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"\\ud800", "x\\udc00x", "\\ud83e\\ud83e"})
   void shouldReportHalfACharacter(String half) {
-    Fault fault = only(json(seatsio("'rows':[" + row("A", seat("1" + half, 0, 0)) + "]")));
+    ImportError error = only(json(seatsio("'rows':[" + row("A", seat("1" + half, 0, 0)) + "]")));
 
-    assertThat(fault.code()).isEqualTo(Fault.Code.BAD_JSON);
-    assertThat(fault.place()).startsWith("subChart.rows[0].seats[0]");
+    assertThat(error.code()).isEqualTo(ImportError.Code.BAD_JSON);
+    assertThat(error.place()).startsWith("subChart.rows[0].seats[0]");
   }
 
   @Test
@@ -89,9 +89,9 @@ class HostileDrawingTest {
     assertThat(((Refused) result).faults())
         .singleElement()
         .satisfies(
-            fault -> {
-              assertThat(fault.code()).isEqualTo(Fault.Code.TOO_LARGE);
-              assertThat(fault.message()).contains("256 MiB");
+            error -> {
+              assertThat(error.code()).isEqualTo(ImportError.Code.TOO_LARGE);
+              assertThat(error.message()).contains("256 MiB");
             });
   }
 
@@ -114,7 +114,7 @@ class HostileDrawingTest {
   void shouldRefuseDeepNesting() {
     byte[] deep = json("{'subChart':" + "[".repeat(1_000_000));
 
-    assertThat(only(deep).code()).isEqualTo(Fault.Code.BEYOND_LIMITS);
+    assertThat(only(deep).code()).isEqualTo(ImportError.Code.BEYOND_LIMITS);
   }
 
   @Test
@@ -122,9 +122,9 @@ class HostileDrawingTest {
     String drawing = "{'name':%s,'subChart':{}}";
 
     assertThat(only(json(drawing.formatted("1".repeat(100_000)))).code())
-        .isEqualTo(Fault.Code.BEYOND_LIMITS);
+        .isEqualTo(ImportError.Code.BEYOND_LIMITS);
     assertThat(only(json(drawing.formatted("'" + "x".repeat(200_000) + "'"))).code())
-        .isEqualTo(Fault.Code.BEYOND_LIMITS);
+        .isEqualTo(ImportError.Code.BEYOND_LIMITS);
   }
 
   @Test
@@ -137,7 +137,7 @@ class HostileDrawingTest {
     byte[] drawing = json(seatsio("'rows':[" + row("A", seats.toString()) + "]"));
 
     assertThat(drawing.length).isLessThan(DrawingImporter.MOST_BYTES);
-    assertThat(only(drawing).code()).isEqualTo(Fault.Code.TOO_MANY_OBJECTS);
+    assertThat(only(drawing).code()).isEqualTo(ImportError.Code.TOO_MANY_OBJECTS);
   }
 
   @Test
@@ -147,11 +147,11 @@ class HostileDrawingTest {
       list.append(category == 0 ? "" : ",").append("{'key':").append(category);
       list.append(",'label':'c','color':'#000000'}");
     }
-    Fault fault =
+    ImportError error =
         only(json("{'name':'H','categories':{'list':[" + list + "]},'subChart':{'rows':[]}}"));
 
-    assertThat(fault.code()).isEqualTo(Fault.Code.TOO_MANY_OBJECTS);
-    assertThat(fault.message()).contains(Limits.CHART_CATEGORIES + " categories");
+    assertThat(error.code()).isEqualTo(ImportError.Code.TOO_MANY_OBJECTS);
+    assertThat(error.message()).contains(Limits.CHART_CATEGORIES + " categories");
   }
 
   @Test
@@ -162,27 +162,27 @@ class HostileDrawingTest {
       areas.append("','categoryKey':1,'center':{'x':1,'y':1},'capacity':");
       areas.append(DrawingImporter.LARGEST_AREA).append('}');
     }
-    Fault fault = only(json(seatsio("'generalAdmissionAreas':[" + areas + "]")));
+    ImportError error = only(json(seatsio("'generalAdmissionAreas':[" + areas + "]")));
 
-    assertThat(fault.code()).isEqualTo(Fault.Code.TOO_MANY_OBJECTS);
-    assertThat(fault.message()).contains(Limits.CHART_PEOPLE + " people");
+    assertThat(error.code()).isEqualTo(ImportError.Code.TOO_MANY_OBJECTS);
+    assertThat(error.message()).contains(Limits.CHART_PEOPLE + " people");
   }
 
   @Test
   void shouldRefuseMoreElementsThanTheLimit() {
     byte[] drawing = json(seatsio("'rows':[" + "{},".repeat(600_000) + "{}]"));
 
-    assertThat(only(drawing).code()).isEqualTo(Fault.Code.TOO_MANY_OBJECTS);
+    assertThat(only(drawing).code()).isEqualTo(ImportError.Code.TOO_MANY_OBJECTS);
   }
 
   @Test
   void shouldListABoundedNumberOfFaults() {
     String nameless = "{'x':0,'y':0,'categoryKey':1}";
-    List<Fault> faults =
+    List<ImportError> faults =
         faults(seatsio("'rows':[{'seats':[" + (nameless + ",").repeat(4_999) + nameless + "]}]"));
 
     assertThat(faults).hasSize(DrawingImporter.MOST_FAULTS);
-    assertThat(faults.getLast().code()).isEqualTo(Fault.Code.MORE_FAULTS);
+    assertThat(faults.getLast().code()).isEqualTo(ImportError.Code.MORE_FAULTS);
     assertThat(faults.getLast().message()).contains("4001");
   }
 

@@ -38,7 +38,7 @@ class LargeDrawingTest {
         .singleElement()
         .satisfies(
             fault -> {
-              assertThat(fault.code()).isEqualTo(Fault.Code.BEYOND_LIMITS);
+              assertThat(fault.code()).isEqualTo(ImportError.Code.BEYOND_LIMITS);
               assertThat(fault.message()).contains("fields in an object");
             });
   }
@@ -57,13 +57,13 @@ class LargeDrawingTest {
   @Test
   void shouldRefuseNamesThatAreAsLongAsTexts() {
     String seats = list(2_000, number -> "{'label':'" + number + "','x':" + number + ",'y':0}");
-    List<Fault> faults =
+    List<ImportError> faults =
         faults(
             seatsio(
                 "'sections':[{'label':'S','categoryKey':'%s','subChart':{'rows':[%s]}}]"
                     .formatted("k".repeat(90_000), row("A", seats))));
 
-    assertThat(faults.getFirst().code()).isEqualTo(Fault.Code.BEYOND_LIMITS);
+    assertThat(faults.getFirst().code()).isEqualTo(ImportError.Code.BEYOND_LIMITS);
     assertThat(faults.getFirst().place()).isEqualTo("subChart.sections[0].categoryKey");
     assertThat(faults).allSatisfy(fault -> assertThat(fault.message()).hasSizeLessThan(6_000));
   }
@@ -84,14 +84,14 @@ class LargeDrawingTest {
   void shouldRefuseMoreNamesThanAHouseHas() {
     String rest = "x".repeat(DrawingCursor.LONGEST_NAME - 10);
     int things = DrawingCursor.MOST_CHARACTERS / DrawingCursor.LONGEST_NAME + 1;
-    List<Fault> faults =
+    List<ImportError> faults =
         faults(OWN.formatted(list(things, number -> "{'zone':'%010d%s'}".formatted(number, rest))));
 
     assertThat(faults)
         .singleElement()
         .satisfies(
             fault -> {
-              assertThat(fault.code()).isEqualTo(Fault.Code.TOO_MANY_OBJECTS);
+              assertThat(fault.code()).isEqualTo(ImportError.Code.TOO_MANY_OBJECTS);
               assertThat(fault.message()).contains("characters in its names");
             });
   }
@@ -99,7 +99,7 @@ class LargeDrawingTest {
   @Test
   void shouldRefuseMoreRoundThingsThanCanBeDrawn() {
     String round = "{'type':'shape','shape':'round','x':0,'y':0,'width':1,'height':1}";
-    int things = DrawingCursor.MOST_CORNERS / PlaneFields.ROUND_CORNERS + 1;
+    int things = DrawingCursor.MOST_CORNERS / GeometryFields.ROUND_CORNERS + 1;
 
     assertThat(faults(OWN.formatted(list(things, _ -> round))))
         .singleElement()
@@ -123,7 +123,7 @@ class LargeDrawingTest {
         .singleElement()
         .satisfies(
             fault -> {
-              assertThat(fault.code()).isEqualTo(Fault.Code.TOO_MANY_OBJECTS);
+              assertThat(fault.code()).isEqualTo(ImportError.Code.TOO_MANY_OBJECTS);
               assertThat(fault.message()).contains(DrawingImporter.MOST_OBJECTS + " objects");
             });
     assertThat(opened.getLast().rows).isBetween(5_000, 5_500);
@@ -164,6 +164,6 @@ class LargeDrawingTest {
   void shouldNoticeAFieldThatComesTwiceInWhatIsSkipped() {
     byte[] drawing = "{\"subChart\":{},\"unknown\":[{\"a\":1,\"a\":2}]}".getBytes(UTF_8);
 
-    assertThat(faults(drawing).getFirst().code()).isEqualTo(Fault.Code.BAD_JSON);
+    assertThat(faults(drawing).getFirst().code()).isEqualTo(ImportError.Code.BAD_JSON);
   }
 }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.management.ThreadMXBean;
 import io.seatkeeper.server.charts.ImportResult.Imported;
 import io.seatkeeper.server.charts.ImportResult.Refused;
-import io.seatkeeper.server.sheets.LineIntake;
+import io.seatkeeper.server.sheets.RowCollector;
 import io.seatkeeper.server.sheets.TableFile;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -57,7 +57,7 @@ class LargeListTest {
 
   @Test
   void shouldRefuseMoreLinesThanAHouseHasPlaces() {
-    byte[] endless = ("Seat\n" + "1\n".repeat(LineIntake.MOST_LINES + 1)).getBytes(UTF_8);
+    byte[] endless = ("Seat\n" + "1\n".repeat(RowCollector.MOST_LINES + 1)).getBytes(UTF_8);
 
     assertThat(refused(endless).message()).contains("250000 lines");
   }
@@ -99,11 +99,11 @@ class LargeListTest {
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     long before = threads.getCurrentThreadAllocatedBytes();
 
-    Fault fault = refused(list);
+    ImportError error = refused(list);
 
     assertThat(threads.getCurrentThreadAllocatedBytes() - before)
         .isLessThan(1_500L * DrawingImporter.MOST_OBJECTS);
-    assertThat(fault.message()).contains("200000 places up to line 200002");
+    assertThat(error.message()).contains("200000 places up to line 200002");
   }
 
   @Test
@@ -150,18 +150,18 @@ class LargeListTest {
     byte[] endless =
         book(
             sheet -> {
-              for (int line = 0; line <= LineIntake.MOST_LINES; line++) {
+              for (int line = 0; line <= RowCollector.MOST_LINES; line++) {
                 sheet.value(line, 0, line);
               }
             });
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     long before = threads.getCurrentThreadAllocatedBytes();
 
-    Fault fault = refused(endless);
+    ImportError error = refused(endless);
 
     assertThat(threads.getCurrentThreadAllocatedBytes() - before)
-        .isLessThan(300L * LineIntake.MOST_LINES);
-    assertThat(fault.message()).contains("250000 lines");
+        .isLessThan(300L * RowCollector.MOST_LINES);
+    assertThat(error.message()).contains("250000 lines");
   }
 
   @Test
@@ -171,13 +171,13 @@ class LargeListTest {
     assertThat(refused(blanks).message()).contains("32 MiB");
   }
 
-  private static Fault refused(byte[] list) {
+  private static ImportError refused(byte[] list) {
     ImportResult result = read(list);
     assertThat(result).isInstanceOf(Refused.class);
     assertThat(((Refused) result).faults()).hasSize(1);
-    Fault fault = ((Refused) result).faults().getFirst();
-    assertThat(fault.code()).isEqualTo(Fault.Code.TOO_LARGE);
-    return fault;
+    ImportError error = ((Refused) result).faults().getFirst();
+    assertThat(error.code()).isEqualTo(ImportError.Code.TOO_LARGE);
+    return error;
   }
 
   private static ImportResult read(byte[] list) {

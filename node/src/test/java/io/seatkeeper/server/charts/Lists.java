@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.chart.Venue;
-import io.seatkeeper.server.cells.SeatNames;
+import io.seatkeeper.server.cells.SeatRangeCell;
 import io.seatkeeper.server.charts.ImportResult.Imported;
 import io.seatkeeper.server.charts.ImportResult.Refused;
 import java.io.ByteArrayInputStream;
@@ -76,7 +76,7 @@ final class Lists {
         for (int line = 0; line < lines.size(); line++) {
           String[] cells = lines.get(line).split(",", -1);
           for (int column = 0; column < cells.length; column++) {
-            if (SeatNames.isNumber(cells[column])) {
+            if (SeatRangeCell.isNumber(cells[column])) {
               sheet.value(line, column, Integer.parseInt(cells[column]));
             } else {
               sheet.value(line, column, cells[column]);

@@ -174,7 +174,8 @@ class OpenBookTest {
                     + cell
                     + "</table:table-row>"));
 
-    assertThat(((Refused) read(list)).faults().getFirst().code()).isEqualTo(Fault.Code.TOO_LARGE);
+    assertThat(((Refused) read(list)).faults().getFirst().code())
+        .isEqualTo(ImportError.Code.TOO_LARGE);
   }
 
   @Test

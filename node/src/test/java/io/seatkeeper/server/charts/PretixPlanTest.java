@@ -117,7 +117,7 @@ class PretixPlanTest {
   void shouldReportASeatThatIsThereTwice() {
     assertFaults(
         PLAN.formatted(row("A", seat("g", "1", 0), seat("g", "1", 20))),
-        fault("zones[0].rows[0].seats[1]", "Ground-A-1", Fault.Code.DUPLICATE_LABEL));
+        fault("zones[0].rows[0].seats[1]", "Ground-A-1", ImportError.Code.DUPLICATE_LABEL));
   }
 
   @Test
@@ -203,14 +203,14 @@ class PretixPlanTest {
     assertFaults(
         "{'zones':[{'rows':[{'seats':[{'seat_number':'1','position':{'x':0,'y':0},"
             + "'category':'Box'},{}]}]}]}",
-        fault("zones[0].rows[0].seats[1]", "", Fault.Code.MISSING_FIELD),
-        fault("zones[0].rows[0]", "", Fault.Code.MISSING_FIELD),
-        fault("zones[0]", "", Fault.Code.MISSING_FIELD),
-        fault("", "", Fault.Code.MISSING_FIELD),
-        fault("", "", Fault.Code.MISSING_FIELD),
-        fault("zones[0].rows[0].seats[0]", "1", Fault.Code.UNKNOWN_CATEGORY),
-        fault("zones[0].rows[0].seats[1]", "2", Fault.Code.NO_CATEGORY),
-        fault("zones[0].rows[0].seats[1]", "2", Fault.Code.BAD_POSITION));
+        fault("zones[0].rows[0].seats[1]", "", ImportError.Code.MISSING_FIELD),
+        fault("zones[0].rows[0]", "", ImportError.Code.MISSING_FIELD),
+        fault("zones[0]", "", ImportError.Code.MISSING_FIELD),
+        fault("", "", ImportError.Code.MISSING_FIELD),
+        fault("", "", ImportError.Code.MISSING_FIELD),
+        fault("zones[0].rows[0].seats[0]", "1", ImportError.Code.UNKNOWN_CATEGORY),
+        fault("zones[0].rows[0].seats[1]", "2", ImportError.Code.NO_CATEGORY),
+        fault("zones[0].rows[0].seats[1]", "2", ImportError.Code.BAD_POSITION));
   }
 
   @Test

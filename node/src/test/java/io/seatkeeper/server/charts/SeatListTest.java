@@ -141,7 +141,7 @@ class SeatListTest {
         .satisfies(
             fault -> {
               assertThat(fault.place()).isEqualTo("line 6");
-              assertThat(fault.code()).isEqualTo(Fault.Code.DUPLICATE_LABEL);
+              assertThat(fault.code()).isEqualTo(ImportError.Code.DUPLICATE_LABEL);
               assertThat(fault.message()).contains("line 3");
             });
   }
@@ -219,7 +219,7 @@ class SeatListTest {
     byte[] list = bytes.toByteArray();
 
     Refused refused = (Refused) read(list);
-    assertThat(refused.faults().getFirst().code()).isEqualTo(Fault.Code.TOO_MANY_OBJECTS);
+    assertThat(refused.faults().getFirst().code()).isEqualTo(ImportError.Code.TOO_MANY_OBJECTS);
     assertThat(refused.question())
         .isNotNull()
         .satisfies(question -> assertThat(question.code()).isEqualTo(ListQuestion.Code.SHEET))

@@ -248,33 +248,33 @@ class SeatkeeperDrawingTest {
                 "'section':'S',",
                 row("'name':'A',", seat("1", 0, "")),
                 row("'name':'A',", seat("2", 0, ""), seat("1", 0, ""), seat("", 50, "")))),
-        fault("floors[0].things[0].rows[1].seats[1]", "S-A-1", Fault.Code.DUPLICATE_LABEL),
-        fault("floors[0].things[0].rows[1].seats[2]", "", Fault.Code.MISSING_LABEL));
+        fault("floors[0].things[0].rows[1].seats[1]", "S-A-1", ImportError.Code.DUPLICATE_LABEL),
+        fault("floors[0].things[0].rows[1].seats[2]", "", ImportError.Code.MISSING_LABEL));
     assertFaults(
         drawing(
             "{'type':'table','name':'T','x':0,'y':0,'seats':[" + seat("1", 0, "") + "]}",
             "{'type':'sofa','name':'Sofa','x':0,'y':0}",
             "{'type':'booth','name':'B','category':'c','x':0}"),
-        fault("floors[0].things[1]", "Sofa", Fault.Code.WRONG_TYPE),
-        fault("floors[0].things[2]", "B", Fault.Code.BAD_POSITION),
-        fault("floors[0].things[0].seats[0]", "T-1", Fault.Code.NO_CATEGORY));
+        fault("floors[0].things[1]", "Sofa", ImportError.Code.WRONG_TYPE),
+        fault("floors[0].things[2]", "B", ImportError.Code.BAD_POSITION),
+        fault("floors[0].things[0].seats[0]", "T-1", ImportError.Code.NO_CATEGORY));
   }
 
   @Test
   void shouldSayWhatIsMissing() {
     assertFaults(
         "{'seatkeeperDrawing':1}",
-        fault("", "", Fault.Code.MISSING_FIELD),
-        fault("", "", Fault.Code.MISSING_FIELD),
-        fault("", "", Fault.Code.MISSING_FIELD));
+        fault("", "", ImportError.Code.MISSING_FIELD),
+        fault("", "", ImportError.Code.MISSING_FIELD),
+        fault("", "", ImportError.Code.MISSING_FIELD));
   }
 
   @Test
   void shouldRefuseANewerVersion() {
     assertThat(Drawings.faults(drawing().replace("'seatkeeperDrawing':1", "'seatkeeperDrawing':2")))
         .first()
-        .extracting(Fault::place, Fault::code)
-        .containsExactly("seatkeeperDrawing", Fault.Code.UNKNOWN_FORMAT);
+        .extracting(ImportError::place, ImportError::code)
+        .containsExactly("seatkeeperDrawing", ImportError.Code.UNKNOWN_FORMAT);
   }
 
   @Test
@@ -283,6 +283,6 @@ class SeatkeeperDrawingTest {
 
     assertFaults(
         drawing(block(plan, row("", seat("1", 0, "")))),
-        fault("floors[0].things[0].plan", "", Fault.Code.BEYOND_LIMITS));
+        fault("floors[0].things[0].plan", "", ImportError.Code.BEYOND_LIMITS));
   }
 }

@@ -28,7 +28,7 @@ class SeatkeeperWriterTest {
 
   @Test
   void shouldKeepALargeArena() {
-    assertKept(Arena.venue(), "arena");
+    assertKept(DemoArena.venue(), "arena");
   }
 
   @Test

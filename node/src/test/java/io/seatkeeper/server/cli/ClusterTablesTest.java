@@ -3,11 +3,11 @@ package io.seatkeeper.server.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.Build;
-import io.seatkeeper.replication.cluster.Hello;
-import io.seatkeeper.server.cluster.ClusterAnswers.Cluster;
-import io.seatkeeper.server.cluster.ClusterAnswers.ClusterNode;
-import io.seatkeeper.server.cluster.ClusterAnswers.ClusterReplica;
-import io.seatkeeper.server.cluster.ClusterAnswers.ClusterShard;
+import io.seatkeeper.replication.cluster.PeerStatus;
+import io.seatkeeper.server.cluster.ClusterResponses.Cluster;
+import io.seatkeeper.server.cluster.ClusterResponses.ClusterNode;
+import io.seatkeeper.server.cluster.ClusterResponses.ClusterReplica;
+import io.seatkeeper.server.cluster.ClusterResponses.ClusterShard;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -16,19 +16,20 @@ import org.junit.jupiter.api.Test;
 
 /** What an operator reads of three nodes, of which one may not answer. */
 class ClusterTablesTest {
-  private static final List<Hello.Peer> THREE = peers("n1", "n2", "n3");
+  private static final List<PeerStatus.Peer> THREE = peers("n1", "n2", "n3");
 
-  private static List<Hello.Peer> peers(String... voters) {
-    return Arrays.stream(voters).map(name -> new Hello.Peer(name, name + ":1", true)).toList();
+  private static List<PeerStatus.Peer> peers(String... voters) {
+    return Arrays.stream(voters).map(name -> new PeerStatus.Peer(name, name + ":1", true)).toList();
   }
 
-  private static Hello node(String name, String role, String leader, List<Hello.Peer> peers) {
-    Hello.Log log = new Hello.Log("main", role, 5, 88, 0xabcL, 0, leader, peers, 1);
+  private static PeerStatus node(
+      String name, String role, String leader, List<PeerStatus.Peer> peers) {
+    PeerStatus.Log log = new PeerStatus.Log("main", role, 5, 88, 0xabcL, 0, leader, peers, 1);
     return hello(name, List.of(log));
   }
 
-  private static Hello hello(String name, List<Hello.Log> logs) {
-    return new Hello(
+  private static PeerStatus hello(String name, List<PeerStatus.Log> logs) {
+    return new PeerStatus(
         name, "c", 0, 1, name, "local", name + ":1", true, false, 0, List.of(), logs, Build.own());
   }
 
@@ -80,8 +81,8 @@ class ClusterTablesTest {
     return new Cluster("n1", false, "", List.of(node), List.of(shard), List.of());
   }
 
-  private static SeenCluster seen(@Nullable Cluster known, Hello... nodes) {
-    return new SeenCluster(List.of(nodes), known);
+  private static ObservedCluster seen(@Nullable Cluster known, PeerStatus... nodes) {
+    return new ObservedCluster(List.of(nodes), known);
   }
 
   private static Stream<String> rows(List<String> lines, String node) {
@@ -90,7 +91,7 @@ class ClusterTablesTest {
 
   @Test
   void shouldShowALeaderThatIsTooBusyToAnswer() {
-    SeenCluster cluster =
+    ObservedCluster cluster =
         seen(
             knowing("n3", true, 900),
             node("n1", "follower", "n3", THREE),
@@ -104,7 +105,7 @@ class ClusterTablesTest {
 
   @Test
   void shouldNotTakeALostNodeForTheLeaderThatItWas() {
-    SeenCluster cluster =
+    ObservedCluster cluster =
         seen(
             knowing("n3", false, 42_000),
             node("n1", "leader", "n1", THREE),
@@ -121,9 +122,9 @@ class ClusterTablesTest {
 
   @Test
   void shouldSayWhoVotesByTheLogAndWhatCanBeLost() {
-    List<Hello.Peer> members =
-        Stream.concat(THREE.stream(), Stream.of(new Hello.Peer("n4", "n4:1", false))).toList();
-    SeenCluster cluster =
+    List<PeerStatus.Peer> members =
+        Stream.concat(THREE.stream(), Stream.of(new PeerStatus.Peer("n4", "n4:1", false))).toList();
+    ObservedCluster cluster =
         seen(
             null,
             node("n4", "listener", "n1", peers("n4")),
@@ -140,8 +141,8 @@ class ClusterTablesTest {
 
   @Test
   void shouldNotBlameAClusterOfTwo() {
-    List<Hello.Peer> two = peers("n1", "n2");
-    SeenCluster cluster =
+    List<PeerStatus.Peer> two = peers("n1", "n2");
+    ObservedCluster cluster =
         seen(null, node("n1", "leader", "n1", two), node("n2", "follower", "n1", two));
 
     assertThat(ClusterTables.members(cluster))
@@ -150,7 +151,7 @@ class ClusterTablesTest {
 
   @Test
   void shouldShowTheLogsAlsoWhereANodeThatStartsAnswersFirst() {
-    SeenCluster cluster =
+    ObservedCluster cluster =
         seen(
             null,
             hello("n2", List.of()),

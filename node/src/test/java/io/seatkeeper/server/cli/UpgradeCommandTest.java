@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import io.seatkeeper.replication.Build;
 import io.seatkeeper.replication.cluster.ClusterSetup;
-import io.seatkeeper.replication.cluster.Hello;
+import io.seatkeeper.replication.cluster.PeerStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,9 +36,9 @@ class UpgradeCommandTest {
     }
   }
 
-  private static Hello node(String name, int behaviour) {
+  private static PeerStatus node(String name, int behaviour) {
     Build build = new Build("1", behaviour);
-    return new Hello(
+    return new PeerStatus(
         name, "c", 1, 1, name, "", name + ":1", true, false, 0, List.of(), List.of(), build);
   }
 

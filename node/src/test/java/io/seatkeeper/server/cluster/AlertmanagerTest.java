@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.cluster.ClusterAnswers.Alert;
-import io.seatkeeper.server.cluster.ClusterAnswers.Alerts;
+import io.seatkeeper.server.cluster.ClusterResponses.Alert;
+import io.seatkeeper.server.cluster.ClusterResponses.Alerts;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -2,7 +2,7 @@ package io.seatkeeper.server.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.replication.LogVotes;
+import io.seatkeeper.replication.QuorumStatus;
 import io.seatkeeper.server.cluster.Readiness.Log;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -39,9 +39,10 @@ class ReadinessTest {
 
   @Test
   void shouldServeButNotBeReadyWhileItWaitsForAVote() {
-    LogVotes votes = new LogVotes("s1", true, List.of(), List.of(), "It gets a vote in a moment.");
+    QuorumStatus status =
+        new QuorumStatus("s1", true, List.of(), List.of(), "It gets a vote in a moment.");
 
-    Readiness readiness = Readiness.of(List.of(WELL), List.of(votes));
+    Readiness readiness = Readiness.of(List.of(WELL), List.of(status));
 
     assertThat(readiness.serving()).isTrue();
     assertThat(readiness.ready()).isFalse();

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.exchange;
 
-import io.seatkeeper.server.exchange.MeasuredAdmission.Ended;
+import io.seatkeeper.server.exchange.AdaptiveAdmission.Ended;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
@@ -18,7 +18,7 @@ final class CrowdedNode {
   private final PriorityQueue<Step> steps =
       new PriorityQueue<>(Comparator.comparingLong(Step::nanos).thenComparingLong(Step::number));
   private final SplittableRandom random;
-  private final MeasuredAdmission admission = new MeasuredAdmission(0);
+  private final AdaptiveAdmission admission = new AdaptiveAdmission(0);
   private long answerNanos;
   private long quickestNanos;
   private long freeNanos;

@@ -12,11 +12,12 @@ import org.junit.jupiter.api.Test;
 /** Finds routes by undecoded paths. */
 class RouteTableTest {
   private static final Endpoint NOBODY = _ -> {};
-  private static final Route LIST = Route.get("/v1/events", Access.OPEN, NOBODY);
-  private static final Route READ = Route.get("/v1/events/{event}", Access.OPEN, NOBODY);
-  private static final Route DELETE = Route.delete("/v1/events/{event}", Access.SECRET, NOBODY);
+  private static final Route LIST = Route.get("/v1/events", RouteAccess.OPEN, NOBODY);
+  private static final Route READ = Route.get("/v1/events/{event}", RouteAccess.OPEN, NOBODY);
+  private static final Route DELETE =
+      Route.delete("/v1/events/{event}", RouteAccess.SECRET, NOBODY);
   private static final Route SEAT =
-      Route.get("/v1/events/{event}/objects/{label}", Access.OPEN, NOBODY);
+      Route.get("/v1/events/{event}/objects/{label}", RouteAccess.OPEN, NOBODY);
   private final RouteTable table = new RouteTable(List.of(LIST, READ, DELETE, SEAT));
 
   @Test

@@ -2,7 +2,7 @@ package io.seatkeeper.server.exchange;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.server.exchange.MeasuredAdmission.Ended;
+import io.seatkeeper.server.exchange.AdaptiveAdmission.Ended;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
@@ -31,7 +31,7 @@ class UpstreamQueueTest {
 
   @Test
   void shouldNotThrottleBuyersWhoTakeTheirTimeAmongOthers() {
-    MeasuredAdmission admission = new MeasuredAdmission(0);
+    AdaptiveAdmission admission = new AdaptiveAdmission(0);
     int places = admission.places();
 
     for (int buyer = 0; buyer < 1000; buyer++) {
@@ -45,7 +45,7 @@ class UpstreamQueueTest {
 
   @Test
   void shouldNotThrottleOldTokensWhileNoNewOnesAreIssued() {
-    MeasuredAdmission admission = new MeasuredAdmission(0);
+    AdaptiveAdmission admission = new AdaptiveAdmission(0);
     int places = admission.places();
 
     for (int buyer = 0; buyer < 1000; buyer++) {
@@ -55,7 +55,7 @@ class UpstreamQueueTest {
     assertThat(admission.places()).isEqualTo(places);
   }
 
-  private static void hold(MeasuredAdmission admission, long nanos, long ageMillis) {
+  private static void hold(AdaptiveAdmission admission, long nanos, long ageMillis) {
     assertThat(admission.tryToEnter(nanos)).isZero();
     admission.sawToken(nanos, ageMillis, 600_000);
     admission.leave(nanos, nanos + MILLI, 0, Ended.ANSWERED);
@@ -67,7 +67,7 @@ class UpstreamQueueTest {
 
     private final PriorityQueue<Step> steps =
         new PriorityQueue<>(Comparator.comparingLong(Step::nanos).thenComparingLong(Step::number));
-    private final MeasuredAdmission admission = new MeasuredAdmission(0);
+    private final AdaptiveAdmission admission = new AdaptiveAdmission(0);
     private final SplittableRandom random = new SplittableRandom(SEED);
     private final long requestNanos;
     private final long lifetimeMillis;

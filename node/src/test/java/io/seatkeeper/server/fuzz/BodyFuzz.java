@@ -7,12 +7,12 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import io.seatkeeper.server.api.KeyRequests;
 import io.seatkeeper.server.api.events.EventRequests;
-import io.seatkeeper.server.api.orders.OrderDocuments;
+import io.seatkeeper.server.api.orders.OrderBodies;
+import io.seatkeeper.server.api.salesrules.PriceBodies;
+import io.seatkeeper.server.api.salesrules.SaleRequests;
 import io.seatkeeper.server.api.seats.SeatRequests;
-import io.seatkeeper.server.api.terms.PriceDocuments;
-import io.seatkeeper.server.api.terms.SaleRequests;
+import io.seatkeeper.server.json.InvalidJsonException;
 import io.seatkeeper.server.json.JsonBody;
-import io.seatkeeper.server.json.JsonFault;
 import java.io.IOException;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -43,12 +43,12 @@ public final class BodyFuzz {
           JsonBody.of(SeatRequests.ObjectsPatch.class),
           JsonBody.of(SaleRequests.Schedule.class),
           JsonBody.of(SaleRequests.State.class),
-          JsonBody.of(PriceDocuments.NewPriceList.class),
-          JsonBody.of(OrderDocuments.NewOrder.class),
-          JsonBody.of(OrderDocuments.Shown.class),
-          JsonBody.of(OrderDocuments.NewPayment.class),
-          JsonBody.of(OrderDocuments.OwnPayment.class),
-          JsonBody.of(OrderDocuments.OwnRefund.class));
+          JsonBody.of(PriceBodies.NewPriceList.class),
+          JsonBody.of(OrderBodies.NewOrder.class),
+          JsonBody.of(OrderBodies.Shown.class),
+          JsonBody.of(OrderBodies.NewPayment.class),
+          JsonBody.of(OrderBodies.OwnPayment.class),
+          JsonBody.of(OrderBodies.OwnRefund.class));
   private static final JsonFactory STRICT =
       JsonFactory.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
 
@@ -62,7 +62,7 @@ public final class BodyFuzz {
     Record read;
     try {
       read = BODIES.get(Math.floorMod(bytes[0], BODIES.size())).read(json);
-    } catch (JsonFault expected) {
+    } catch (InvalidJsonException expected) {
       return;
     }
     try (JsonParser parser = STRICT.createParser(json)) {

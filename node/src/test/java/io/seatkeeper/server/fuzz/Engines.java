@@ -3,13 +3,13 @@ package io.seatkeeper.server.fuzz;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.engine.SeatEngine;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Change.EventChanged;
 import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.snapshot.SnapshotCodec;
-import io.seatkeeper.core.state.KeptChart;
 import io.seatkeeper.core.state.ShardImage;
+import io.seatkeeper.core.state.StoredChart;
 import io.seatkeeper.core.state.WorkspaceView;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -38,7 +38,7 @@ public final class Engines {
 
   private static ShardImage destination(ShardImage source) {
     WorkspaceView workspace = source.workspaces().getFirst();
-    KeptChart chart = source.charts().getFirst();
+    StoredChart chart = source.charts().getFirst();
     SeatEngine engine = new SeatEngine();
     List<Command> setup =
         List.of(
@@ -53,7 +53,7 @@ public final class Engines {
             new Command.StoreChartChunk(
                 workspace.workspace(), chart.chart(), 1, 0, 1, chart.drawing().bytes()));
     for (Command command : setup) {
-      Applied applied = engine.apply(engine.view().index() + 1, 1, 1, Request.unkeyed(command));
+      ApplyResult applied = engine.apply(engine.view().index() + 1, 1, 1, Request.unkeyed(command));
       if (!(applied.outcome() instanceof Outcome.Done)) {
         throw new IllegalStateException("the other shard was not set up: " + applied);
       }
@@ -70,7 +70,7 @@ public final class Engines {
   }
 
   /** Fails when a command made the engine give an event up. */
-  public static void assertNothingFenced(Applied applied) {
+  public static void assertNothingFenced(ApplyResult applied) {
     boolean fenced =
         applied.changes().stream()
             .anyMatch(

@@ -5,7 +5,7 @@ import io.seatkeeper.core.command.Command.ActivateGroupChunk;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.core.engine.StateDivergedException;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -30,7 +30,7 @@ public final class GroupFuzz {
     ActivateGroupChunk arrival =
         new ActivateGroupChunk("season", 2, "elsewhere", 1, 0, 1, Bytes.copyOf(bytes));
     try {
-      Applied applied =
+      ApplyResult applied =
           engine.apply(
               engine.view().index() + 1,
               engine.view().logMillis(),

@@ -2,7 +2,7 @@ package io.seatkeeper.server.fuzz;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.seatkeeper.server.charts.DraftReader;
+import io.seatkeeper.server.charts.DraftDrawingReader;
 import io.seatkeeper.server.charts.DrawingImporter;
 import io.seatkeeper.server.charts.ImportResult.Imported;
 import io.seatkeeper.server.charts.SeatkeeperWriter;
@@ -15,7 +15,7 @@ public final class SeatkeeperFuzz {
 
   public static void fuzzerTestOneInput(byte[] drawing) {
     SeatsioFuzz.fuzzerTestOneInput(drawing);
-    DraftReader.read(() -> new ByteArrayInputStream(drawing));
+    DraftDrawingReader.read(() -> new ByteArrayInputStream(drawing));
     if (DrawingImporter.read(drawing) instanceof Imported house) {
       byte[] written = SeatkeeperWriter.write(house.venue());
       if (!(DrawingImporter.read(written) instanceof Imported again)

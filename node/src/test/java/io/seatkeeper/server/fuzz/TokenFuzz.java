@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.replication.CausalToken;
 import io.seatkeeper.replication.CausalTokenException;
-import io.seatkeeper.server.auth.HoldTokens;
+import io.seatkeeper.server.auth.HoldTokenSigner;
 import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.exchange.AllowedOrigins;
 import io.seatkeeper.server.exchange.TrustedProxies;
@@ -14,7 +14,7 @@ import java.util.List;
 
 /** The short texts that callers send or operators write: tokens, references, addresses, origins. */
 public final class TokenFuzz {
-  private static final HoldTokens TOKENS = new HoldTokens("main", new byte[32]);
+  private static final HoldTokenSigner TOKENS = new HoldTokenSigner("main", new byte[32]);
 
   private TokenFuzz() {}
 

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.exchange.AllowedOrigins;
+import io.seatkeeper.server.exchange.EventLoopMailbox;
 import io.seatkeeper.server.exchange.HttpBounds;
-import io.seatkeeper.server.exchange.Loop;
 import io.seatkeeper.server.exchange.Rate;
 import io.seatkeeper.server.exchange.TrustedProxies;
-import io.seatkeeper.server.metrics.Meters;
+import io.seatkeeper.server.metrics.MetricRegistry;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.Context;
 import io.vertx.core.Promise;
@@ -33,14 +33,14 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(180)
 class PlacesTest {
   private final Vertx vertx = Vertx.vertx();
-  private final Meters meters = new Meters(TimeSource.SYSTEM);
+  private final MetricRegistry metricRegistry = new MetricRegistry(TimeSource.SYSTEM);
   private final Promise<Void> connected = Promise.promise();
   private volatile boolean left;
 
   @AfterEach
   void stop() {
     vertx.close().toCompletionStage().toCompletableFuture().join();
-    meters.close();
+    metricRegistry.close();
   }
 
   @Test
@@ -84,7 +84,7 @@ class PlacesTest {
   }
 
   private double meter(String name) {
-    return meters
+    return metricRegistry
         .scrape()
         .lines()
         .filter(line -> line.startsWith("seatkeeper_" + name + " "))
@@ -136,20 +136,21 @@ class PlacesTest {
             AllowedOrigins.ALL);
     HttpClient client = vertx.createHttpClient();
     DataNodes nodes = new DataNodes(config.nodes(), TimeSource.SYSTEM);
-    Map<Traffic, HttpClient> clients =
+    Map<TrafficClass, HttpClient> clients =
         Map.of(
-            Traffic.REQUESTS,
+            TrafficClass.REQUESTS,
             client,
-            Traffic.BEGINNINGS,
+            TrafficClass.BEGINNINGS,
             client,
-            Traffic.FEEDS,
+            TrafficClass.FEEDS,
             feeds.apply(client));
-    Edge edge = new Edge(config, vertx, nodes, clients, meters, TimeSource.SYSTEM);
+    GatewayRequestHandler requestHandler =
+        new GatewayRequestHandler(config, vertx, nodes, clients, metricRegistry, TimeSource.SYSTEM);
     nodes.watch(vertx, client, false);
     return vertx
         .createHttpServer()
         .connectionHandler(connection -> connection.closeHandler(_ -> left = true))
-        .requestHandler(edge.on(new Loop(vertx.getOrCreateContext())))
+        .requestHandler(requestHandler.on(new EventLoopMailbox(vertx.getOrCreateContext())))
         .listen(0, "127.0.0.1")
         .toCompletionStage()
         .toCompletableFuture()

@@ -7,12 +7,12 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import io.seatkeeper.replication.tls.PeerCertificates;
 import io.seatkeeper.replication.tls.TlsFiles;
 import io.seatkeeper.server.cli.FreePort;
+import io.seatkeeper.server.exchange.AdmissionQueue;
 import io.seatkeeper.server.exchange.AllowedOrigins;
-import io.seatkeeper.server.exchange.Doorway;
+import io.seatkeeper.server.exchange.EventLoopMailbox;
 import io.seatkeeper.server.exchange.HttpBounds;
-import io.seatkeeper.server.exchange.Loop;
 import io.seatkeeper.server.exchange.RateLimits;
-import io.seatkeeper.server.exchange.Reception;
+import io.seatkeeper.server.exchange.RequestListener;
 import io.seatkeeper.server.exchange.TrustedProxies;
 import io.seatkeeper.server.gateway.GatewayConfig;
 import io.seatkeeper.server.gateway.GatewayServer;
@@ -53,7 +53,7 @@ class GatewayPortTest {
   private Listeners node;
 
   /** Says whom it takes a request to be from. */
-  private static final class Naming implements Reception {
+  private static final class Naming implements RequestListener {
     private final TrustedProxies proxies;
 
     Naming(TrustedProxies proxies) {
@@ -61,15 +61,15 @@ class GatewayPortTest {
     }
 
     @Override
-    public Handler<HttpServerRequest> on(Loop loop) {
+    public Handler<HttpServerRequest> on(EventLoopMailbox loop) {
       return request -> request.response().end("from " + String.valueOf(proxies.client(request)));
     }
 
     @Override
-    public void sweep(Loop loop) {}
+    public void sweep(EventLoopMailbox loop) {}
 
     @Override
-    public @Nullable Doorway doorway(Loop loop) {
+    public @Nullable AdmissionQueue doorway(EventLoopMailbox loop) {
       return null;
     }
 
@@ -90,7 +90,7 @@ class GatewayPortTest {
             0,
             new Naming(TrustedProxies.NONE.andGatewaysAt(port)),
             List.of(new GatewayPort("127.0.0.1", port, certificates)),
-            new ConnectionRules(HttpBounds.DEFAULT, TrustedProxies.NONE));
+            new ConnectionLimits(HttpBounds.DEFAULT, TrustedProxies.NONE));
   }
 
   @AfterEach

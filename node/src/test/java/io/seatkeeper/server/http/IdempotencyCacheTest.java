@@ -3,7 +3,7 @@ package io.seatkeeper.server.http;
 import static io.seatkeeper.server.http.TestShop.sound;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.core.state.PaperView;
+import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
 import java.nio.file.Path;
@@ -36,7 +36,7 @@ class IdempotencyCacheTest {
         server.send("PUT", SELLER, server.secretKey(), "{\"name\":\"" + name + "\"}", headers));
   }
 
-  private static List<PaperView> cached() {
+  private static List<StoredDocument> cached() {
     return server.shard().read(view -> view.papers("main", "response/"));
   }
 

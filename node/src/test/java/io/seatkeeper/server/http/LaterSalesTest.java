@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.backup.BackupSettings;
-import io.seatkeeper.replication.backup.CopiedMoment;
-import io.seatkeeper.server.api.terms.LaterSalesTable;
+import io.seatkeeper.replication.backup.RestorePoint;
+import io.seatkeeper.server.api.salesrules.LaterSalesTable;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
 import io.seatkeeper.testsupport.Until;
@@ -43,7 +43,7 @@ class LaterSalesTest {
     }
 
     ByteArrayOutputStream table = new ByteArrayOutputStream();
-    LaterSalesTable.write(CopiedMoment.find(copies, moment), table);
+    LaterSalesTable.write(RestorePoint.find(copies, moment), table);
 
     assertThat(table.toString(UTF_8).lines())
         .hasSize(3)

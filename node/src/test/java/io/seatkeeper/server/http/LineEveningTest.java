@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.TestLine.Kept;
 import io.seatkeeper.server.http.TestServer.Response;
-import io.seatkeeper.server.room.TestBeacon;
+import io.seatkeeper.server.waitingroom.TestBeacon;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

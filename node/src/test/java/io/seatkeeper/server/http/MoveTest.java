@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.server.http.TestServer.Response;
-import io.seatkeeper.server.moves.MoveStep;
+import io.seatkeeper.server.rebalance.MoveStep;
 import io.seatkeeper.testsupport.Until;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -8,10 +8,10 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.backup.BackupSettings;
-import io.seatkeeper.replication.backup.CopiedMoment;
-import io.seatkeeper.replication.backup.MomentRestore;
+import io.seatkeeper.replication.backup.PointInTimeRestore;
+import io.seatkeeper.replication.backup.RestorePoint;
 import io.seatkeeper.replication.node.Node;
-import io.seatkeeper.server.moves.MoveStep;
+import io.seatkeeper.server.rebalance.MoveStep;
 import io.seatkeeper.testsupport.Until;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,7 +63,7 @@ class MovedMomentTest {
 
     for (Map.Entry<Long, List<String>> moment : soldUntil.entrySet()) {
       Path restored = directory.resolve("back" + moment.getKey());
-      MomentRestore.restore(CopiedMoment.find(folder, moment.getKey()), restored);
+      PointInTimeRestore.restore(RestorePoint.find(folder, moment.getKey()), restored);
       try (Node node = Node.open(NodeConfig.in(restored), (_, _) -> {})) {
         List<Shard> having =
             node.router().ofEvents().stream()

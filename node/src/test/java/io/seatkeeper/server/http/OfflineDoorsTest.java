@@ -3,7 +3,7 @@ package io.seatkeeper.server.http;
 import static io.seatkeeper.server.http.TestShop.sound;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.core.state.PaperView;
+import io.seatkeeper.core.state.StoredDocument;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +47,7 @@ class OfflineDoorsTest {
         }
       }
       assertThat(server.get("/v1/events/show/door").number("inside")).isEqualTo(SCANS);
-      List<PaperView> papers = server.shard().read(view -> view.papers("main", "scan/"));
+      List<StoredDocument> papers = server.shard().read(view -> view.papers("main", "scan/"));
       assertThat(papers.stream().mapToLong(paper -> paper.bytes().length()).sum())
           .as("bytes that each snapshot has of them")
           .isLessThan(16L * SCANS);

@@ -3,7 +3,7 @@ package io.seatkeeper.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.Command.Mode;
-import io.seatkeeper.server.auth.LoginTries;
+import io.seatkeeper.server.auth.FailedAttemptLimiter;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.problem.ProblemCode;
 import java.io.IOException;
@@ -250,7 +250,7 @@ class SessionEndpointsTest {
   @Test
   void shouldBoundTheWrongKeysOfAnAddress() {
     try (TestServer node = TestServer.start(directory.resolve("tried"))) {
-      for (int attempt = 0; attempt < LoginTries.MOST_WRONG; attempt++) {
+      for (int attempt = 0; attempt < FailedAttemptLimiter.MOST_WRONG; attempt++) {
         assertRefused(logIn(node, "sk_test_" + "x".repeat(32), Map.of()), ProblemCode.KEY_UNKNOWN);
       }
 

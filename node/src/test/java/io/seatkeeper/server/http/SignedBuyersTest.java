@@ -4,14 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.Command.Mode;
-import io.seatkeeper.core.room.DrawHashes;
+import io.seatkeeper.core.waitingroom.DrawHashes;
 import io.seatkeeper.server.auth.BuyerSignatures;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.exchange.Rate;
 import io.seatkeeper.server.exchange.RateLimits;
 import io.seatkeeper.server.exchange.TrustedProxies;
 import io.seatkeeper.server.http.TestServer.Response;
-import io.seatkeeper.server.json.ByteText;
+import io.seatkeeper.server.json.Base64Url;
 import io.seatkeeper.testsupport.Until;
 import java.nio.file.Path;
 import java.util.Map;
@@ -67,7 +67,7 @@ class SignedBuyersTest {
   }
 
   private static String slip() {
-    return "\"slip\":\"" + ByteText.of(new DrawHashes().slip("gala", SECRET)) + "\"";
+    return "\"slip\":\"" + Base64Url.of(new DrawHashes().slip("gala", SECRET)) + "\"";
   }
 
   /** What lets somebody in, but for who it is. */
@@ -96,7 +96,7 @@ class SignedBuyersTest {
 
   @Test
   void shouldLetNobodyElseInWithAPlaceThatTheOrganiserTook() {
-    String place = place(ask(LINE, server.secretKey(), slip()), ByteText.of(SECRET));
+    String place = place(ask(LINE, server.secretKey(), slip()), Base64Url.of(SECRET));
 
     Response unsigned = ask(LINE + "/entries", server.publicKey(), place);
 

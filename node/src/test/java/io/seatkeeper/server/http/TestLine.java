@@ -3,9 +3,9 @@ package io.seatkeeper.server.http;
 import static io.seatkeeper.server.http.TestShop.sound;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.seatkeeper.core.room.DrawHashes;
+import io.seatkeeper.core.waitingroom.DrawHashes;
 import io.seatkeeper.server.http.TestServer.Response;
-import io.seatkeeper.server.json.ByteText;
+import io.seatkeeper.server.json.Base64Url;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -82,7 +82,7 @@ record TestLine(TestServer server, String event) {
   }
 
   static String secret() {
-    return ByteText.of("%016d".formatted(PEOPLE.incrementAndGet()).getBytes(UTF_8));
+    return Base64Url.of("%016d".formatted(PEOPLE.incrementAndGet()).getBytes(UTF_8));
   }
 
   Kept join() {
@@ -91,7 +91,7 @@ record TestLine(TestServer server, String event) {
 
   Kept join(String secret, String more) {
     byte[] slip = new DrawHashes().slip(event, Base64.getUrlDecoder().decode(secret));
-    return new Kept(secret, ask("/line", "{'slip':'" + ByteText.of(slip) + "'" + more + "}"));
+    return new Kept(secret, ask("/line", "{'slip':'" + Base64Url.of(slip) + "'" + more + "}"));
   }
 
   Kept joinRegistered(String registration) {

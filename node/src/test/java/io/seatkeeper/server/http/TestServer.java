@@ -10,18 +10,18 @@ import io.seatkeeper.replication.NodeConfig.Patience;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.time.AdjustableTime;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.ask.SetupListener;
+import io.seatkeeper.server.api.context.SetupListener;
 import io.seatkeeper.server.api.setup.OutsideSettings;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.certificate.AcmeSettings;
 import io.seatkeeper.server.exchange.HttpBounds;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.moves.GroupMover;
-import io.seatkeeper.server.moves.MoveStep;
 import io.seatkeeper.server.payment.PaymentSettings;
+import io.seatkeeper.server.rebalance.GroupMover;
+import io.seatkeeper.server.rebalance.MoveStep;
 import io.seatkeeper.server.seatsio.SeatsioWire;
-import io.seatkeeper.server.webhook.Destinations;
+import io.seatkeeper.server.webhook.WebhookUrlPolicy;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
 import java.io.InputStream;
@@ -55,7 +55,7 @@ public final class TestServer implements AutoCloseable {
   /** Whatever a test's owner connects, nothing leaves this machine. */
   private static final OutsideSettings NOTHING_OUTSIDE =
       new OutsideSettings(
-          "http://127.0.0.1:9", AcmeSettings.OFF, Destinations.and(List.of("127.0.0.1")));
+          "http://127.0.0.1:9", AcmeSettings.OFF, WebhookUrlPolicy.and(List.of("127.0.0.1")));
 
   private final ServerConfig config;
   private final SeatkeeperServer server;

@@ -3,7 +3,7 @@ package io.seatkeeper.server.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.core.room.DrawHashes;
+import io.seatkeeper.core.waitingroom.DrawHashes;
 import io.seatkeeper.server.http.TestServer.Response;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.seatkeeper.server.api.ask.Requests.ObjectRef;
+import io.seatkeeper.server.api.context.Requests.ObjectRef;
 import io.seatkeeper.server.api.seats.SeatRequests;
-import io.seatkeeper.server.json.JsonFault.Kind;
+import io.seatkeeper.server.json.InvalidJsonException.Kind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -101,11 +101,12 @@ class JsonBodyTest {
         "{\"holdToken\":\"a | JSON_MALFORMED | /holdToken",
       })
   void shouldSayWhatIsWrongAndWhere(String json, Kind kind, String pointer) {
-    JsonFault fault = catchThrowableOfType(JsonFault.class, () -> read(json));
+    InvalidJsonException exception =
+        catchThrowableOfType(InvalidJsonException.class, () -> read(json));
 
-    assertThat(fault).as(json).isNotNull();
-    assertThat(fault.kind()).as(json).isEqualTo(kind);
-    assertThat(fault.pointer()).as(json).isEqualTo(pointer);
+    assertThat(exception).as(json).isNotNull();
+    assertThat(exception.kind()).as(json).isEqualTo(kind);
+    assertThat(exception.pointer()).as(json).isEqualTo(pointer);
   }
 
   @Test
@@ -131,9 +132,10 @@ class JsonBodyTest {
       }
       System.arraycopy(end, 0, json, start.length + bytes.length, end.length);
 
-      JsonFault fault = catchThrowableOfType(JsonFault.class, () -> HOLD.read(json));
+      InvalidJsonException exception =
+          catchThrowableOfType(InvalidJsonException.class, () -> HOLD.read(json));
 
-      assertThat(fault.kind()).isEqualTo(Kind.JSON_NOT_UTF8);
+      assertThat(exception.kind()).isEqualTo(Kind.JSON_NOT_UTF8);
     }
   }
 
@@ -141,9 +143,10 @@ class JsonBodyTest {
   void shouldNotFollowNestingThatNobodyAskedFor() {
     String deep = "{\"holdToken\":" + "[".repeat(500_000);
 
-    JsonFault fault = catchThrowableOfType(JsonFault.class, () -> read(deep));
+    InvalidJsonException exception =
+        catchThrowableOfType(InvalidJsonException.class, () -> read(deep));
 
-    assertThat(fault.kind()).isEqualTo(Kind.TYPE_WRONG);
+    assertThat(exception.kind()).isEqualTo(Kind.TYPE_WRONG);
   }
 
   private static SeatRequests.Hold read(String json) {

@@ -14,7 +14,7 @@ import io.seatkeeper.core.outcome.Change.Reason;
 import io.seatkeeper.core.state.CodeUse;
 import io.seatkeeper.core.state.EventSale;
 import io.seatkeeper.core.state.EventView;
-import io.seatkeeper.core.state.RoomView;
+import io.seatkeeper.core.state.WaitingRoomView;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -181,7 +181,7 @@ final class FakeEvent implements EventView {
   }
 
   @Override
-  public @Nullable RoomView room() {
+  public @Nullable WaitingRoomView room() {
     return null;
   }
 

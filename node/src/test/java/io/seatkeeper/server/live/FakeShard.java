@@ -6,6 +6,7 @@ import io.seatkeeper.core.snapshot.GroupExport;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.AuditReader;
+import io.seatkeeper.replication.CancellationCheck;
 import io.seatkeeper.replication.CausalToken;
 import io.seatkeeper.replication.ChangeListener;
 import io.seatkeeper.replication.CommandTrace;
@@ -15,7 +16,6 @@ import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardObserver;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.ShardStatus;
-import io.seatkeeper.replication.Wanted;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -196,7 +196,10 @@ final class FakeShard implements Shard, AuditReader {
 
   @Override
   public CompletableFuture<Reply> submit(
-      Request request, CommandTrace trace, Wanted wanted, @Nullable Executor home) {
+      Request request,
+      CommandTrace trace,
+      CancellationCheck cancellationCheck,
+      @Nullable Executor home) {
     throw new UnsupportedOperationException("nothing is submitted here");
   }
 

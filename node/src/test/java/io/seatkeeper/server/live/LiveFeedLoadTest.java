@@ -53,7 +53,7 @@ class LiveFeedLoadTest {
   @Test
   void shouldLoseAndRepeatNothing() throws Exception {
     // Whoever is slow, nobody misses more than there is.
-    LiveFeed feed = serve(new LiveBounds(100, 100_000, 5, 1000, 60_000, 100_000));
+    LiveFeed feed = serve(new LiveFeedLimits(100, 100_000, 5, 1000, 60_000, 100_000));
     FakeEvent gala = shard.create(3, "gala", 300);
     FakeEvent other = shard.create(4, "other", 300);
     AtomicBoolean selling = new AtomicBoolean(true);
@@ -114,7 +114,7 @@ class LiveFeedLoadTest {
 
   @Test
   void shouldResynchroniseASlowReaderAndKeepNobodyWaiting() throws Exception {
-    LiveFeed feed = serve(new LiveBounds(10, 1_000_000, 1, 1000, 60_000, 100));
+    LiveFeed feed = serve(new LiveFeedLimits(10, 1_000_000, 1, 1000, 60_000, 100));
     FakeEvent large = shard.create(3, "large", 10_000);
     try (SseClient slow = SseClient.open(port, "large", null);
         SseClient quick = SseClient.open(port, "large", null)) {
@@ -139,7 +139,7 @@ class LiveFeedLoadTest {
 
   @Test
   void shouldCloseOnWhoNeverReads() throws Exception {
-    LiveFeed feed = serve(new LiveBounds(10, 1_000_000, 1, 10, 50, 100));
+    LiveFeed feed = serve(new LiveFeedLimits(10, 1_000_000, 1, 10, 50, 100));
     FakeEvent large = shard.create(3, "large", 10_000);
     try (SseClient stuck = SseClient.open(port, "large", null)) {
       stuck.nextNews();
@@ -157,7 +157,7 @@ class LiveFeedLoadTest {
 
   @Test
   void shouldEndOnlyTheMapThatNobodyReads() throws Exception {
-    LiveFeed feed = serve(new LiveBounds(10, 1_000_000, 1, 10, 50, 100));
+    LiveFeed feed = serve(new LiveFeedLimits(10, 1_000_000, 1, 10, 50, 100));
     FakeEvent large = shard.create(3, "large", 10_000);
     shard.create(4, "small", 10);
     try (SharedConnection connection = SharedConnection.plain(vertx, port)) {
@@ -218,13 +218,13 @@ class LiveFeedLoadTest {
     return shard.read(_ -> event.version());
   }
 
-  private LiveFeed serve(LiveBounds bounds) throws Exception {
+  private LiveFeed serve(LiveFeedLimits limits) throws Exception {
     LiveFeed feed =
         new LiveFeed(
             shard.router(),
-            new EventMaps(shard.router(), executor, TimeSource.SYSTEM),
+            new EventMapCache(shard.router(), executor, TimeSource.SYSTEM),
             executor,
-            bounds,
+            limits,
             List.of(),
             TimeSource.SYSTEM);
     opened = feed;

@@ -42,7 +42,7 @@ class LiveFeedTest {
 
   @Test
   void shouldBeginWithTheWholeMap() throws Exception {
-    serve(LiveBounds.DEFAULT);
+    serve(LiveFeedLimits.DEFAULT);
     shard.apply(() -> List.of(gala.move(5, "booked"), gala.fill(3, 4)));
 
     try (SseClient client = open(null)) {
@@ -61,7 +61,7 @@ class LiveFeedTest {
 
   @Test
   void shouldTellChangesAsTheyHappen() throws Exception {
-    serve(LiveBounds.DEFAULT);
+    serve(LiveFeedLimits.DEFAULT);
     try (SseClient client = open(null)) {
       MapModel model = new MapModel();
       client.follow(model, gala.version());
@@ -81,7 +81,7 @@ class LiveFeedTest {
 
   @Test
   void shouldTellEveryKindOfChange() throws Exception {
-    serve(LiveBounds.DEFAULT);
+    serve(LiveFeedLimits.DEFAULT);
     try (SseClient client = open(null)) {
       MapModel model = new MapModel();
       client.follow(model, gala.version());
@@ -99,7 +99,7 @@ class LiveFeedTest {
 
   @Test
   void shouldTellNothingOfOtherEvents() throws Exception {
-    serve(LiveBounds.DEFAULT);
+    serve(LiveFeedLimits.DEFAULT);
     FakeEvent other = shard.create(4, "other", 10);
     try (SseClient client = open(null)) {
       client.nextNews();
@@ -113,7 +113,7 @@ class LiveFeedTest {
 
   @Test
   void shouldGroupChangesAndKeepTheLastOfEachObject() throws Exception {
-    serve(LiveBounds.DEFAULT);
+    serve(LiveFeedLimits.DEFAULT);
     try (SseClient client = open(null)) {
       MapModel model = new MapModel();
       client.follow(model, gala.version());
@@ -132,7 +132,7 @@ class LiveFeedTest {
 
   @Test
   void shouldSendAReturningWatcherExactlyWhatItMissed() throws Exception {
-    serve(LiveBounds.DEFAULT);
+    serve(LiveFeedLimits.DEFAULT);
     MapModel model = new MapModel();
     String lastId;
     try (SseClient client = open(null)) {
@@ -166,7 +166,7 @@ class LiveFeedTest {
   @Test
   void shouldNotTellAgainWhatHappenedBeforeATimeWhenNobodyWatched() throws Exception {
     int pauseMillis = 3000;
-    serve(new LiveBounds(10, 1000, pauseMillis, 10_000, 10_000, 100));
+    serve(new LiveFeedLimits(10, 1000, pauseMillis, 10_000, 10_000, 100));
     MapModel model = new MapModel();
     String lastId;
     try (SseClient client = open(null)) {
@@ -190,7 +190,7 @@ class LiveFeedTest {
 
   @Test
   void shouldGoOnWhereNothingWasMissed() throws Exception {
-    serve(LiveBounds.DEFAULT);
+    serve(LiveFeedLimits.DEFAULT);
     MapModel model = new MapModel();
     String lastId;
     try (SseClient client = open(null)) {
@@ -210,7 +210,7 @@ class LiveFeedTest {
 
   @Test
   void shouldSendTheWholeMapToWhoMissedTooMuch() throws Exception {
-    serve(new LiveBounds(10, 1000, 50, 10_000, 10_000, 3));
+    serve(new LiveFeedLimits(10, 1000, 50, 10_000, 10_000, 3));
     String lastId = shard.status().token().toString();
     for (int seat = 0; seat < 4; seat++) {
       int moved = seat;
@@ -222,7 +222,7 @@ class LiveFeedTest {
 
   @Test
   void shouldSendTheWholeMapWhereTheEventWasOnAnotherShardMeanwhile() throws Exception {
-    serve(LiveBounds.DEFAULT);
+    serve(LiveFeedLimits.DEFAULT);
     String lastId = shard.status().token().toString();
     gala.move(1, "held");
     shard.apply(() -> List.of(gala.arrived()));
@@ -232,7 +232,7 @@ class LiveFeedTest {
 
   @Test
   void shouldSendTheWholeMapWhereTheTrailHasAGap() throws Exception {
-    serve(LiveBounds.DEFAULT);
+    serve(LiveFeedLimits.DEFAULT);
     String lastId = shard.status().token().toString();
     shard.apply(() -> List.of(gala.move(1, "held")));
     gala.move(2, "held");
@@ -243,7 +243,7 @@ class LiveFeedTest {
 
   @Test
   void shouldSendTheWholeMapWhereTheTrailLacksTheLastChange() throws Exception {
-    serve(LiveBounds.DEFAULT);
+    serve(LiveFeedLimits.DEFAULT);
     String lastId = shard.status().token().toString();
     Runnable rest = shard.begin(() -> List.of(gala.move(1, "held")));
 
@@ -254,7 +254,7 @@ class LiveFeedTest {
 
   @Test
   void shouldSendTheWholeMapToWhoComesFromAnotherHistory() throws Exception {
-    serve(LiveBounds.DEFAULT);
+    serve(LiveFeedLimits.DEFAULT);
     long index = shard.status().index();
 
     assertResynchronised(new CausalToken(78, "main", 1, index).toString());
@@ -265,7 +265,7 @@ class LiveFeedTest {
 
   @Test
   void shouldSendTheWholeMapOfTheEventThatTookAnothersPlace() throws Exception {
-    serve(LiveBounds.DEFAULT);
+    serve(LiveFeedLimits.DEFAULT);
     String lastId = shard.status().token().toString();
     shard.delete(gala);
     FakeEvent successor = shard.create(8, "gala", 7);
@@ -280,7 +280,7 @@ class LiveFeedTest {
 
   @Test
   void shouldResynchroniseWhenChangesHadToBeDropped() throws Exception {
-    serve(new LiveBounds(10, 3, 50, 10_000, 10_000, 100));
+    serve(new LiveFeedLimits(10, 3, 50, 10_000, 10_000, 100));
     try (SseClient client = open(null)) {
       MapModel model = new MapModel();
       client.follow(model, gala.version());
@@ -303,7 +303,7 @@ class LiveFeedTest {
 
   @Test
   void shouldSendHeartbeats() throws Exception {
-    serve(new LiveBounds(10, 1000, 50, 20, 10_000, 100));
+    serve(new LiveFeedLimits(10, 1000, 50, 20, 10_000, 100));
     try (SseClient client = open(null)) {
       client.nextNews();
       Message first = client.next();
@@ -316,7 +316,7 @@ class LiveFeedTest {
 
   @Test
   void shouldNotPassForLiveWhileTheNodeIsCutOff() throws Exception {
-    serve(new LiveBounds(10, 1000, 50, 20, 10_000, 100));
+    serve(new LiveFeedLimits(10, 1000, 50, 20, 10_000, 100));
     try (SseClient before = open(null)) {
       before.nextNews();
       shard.cutOff(true);
@@ -340,7 +340,7 @@ class LiveFeedTest {
 
   @Test
   void shouldRefuseMoreWatchersThanItMayHave() throws Exception {
-    serve(new LiveBounds(1, 1000, 50, 10_000, 10_000, 100));
+    serve(new LiveFeedLimits(1, 1000, 50, 10_000, 10_000, 100));
     try (SseClient first = open(null)) {
       first.nextNews();
       try (SseClient second = open(null)) {
@@ -357,7 +357,7 @@ class LiveFeedTest {
 
   @Test
   void shouldSayWhenThereIsNoSuchEvent() throws Exception {
-    serve(LiveBounds.DEFAULT);
+    serve(LiveFeedLimits.DEFAULT);
     try (SseClient client = SseClient.open(port, "nothing", null)) {
       assertThat(client.status()).isEqualTo(404);
     }
@@ -366,7 +366,7 @@ class LiveFeedTest {
 
   @Test
   void shouldEndWhenTheEventIsGone() throws Exception {
-    serve(LiveBounds.DEFAULT);
+    serve(LiveFeedLimits.DEFAULT);
     try (SseClient client = open(null)) {
       client.nextNews();
       shard.delete(gala);
@@ -379,7 +379,7 @@ class LiveFeedTest {
 
   @Test
   void shouldForgetWatchersThatClose() throws Exception {
-    serve(LiveBounds.DEFAULT);
+    serve(LiveFeedLimits.DEFAULT);
     List<SseClient> clients = new ArrayList<>();
     for (int client = 0; client < 20; client++) {
       clients.add(open(null));
@@ -394,7 +394,7 @@ class LiveFeedTest {
 
   @Test
   void shouldEndEveryAnswerWhenItCloses() throws Exception {
-    LiveFeed feed = serve(LiveBounds.DEFAULT);
+    LiveFeed feed = serve(LiveFeedLimits.DEFAULT);
     try (SseClient client = open(null)) {
       client.nextNews();
       feed.close();
@@ -425,13 +425,13 @@ class LiveFeedTest {
     return opened;
   }
 
-  private LiveFeed serve(LiveBounds bounds) throws Exception {
+  private LiveFeed serve(LiveFeedLimits limits) throws Exception {
     LiveFeed feed =
         new LiveFeed(
             shard.router(),
-            new EventMaps(shard.router(), executor, TimeSource.SYSTEM),
+            new EventMapCache(shard.router(), executor, TimeSource.SYSTEM),
             executor,
-            bounds,
+            limits,
             List.of(),
             TimeSource.SYSTEM);
     opened = feed;

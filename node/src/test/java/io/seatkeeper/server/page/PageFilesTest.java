@@ -4,8 +4,8 @@ import static io.seatkeeper.server.page.ServedPage.header;
 import static io.seatkeeper.server.page.ServedPage.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.server.page.files.OwnFiles;
-import io.seatkeeper.server.page.files.ShippedFiles;
+import io.seatkeeper.server.page.files.PageSourceFiles;
+import io.seatkeeper.server.page.files.StaticFiles;
 import java.io.ByteArrayInputStream;
 import java.net.URI;
 import java.net.http.HttpResponse;
@@ -46,7 +46,7 @@ class PageFilesTest {
     }
     Deque<String> open =
         new ArrayDeque<>(
-            OwnFiles.all().keySet().stream()
+            PageSourceFiles.all().keySet().stream()
                 .filter(path -> path.endsWith(".js") && !path.startsWith("/page/door-"))
                 .toList());
     Set<String> seen = new LinkedHashSet<>(open);
@@ -162,7 +162,7 @@ class PageFilesTest {
   @Test
   void shouldLoadAllModulesOfAPageFromOneFolderOnceLibrariesAreMapped() {
     String html = text(PAGE.get("/e/show"));
-    String folder = ShippedFiles.OURS.folder();
+    String folder = StaticFiles.OURS.folder();
 
     assertThat(loadedBy("/e/show"))
         .filteredOn(path -> !path.startsWith("/page/texts/"))
@@ -174,6 +174,6 @@ class PageFilesTest {
   @ParameterizedTest
   @ValueSource(strings = {"/o/show/K7Q2-9XFD", "/o/show/K7Q2-9XFD/12-0", "/door"})
   void shouldNameNoContentWhereAServiceWorkerKeepsThePage(String document) {
-    assertThat(text(PAGE.get(document))).doesNotContain("?v=", ShippedFiles.OURS.folder());
+    assertThat(text(PAGE.get(document))).doesNotContain("?v=", StaticFiles.OURS.folder());
   }
 }

@@ -3,7 +3,7 @@ package io.seatkeeper.server.page;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.server.exchange.AllowedOrigins;
-import io.seatkeeper.server.payment.PageSale;
+import io.seatkeeper.server.payment.PageSalePolicy;
 import io.seatkeeper.server.payment.Providers;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -22,8 +22,8 @@ final class ServedPage implements AutoCloseable {
   private final int port;
 
   ServedPage() {
-    Page page =
-        new Page(
+    PageHandler page =
+        new PageHandler(
             AllowedOrigins.of(List.of("https://shop.example")),
             event ->
                 event.equals("unread-show")
@@ -34,7 +34,7 @@ final class ServedPage implements AutoCloseable {
             new Shops(),
             ShowList.NONE,
             new PageTexts(),
-            new PageSale(Providers.builtIn(), false),
+            new PageSalePolicy(Providers.builtIn(), false),
             () -> false);
     this.port =
         vertx
@@ -48,7 +48,7 @@ final class ServedPage implements AutoCloseable {
   }
 
   /** Knows all events but one. */
-  private static final class Shops implements ShopKeys {
+  private static final class Shops implements ShopRedirectKeys {
     @Override
     public String lineKey(String event) {
       return event.equals("nothing") ? "" : "pk_live_line";

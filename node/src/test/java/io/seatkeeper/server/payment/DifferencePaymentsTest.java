@@ -26,8 +26,9 @@ class DifferencePaymentsTest {
 
   private final OrderHouse house = new OrderHouse();
   private final TestProvider provider = new TestProvider();
-  private final Payments payments =
-      new Payments(house, PaymentSettings.with(new Providers(provider, null)), TimeSource.SYSTEM);
+  private final PaymentProcessor payments =
+      new PaymentProcessor(
+          house, PaymentSettings.with(new Providers(provider, null)), TimeSource.SYSTEM);
 
   @AfterEach
   void close() {
@@ -83,7 +84,7 @@ class DifferencePaymentsTest {
   @Test
   void shouldGiveUpWhatWasPaidAtTheCounterMeanwhile() throws InterruptedException {
     OrderName order = moved();
-    String difference = Difference.of(house.order(order), 0).text();
+    String difference = DifferenceAttempt.of(house.order(order), 0).text();
     OrderName named = new OrderName(order.event(), order.reference(), difference);
     Charge charge =
         new Charge(

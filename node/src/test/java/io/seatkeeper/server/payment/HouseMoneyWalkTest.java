@@ -12,7 +12,7 @@ import io.seatkeeper.core.outcome.Outcome.PaymentRecorded;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.payment.HousePayment.Way;
+import io.seatkeeper.server.payment.OfflinePayment.Way;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.testsupport.Until;
 import java.time.Duration;
@@ -42,8 +42,8 @@ class HouseMoneyWalkTest {
 
   private final OrderHouse house = new OrderHouse();
   private final ErraticProvider provider = new ErraticProvider();
-  private final Payments payments =
-      new Payments(
+  private final PaymentProcessor payments =
+      new PaymentProcessor(
           house,
           new PaymentSettings(
               new Providers(provider, null), 1, Duration.ofSeconds(10), Duration.ofSeconds(1)),
@@ -56,8 +56,8 @@ class HouseMoneyWalkTest {
   @Test
   void shouldEndAllMoneyInSeatsOrHaveItDue() throws InterruptedException {
     Map<OrderState, Integer> ends = new EnumMap<>(OrderState.class);
-    try (UnpaidEnder ender = ender()) {
-      ender.start(new Scheduler(TimeSource.SYSTEM));
+    try (UnpaidOrderExpiry expiry = ender()) {
+      expiry.start(new Scheduler(TimeSource.SYSTEM));
       for (int walk = 1; walk <= WALKS; walk++) {
         random = new SplittableRandom(SEED * 1_000_003 + walk);
         provider.begin(random.split());
@@ -85,8 +85,9 @@ class HouseMoneyWalkTest {
             OrderState.REFUNDED);
   }
 
-  private UnpaidEnder ender() {
-    return new UnpaidEnder(List.of(house.shard()), house, Duration.ofMillis(1), TimeSource.SYSTEM);
+  private UnpaidOrderExpiry ender() {
+    return new UnpaidOrderExpiry(
+        List.of(house.shard()), house, Duration.ofMillis(1), TimeSource.SYSTEM);
   }
 
   private void walk(OrderName order) throws InterruptedException {
@@ -104,14 +105,14 @@ class HouseMoneyWalkTest {
 
   private void choose(OrderName order, Way way) throws InterruptedException {
     long until = house.order(order).openedWallMillis() + TIME_TO_PAY;
-    String payment = HousePayment.until(way, until, order.reference()).reference();
+    String payment = OfflinePayment.until(way, until, order.reference()).reference();
     house.take(order, (event, name) -> new ConfirmOrder(event, name, payment));
     payments.askProvider(order);
   }
 
   /** Sells at a till, whose node may die before the log has heard of the money. */
   private void sell(OrderName order) {
-    String payment = new HousePayment(Way.CASH, "0k3x9a2b", order.reference()).reference();
+    String payment = new OfflinePayment(Way.CASH, "0k3x9a2b", order.reference()).reference();
     house.take(order, (event, name) -> new ConfirmOrder(event, name, payment));
     if (house.order(order).payment().equals(payment)) {
       told.add(payment);
@@ -123,7 +124,7 @@ class HouseMoneyWalkTest {
 
   /** A clerk has seen the money on the account, and may press the button twice. */
   private void moneyComes(OrderName order) {
-    HousePayment payment = HousePayment.of(house.order(order));
+    OfflinePayment payment = OfflinePayment.of(house.order(order));
     if (payment == null || !payment.way().isLater()) {
       return;
     }
@@ -137,7 +138,7 @@ class HouseMoneyWalkTest {
   }
 
   private void giveBack(OrderName order) {
-    if (HousePayment.of(house.order(order)) != null) {
+    if (OfflinePayment.of(house.order(order)) != null) {
       house.take(order, (event, name) -> new RecordRefund(event, name, "cash/0k3x9a2b/1"));
     }
   }
@@ -160,7 +161,7 @@ class HouseMoneyWalkTest {
     OrderView now = house.order(order);
     boolean ended = now.state() != OrderState.OPEN && now.state() != OrderState.CONFIRMED;
     boolean late = told.contains(now.payment()) && now.state() == OrderState.CANCELLED;
-    return ended && !late && (HousePayment.of(now) == null || !hasCardMoney(order));
+    return ended && !late && (OfflinePayment.of(now) == null || !hasCardMoney(order));
   }
 
   /** Whether the card's provider still has money of an order that the house was paid for. */
@@ -174,7 +175,7 @@ class HouseMoneyWalkTest {
 
   private void assertRight(String name, OrderView order, int booked) {
     assertThat(booked).as(name).isEqualTo(order.state().isBooked() ? 1 : 0);
-    if (HousePayment.of(order) != null) {
+    if (OfflinePayment.of(order) != null) {
       boolean known =
           order.state() == OrderState.CAPTURED
               || order.state() == OrderState.REFUND_DUE

@@ -27,7 +27,7 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.command.TokenLease;
 import io.seatkeeper.core.engine.SeatEngine;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.Done;
 import io.seatkeeper.core.outcome.Outcome.EventCreated;
@@ -52,7 +52,7 @@ final class OrderHouse implements OrderSteps {
   static final long PAY_MILLIS = 30_000;
 
   /** After that an order has ended, also one that got more time. */
-  static final long LONGEST_MILLIS = PAY_MILLIS + MoreTime.MOST_MILLIS + 1;
+  static final long LONGEST_MILLIS = PAY_MILLIS + ApprovalExtension.MOST_MILLIS + 1;
 
   private static final String WORKSPACE = "acme";
 
@@ -214,7 +214,7 @@ final class OrderHouse implements OrderSteps {
   }
 
   private synchronized Outcome apply(Command command) {
-    Applied applied = engine.apply(++index, now, now, Request.unkeyed(command));
+    ApplyResult applied = engine.apply(++index, now, now, Request.unkeyed(command));
     listeners.forEach(listener -> listener.onEntry(index, now, now, applied.changes()));
     return applied.outcome();
   }

@@ -66,8 +66,8 @@ class PaymentWalkTest {
         }
       };
 
-  private final Payments payments =
-      new Payments(
+  private final PaymentProcessor payments =
+      new PaymentProcessor(
           steps,
           new PaymentSettings(
               new Providers(provider, null), 1, Duration.ofSeconds(10), Duration.ofSeconds(1)),

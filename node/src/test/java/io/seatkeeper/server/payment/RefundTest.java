@@ -36,7 +36,7 @@ class RefundTest {
   @Test
   void shouldNotSendTheShopElsewhereWhileTheProviderReturnsTheMoney() throws InterruptedException {
     OrderName order = refundDue();
-    try (Payments payments = new Payments(house, settings, TimeSource.SYSTEM)) {
+    try (PaymentProcessor payments = new PaymentProcessor(house, settings, TimeSource.SYSTEM)) {
       assertUnderWay(payments, order);
       provider.answer(_ -> new Pending());
       assertUnderWay(payments, order);
@@ -52,7 +52,7 @@ class RefundTest {
   void shouldFindARefundWhoseAnswerWasLost() throws InterruptedException {
     OrderName order = refundDue();
     provider.hasMade(new MadeRefund("back", 5000, MadeRefund.State.RETURNED));
-    try (Payments payments = new Payments(house, settings, TimeSource.SYSTEM)) {
+    try (PaymentProcessor payments = new PaymentProcessor(house, settings, TimeSource.SYSTEM)) {
       payments.settle(order);
     }
 
@@ -60,7 +60,7 @@ class RefundTest {
     assertThat(house.order(order).refund()).isEqualTo("back");
   }
 
-  private static void assertUnderWay(Payments payments, OrderName order) {
+  private static void assertUnderWay(PaymentProcessor payments, OrderName order) {
     assertThatExceptionOfType(ProblemException.class)
         .isThrownBy(() -> payments.refund(order))
         .matches(refused -> refused.problem().code().equals("REFUND_UNDER_WAY"));
@@ -70,8 +70,9 @@ class RefundTest {
   void shouldReturnTheDifferenceOfAChangedOrder() throws InterruptedException {
     TestProvider test = new TestProvider();
     OrderName order = house.open(1);
-    try (Payments payments =
-        new Payments(house, PaymentSettings.with(new Providers(test, null)), TimeSource.SYSTEM)) {
+    try (PaymentProcessor payments =
+        new PaymentProcessor(
+            house, PaymentSettings.with(new Providers(test, null)), TimeSource.SYSTEM)) {
       payments.pay(order, new Card(TestProvider.TestCard.SUCCEEDS.number())).join();
       for (int corrections = 0; corrections < 2; corrections++) {
         int before = corrections;
@@ -111,7 +112,7 @@ class RefundTest {
         };
     house.take(order, (event, name) -> new RecordRefund(event, name, "own-back"));
 
-    try (Payments payments = new Payments(lagging, settings, TimeSource.SYSTEM)) {
+    try (PaymentProcessor payments = new PaymentProcessor(lagging, settings, TimeSource.SYSTEM)) {
       payments.refund(order);
     }
 

@@ -3,7 +3,7 @@ package io.seatkeeper.server.ticket;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.server.auth.HoldTokens;
+import io.seatkeeper.server.auth.HoldTokenSigner;
 import io.seatkeeper.server.auth.SigningKey;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -55,6 +55,6 @@ class TicketVectorTest {
   }
 
   private static SigningKey key(byte[] tokenSecret) {
-    return SigningKey.ofTickets(new HoldTokens("main", tokenSecret));
+    return SigningKey.ofTickets(new HoldTokenSigner("main", tokenSecret));
   }
 }

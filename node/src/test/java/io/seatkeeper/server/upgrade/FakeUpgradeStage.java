@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Three nodes whose time passes only when somebody waits, each away for five seconds. */
-final class FakeUpgradeStage implements UpgradeStage {
+final class FakeUpgradeStage implements UpgradeTarget {
   private static final long AWAY_MILLIS = 5_000;
 
   /** What was done, in order. */
@@ -101,14 +101,14 @@ final class FakeUpgradeStage implements UpgradeStage {
   }
 
   @Override
-  public Optional<Figures> figures(String node) {
+  public Optional<RequestCounts> figures(String node) {
     long started = Objects.requireNonNull(startedMillis.get(node));
     if (millis - started < AWAY_MILLIS) {
       return Optional.empty();
     }
     long answered = (millis - started) / 10;
     boolean fails = (node + " " + build(node)).equals(failing);
-    return Optional.of(new Figures(started, answered, fails ? answered / 10 : 0));
+    return Optional.of(new RequestCounts(started, answered, fails ? answered / 10 : 0));
   }
 
   @Override

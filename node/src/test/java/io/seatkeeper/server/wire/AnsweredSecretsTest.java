@@ -2,7 +2,7 @@ package io.seatkeeper.server.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.server.exchange.Access;
+import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import java.nio.file.Path;
@@ -108,7 +108,7 @@ class AnsweredSecretsTest {
     String key = keyFor(role);
     Set<String> found = new TreeSet<>();
     server.routes().stream()
-        .filter(route -> route.method().name().equals("GET") && route.access() != Access.OPEN)
+        .filter(route -> route.method().name().equals("GET") && route.access() != RouteAccess.OPEN)
         // Workbooks have the same rows as the tables beside them.
         .filter(route -> !route.template().endsWith(".xlsx"))
         // The stream has no end, and the same changes as the list beside it.

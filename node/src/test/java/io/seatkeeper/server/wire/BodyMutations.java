@@ -2,7 +2,7 @@ package io.seatkeeper.server.wire;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.seatkeeper.server.json.Shape;
+import io.seatkeeper.server.json.JsonShape;
 import io.seatkeeper.server.wire.JsonTree.Raw;
 import io.seatkeeper.server.wire.JsonTree.Spot;
 import java.io.ByteArrayOutputStream;
@@ -141,7 +141,7 @@ final class BodyMutations {
 
   private static boolean hasRequired(Skeleton skeleton) {
     return skeleton.shape() != null
-        && skeleton.shape().fields().stream().anyMatch(Shape.Field::required);
+        && skeleton.shape().fields().stream().anyMatch(JsonShape.Field::required);
   }
 
   private static void dropField(Draft draft, Skeleton skeleton, RandomGenerator random) {
@@ -165,17 +165,17 @@ final class BodyMutations {
   }
 
   /** Values that do not have a shape. */
-  private static List<String> wrong(Shape shape) {
+  private static List<String> wrong(JsonShape shape) {
     List<String> values = new ArrayList<>(List.of("nul", "NaN", "-", "1.5", "[[[]]]", "'x'"));
     switch (shape) {
-      case Shape.Text text -> {
+      case JsonShape.Text text -> {
         values.addAll(List.of("0", "true", "[]", "{}", "[\"x\"]"));
         values.add(JsonTree.quoted("x".repeat(text.most() + 1)));
         if (text.least() > 0 || !text.words().isEmpty()) {
           values.add("\"\"");
         }
       }
-      case Shape.Whole whole -> {
+      case JsonShape.Whole whole -> {
         values.addAll(List.of("\"1\"", "true", "[]", "{}", "1e3", "01", "+1", "1.0"));
         values.addAll(List.of("9".repeat(30), "-" + "9".repeat(30), "1".repeat(5000)));
         values.add(Long.toString(whole.least() - 1));
@@ -183,18 +183,19 @@ final class BodyMutations {
           values.add(Long.toString(whole.most() + 1));
         }
       }
-      case Shape.Flag _ -> values.addAll(List.of("\"true\"", "0", "[]", "{}", "True", "truefalse"));
-      case Shape.Items items -> {
+      case JsonShape.Flag _ ->
+          values.addAll(List.of("\"true\"", "0", "[]", "{}", "True", "truefalse"));
+      case JsonShape.Items items -> {
         values.addAll(List.of("{}", "\"x\"", "0", "false", "[null]", "[,]", "[[1]]"));
         values.add("[" + "\"x\",".repeat(items.most()) + "\"x\"]");
       }
-      case Shape.Pairs pairs -> {
+      case JsonShape.Pairs pairs -> {
         values.addAll(
             List.of("[]", "\"x\"", "{\"x\":1}", "{\"\":\"x\"}", "{\"x\":\"\",\"x\":\"\"}"));
         values.add("{\"x\":" + JsonTree.quoted("x".repeat(pairs.value().most() + 1)) + "}");
       }
-      case Shape.Fields _ -> values.addAll(List.of("[]", "\"x\"", "0", "false", "{\"x\":{}}"));
-      case Shape.TextOrFields _ ->
+      case JsonShape.Fields _ -> values.addAll(List.of("[]", "\"x\"", "0", "false", "{\"x\":{}}"));
+      case JsonShape.TextOrFields _ ->
           values.addAll(List.of("0", "true", "[]", "{}", "{\"x\":1}", "\"\"", "null"));
     }
     return values;

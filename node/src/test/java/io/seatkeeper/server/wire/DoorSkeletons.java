@@ -1,6 +1,6 @@
 package io.seatkeeper.server.wire;
 
-import io.seatkeeper.server.api.tickets.DoorDocuments;
+import io.seatkeeper.server.api.tickets.CheckInBodies;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.ticket.Scan;
 import io.seatkeeper.server.wire.RoomSkeletons.Change;
@@ -22,13 +22,13 @@ final class DoorSkeletons {
         "POST",
         "/v1/door-passes",
         NEW.replace("}", ",\"until\":\"" + Instant.now().plus(Duration.ofDays(30)) + "\"}"),
-        DoorDocuments.NewDoorPass.class);
-    change.add("POST", "/v1/door", "{" + shown() + "}", DoorDocuments.OpenDoor.class);
+        CheckInBodies.NewDoorPass.class);
+    change.add("POST", "/v1/door", "{" + shown() + "}", CheckInBodies.OpenDoor.class);
     change.add(
         "POST",
         "/v1/door/places",
         "{" + shown() + ",\"event\":\"show\",\"chartVersion\":0,\"versions\":[\"e3b0c44298fc\"]}",
-        DoorDocuments.AskPlaces.class);
+        CheckInBodies.AskPlaces.class);
     String scan =
         new Scan(7, 0, 645_416_595_842L, 1_797_889_601, Scan.Step.IN, false, false).text();
     change.add(
@@ -39,7 +39,7 @@ final class DoorSkeletons {
          "heard":[{"phone":"9f04c1d2a37b","count":2}]}
         """
             .formatted(shown(), scan),
-        DoorDocuments.SendScans.class);
+        CheckInBodies.SendScans.class);
     change.add("GET", "/v1/events/show/door", null, null);
     change.add("DELETE", "/v1/events/show/door-passes", null, null);
   }

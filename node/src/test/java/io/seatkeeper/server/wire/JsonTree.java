@@ -1,7 +1,7 @@
 package io.seatkeeper.server.wire;
 
 import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.Shape;
+import io.seatkeeper.server.json.JsonShape;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +26,7 @@ final class JsonTree {
    * @param step its index or its name in there
    * @param field the name of the nearest field around it
    */
-  record Spot(Object container, Object step, String field, Shape shape, boolean required) {
+  record Spot(Object container, Object step, String field, JsonShape shape, boolean required) {
     @SuppressWarnings("unchecked")
     void put(Object value) {
       if (container instanceof List<?>) {
@@ -51,12 +51,12 @@ final class JsonTree {
   }
 
   /** Every value in the body, with what it must look like. */
-  List<Spot> spots(Shape.Fields shape) {
+  List<Spot> spots(JsonShape.Fields shape) {
     return places(shape).stream().filter(Spot::filled).toList();
   }
 
   /** The same with the fields that the body leaves out. */
-  List<Spot> places(Shape.Fields shape) {
+  List<Spot> places(JsonShape.Fields shape) {
     List<Spot> found = new ArrayList<>();
     collect(root, shape, "", found);
     return found;
@@ -79,15 +79,15 @@ final class JsonTree {
     return found;
   }
 
-  private static void collect(Object value, Shape shape, String field, List<Spot> found) {
+  private static void collect(Object value, JsonShape shape, String field, List<Spot> found) {
     switch (shape) {
-      case Shape.Fields fields -> collectFields(value, fields, found);
-      case Shape.TextOrFields either -> {
+      case JsonShape.Fields fields -> collectFields(value, fields, found);
+      case JsonShape.TextOrFields either -> {
         if (value instanceof Map<?, ?>) {
           collectFields(value, either.fields(), found);
         }
       }
-      case Shape.Items items -> {
+      case JsonShape.Items items -> {
         List<?> list = (List<?>) value;
         for (int index = 0; index < list.size(); index++) {
           found.add(new Spot(list, index, field, items.item(), true));
@@ -98,9 +98,9 @@ final class JsonTree {
     }
   }
 
-  private static void collectFields(Object value, Shape.Fields shape, List<Spot> found) {
+  private static void collectFields(Object value, JsonShape.Fields shape, List<Spot> found) {
     Map<?, ?> map = (Map<?, ?>) value;
-    for (Shape.Field field : shape.fields()) {
+    for (JsonShape.Field field : shape.fields()) {
       Object inner = map.get(field.name());
       found.add(new Spot(map, field.name(), field.name(), field.shape(), field.required()));
       if (inner != null) {

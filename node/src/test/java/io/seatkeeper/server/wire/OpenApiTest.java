@@ -5,8 +5,8 @@ import static io.seatkeeper.server.wire.ApiDescription.object;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.server.exchange.Access;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.http.TestPost;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
@@ -235,7 +235,7 @@ class OpenApiTest {
     }
   }
 
-  private static List<Object> security(Access access) {
+  private static List<Object> security(RouteAccess access) {
     Object key = Map.of("key", List.of());
     return switch (access) {
       case OPEN -> List.of();

@@ -1,18 +1,18 @@
 package io.seatkeeper.server.wire;
 
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.server.api.money.TillRequests;
-import io.seatkeeper.server.api.money.WayRequests;
-import io.seatkeeper.server.api.orders.CorrectionDocuments;
-import io.seatkeeper.server.api.orders.OrderDocuments;
-import io.seatkeeper.server.api.terms.CodeRequests;
-import io.seatkeeper.server.api.terms.PriceDocuments;
+import io.seatkeeper.server.api.orders.CorrectionBodies;
+import io.seatkeeper.server.api.orders.OrderBodies;
+import io.seatkeeper.server.api.payments.PaymentMethodRequests;
+import io.seatkeeper.server.api.payments.TillRequests;
+import io.seatkeeper.server.api.salesrules.PriceBodies;
+import io.seatkeeper.server.api.salesrules.PromoCodeRequests;
 import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestWebhook;
-import io.seatkeeper.server.people.MailRequests;
-import io.seatkeeper.server.people.PeopleRequests;
+import io.seatkeeper.server.personaldata.MailRequests;
+import io.seatkeeper.server.personaldata.PersonalDataRequests;
 import io.seatkeeper.server.receipt.TaxRequests;
 import java.util.List;
 import java.util.Map;
@@ -81,7 +81,7 @@ final class OrderSkeletons {
   void each(Taker taker) {
     taker.take("GET", "/v1/currencies", null, null);
     taker.take("GET", "/v1/events/shop/prices", null, null);
-    taker.take("PUT", "/v1/events/shop/prices", PRICES, PriceDocuments.NewPriceList.class);
+    taker.take("PUT", "/v1/events/shop/prices", PRICES, PriceBodies.NewPriceList.class);
     codes(taker);
     taker.take("GET", "/v1/events/shop/orders?state=open&after=A&limit=5", null, null);
     taker.take("GET", "/v1/events/shop/orders.csv", null, null);
@@ -98,36 +98,36 @@ final class OrderSkeletons {
         {"holdToken":"%s","items":[{"label":"%s","ticketType":"child"}]}
         """
             .formatted(server.token(), "%s");
-    taker.take("POST", "/v1/events/shop/orders", held(body), OrderDocuments.NewOrder.class);
+    taker.take("POST", "/v1/events/shop/orders", held(body), OrderBodies.NewOrder.class);
     Opened open = open();
     taker.take("GET", open.path + "?key=" + open.key, null, null);
-    step(taker, open, "cancellation", open.shown(), OrderDocuments.Shown.class);
+    step(taker, open, "cancellation", open.shown(), OrderBodies.Shown.class);
     String payment = "{\"payment\":\"own-1\"}";
-    step(taker, open(), "confirmation", payment, OrderDocuments.OwnPayment.class);
+    step(taker, open(), "confirmation", payment, OrderBodies.OwnPayment.class);
     Opened failing = open();
-    step(taker, failing, "failure", failing.shown(), OrderDocuments.Shown.class);
+    step(taker, failing, "failure", failing.shown(), OrderBodies.Shown.class);
     Opened voided = confirmed();
-    step(taker, voided, "voiding", voided.shown(), OrderDocuments.Shown.class);
-    step(taker, confirmed(), "payments", payment, OrderDocuments.TakenPayment.class);
+    step(taker, voided, "voiding", voided.shown(), OrderBodies.Shown.class);
+    step(taker, confirmed(), "payments", payment, OrderBodies.TakenPayment.class);
     step(
         taker,
         paid(),
         "corrections",
         "{\"corrections\":0,\"allowance\":1}",
-        CorrectionDocuments.Correction.class);
+        CorrectionBodies.Correction.class);
     taker.take("GET", open.path + "/other-dates", null, null);
     Opened unpaid = open();
-    step(taker, unpaid, "payment", unpaid.paying(), OrderDocuments.NewPayment.class);
+    step(taker, unpaid, "payment", unpaid.paying(), OrderBodies.NewPayment.class);
     taker.take("GET", "/v1/ticket-key", null, null);
     taker.take("GET", unpaid.path + "/tickets?after=0&key=" + unpaid.key, null, null);
     taker.take("GET", unpaid.path + "/tickets.pdf?after=0&lang=de&key=" + unpaid.key, null, null);
     taker.take("GET", "/v1/events/shop/payment-ways", null, null);
-    taker.take("PUT", "/v1/events/shop/payment-ways", WAYS, WayRequests.Ways.class);
+    taker.take("PUT", "/v1/events/shop/payment-ways", WAYS, PaymentMethodRequests.Ways.class);
     taker.take("GET", awaited().path + "/payment", null, null);
     tills(taker);
     receipts(taker, paid());
     Opened due = paidAndCancelled();
-    step(taker, due, "refund", due.shown(), OrderDocuments.Shown.class);
+    step(taker, due, "refund", due.shown(), OrderBodies.Shown.class);
     people(taker, open());
     mails(taker, paid());
     step(
@@ -135,7 +135,7 @@ final class OrderSkeletons {
         cancelled(),
         "refunds",
         "{\"refund\":\"own-2\",\"amount\":1}",
-        OrderDocuments.OwnRefund.class);
+        OrderBodies.OwnRefund.class);
   }
 
   private static void codes(Taker taker) {
@@ -146,15 +146,18 @@ final class OrderSkeletons {
         """;
     String codes = "/v1/events/shop/codes";
     String list = "/v1/events/shop/code-lists/friends";
-    taker.take("PUT", codes + "/SUMMER", terms, CodeRequests.CodeTerms.class);
+    taker.take("PUT", codes + "/SUMMER", terms, PromoCodeRequests.CodeTerms.class);
     taker.take("GET", codes, null, null);
     taker.take(
-        "POST", "/v1/events/shop/prices", "{\"code\":\"summer\"}", CodeRequests.TypedCode.class);
+        "POST",
+        "/v1/events/shop/prices",
+        "{\"code\":\"summer\"}",
+        PromoCodeRequests.TypedCode.class);
     taker.take(
         "PUT",
         list,
         "{\"name\":\"Friends\",\"codes\":3,\"terms\":{\"amount\":100}}",
-        CodeRequests.NewCodeList.class);
+        PromoCodeRequests.NewCodeList.class);
     taker.take("GET", list + "/codes.csv", null, null);
     taker.take("GET", list + "/codes.xlsx", null, null);
     taker.take("DELETE", list, null, null);
@@ -189,18 +192,19 @@ final class OrderSkeletons {
         {"name":"Ada Example","mail":"ada@example.org","language":"en","key":"%s"}
         """
             .formatted(order.key);
-    taker.take("PUT", order.path + "/buyer", buyer, PeopleRequests.NewBuyer.class);
+    taker.take("PUT", order.path + "/buyer", buyer, PersonalDataRequests.NewBuyer.class);
     taker.take("GET", order.path + "/buyer?key=" + order.key, null, null);
     String code = "{\"code\":\"" + mailCode(order) + "\"}";
     taker.take("PUT", order.path + "/buyer/confirmation", code, MailRequests.Confirmation.class);
-    taker.take("POST", "/v1/people/search", "{\"text\":\"ada\"}", PeopleRequests.Search.class);
+    taker.take(
+        "POST", "/v1/people/search", "{\"text\":\"ada\"}", PersonalDataRequests.Search.class);
     String person = "{\"mail\":\"ada@example.org\"}";
-    taker.take("POST", "/v1/people/copy", person, PeopleRequests.Person.class);
-    taker.take("POST", "/v1/mails/orders", person, PeopleRequests.Person.class);
-    taker.take("POST", "/v1/people/removal", person, PeopleRequests.Person.class);
+    taker.take("POST", "/v1/people/copy", person, PersonalDataRequests.Person.class);
+    taker.take("POST", "/v1/mails/orders", person, PersonalDataRequests.Person.class);
+    taker.take("POST", "/v1/people/removal", person, PersonalDataRequests.Person.class);
     taker.take("DELETE", order.path + "/buyer", null, null);
     taker.take("GET", "/v1/people/rule", null, null);
-    taker.take("PUT", "/v1/people/rule", "{\"days\":30}", PeopleRequests.KeepingRule.class);
+    taker.take("PUT", "/v1/people/rule", "{\"days\":30}", PersonalDataRequests.KeepingRule.class);
   }
 
   /** What a mail to the buyer would bring. */

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RoomCommand.MoveDoor;
-import io.seatkeeper.core.room.DrawHashes;
-import io.seatkeeper.server.api.room.LineRequests;
+import io.seatkeeper.core.waitingroom.DrawHashes;
+import io.seatkeeper.server.api.waitingroom.QueueRequests;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import java.util.Base64;
@@ -81,43 +81,46 @@ final class RoomSkeletons {
         {"on":true,"opensBeforeMillis":600000,"drawBeforeMillis":60000,"insideMillis":60000,
          "puzzleBits":0}
         """,
-        LineRequests.WaitingRoom.class);
+        QueueRequests.WaitingRoom.class);
     change.add(
         "PUT",
         event + "waiting-room/door",
         "{\"paused\":true,\"perMinute\":60}",
-        LineRequests.Door.class);
+        QueueRequests.Door.class);
     change.add(
-        "POST", event + "waiting-room/guests", "{\"buyer\":\"press-1\"}", LineRequests.Guest.class);
+        "POST",
+        event + "waiting-room/guests",
+        "{\"buyer\":\"press-1\"}",
+        QueueRequests.Guest.class);
     change.add(
         "POST",
         event + "line",
         "{\"slip\":\"%s\",\"answers\":[1,2],\"again\":false}".formatted(slip),
-        LineRequests.Join.class);
+        QueueRequests.Join.class);
     change.add(
         "PUT",
         event + "waiting-room/message",
         "{\"text\":\"Soon\"}",
-        LineRequests.LineMessage.class);
+        QueueRequests.LineMessage.class);
     change.add(
         "POST",
         event + "waiting-room/extensions",
         "{\"millis\":1000}",
-        LineRequests.MoreTime.class);
+        QueueRequests.MoreTime.class);
     change.add(
-        "POST", event + "waiting-room/calls", "{\"people\":1}", LineRequests.MorePeople.class);
+        "POST", event + "waiting-room/calls", "{\"people\":1}", QueueRequests.MorePeople.class);
     change.add(
-        "POST", event + "waiting-room/codes", "{\"count\":1}", LineRequests.NewLineCodes.class);
+        "POST", event + "waiting-room/codes", "{\"count\":1}", QueueRequests.NewLineCodes.class);
     change.add(
         "PUT",
         event + "waiting-room/registration",
         "{\"mail\":false,\"smsUrl\":\"\",\"code\":false}",
-        LineRequests.RegistrationWays.class);
+        QueueRequests.RegistrationWays.class);
     change.add(
         "POST",
         "/v1/events/members/line/registrations",
         "{\"code\":\"%s\",\"language\":\"en\"}".formatted(code),
-        LineRequests.Registering.class);
-    change.add("POST", event + "line/entries", entry, LineRequests.Entry.class);
+        QueueRequests.Registering.class);
+    change.add("POST", event + "line/entries", entry, QueueRequests.Entry.class);
   }
 }

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.wire;
 
-import io.seatkeeper.server.api.setup.SetupDocuments;
+import io.seatkeeper.server.api.setup.SetupBodies;
 import io.seatkeeper.server.api.shows.ShowRequests;
 
 /** What an owner sets. The last request ends the trial, so nothing can follow it. */
@@ -24,21 +24,21 @@ final class SetupSkeletons {
         """
         {"to":"office@example.org","language":"de"}
         """,
-        SetupDocuments.TestMail.class);
+        SetupBodies.TestMail.class);
     change.add(
         "POST",
         path + "/cards/tests",
         """
         {"currency":"EUR","amount":100,"card":"4242424242424242"}
         """,
-        SetupDocuments.TestPayment.class);
+        SetupBodies.TestPayment.class);
     change.add(
         "PUT",
         path + "/address",
         """
         {"address":"https://tickets.example","certificate":false}
         """,
-        SetupDocuments.WebAddress.class);
+        SetupBodies.WebAddress.class);
     change.add(
         "PUT",
         path + "/mail",
@@ -46,7 +46,7 @@ final class SetupSkeletons {
         {"host":"127.0.0.1","port":9,"security":"none","user":"tickets","password":"secret",
          "from":"tickets@example.org","fromName":"Theatre","replyTo":"office@example.org"}
         """,
-        SetupDocuments.MailAccount.class);
+        SetupBodies.MailAccount.class);
     change.add("DELETE", path + "/mail", null, null);
     change.add(
         "PUT",
@@ -54,8 +54,8 @@ final class SetupSkeletons {
         """
         {"secret":"sk_test_1","publishable":"pk_test_1","webhook":"whsec_1"}
         """,
-        SetupDocuments.CardKeys.class);
+        SetupBodies.CardKeys.class);
     change.add("DELETE", path + "/cards", null, null);
-    change.add("POST", "/v1/real-workspace", "{\"endTrial\":true}", SetupDocuments.RealStart.class);
+    change.add("POST", "/v1/real-workspace", "{\"endTrial\":true}", SetupBodies.RealStart.class);
   }
 }

@@ -2,7 +2,7 @@ package io.seatkeeper.server.wire;
 
 import static io.seatkeeper.server.wire.ApiDescription.map;
 
-import io.seatkeeper.server.json.Shape;
+import io.seatkeeper.server.json.JsonShape;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,16 +20,16 @@ final class ShapeCheck {
 
   /** Where a schema says something else than a shape; empty for nowhere. */
   static List<String> faults(
-      ApiDescription description, Map<String, Object> schema, Shape.Fields shape) {
+      ApiDescription description, Map<String, Object> schema, JsonShape.Fields shape) {
     ShapeCheck check = new ShapeCheck(description);
     check.compare("", schema, shape, false);
     return check.faults;
   }
 
-  private void compare(String place, Map<String, Object> node, Shape shape, boolean nullable) {
+  private void compare(String place, Map<String, Object> node, JsonShape shape, boolean nullable) {
     Map<String, Object> schema = description.resolved(node);
     switch (shape) {
-      case Shape.Text text -> {
+      case JsonShape.Text text -> {
         type(place, schema, "string", nullable);
         if (text.words().isEmpty()) {
           bound(place, schema, "minLength", text.least(), 0);
@@ -38,24 +38,24 @@ final class ShapeCheck {
           same(place, "enum", schema.get("enum"), text.words());
         }
       }
-      case Shape.Whole whole -> {
+      case JsonShape.Whole whole -> {
         type(place, schema, "integer", nullable);
         bound(place, schema, "minimum", whole.least(), Long.MIN_VALUE);
         bound(place, schema, "maximum", whole.most(), Long.MAX_VALUE);
       }
-      case Shape.Pairs pairs -> {
+      case JsonShape.Pairs pairs -> {
         type(place, schema, "object", nullable);
         bound(place, schema, "maxProperties", pairs.most(), Long.MAX_VALUE);
         compare(place + "{}", map(schema, "additionalProperties"), pairs.value(), false);
       }
-      case Shape.Flag _ -> type(place, schema, "boolean", nullable);
-      case Shape.Items items -> {
+      case JsonShape.Flag _ -> type(place, schema, "boolean", nullable);
+      case JsonShape.Items items -> {
         type(place, schema, "array", nullable);
         bound(place, schema, "minItems", items.least(), 0);
         bound(place, schema, "maxItems", items.most(), Long.MAX_VALUE);
         compare(place + "[]", map(schema, "items"), items.item(), false);
       }
-      case Shape.Fields fields -> {
+      case JsonShape.Fields fields -> {
         if (nullable) {
           List<Map<String, Object>> choices = choices(place, schema, 2);
           same(place, "type", choices.getLast().get("type"), "null");
@@ -64,7 +64,7 @@ final class ShapeCheck {
           fields(place, schema, fields);
         }
       }
-      case Shape.TextOrFields either -> {
+      case JsonShape.TextOrFields either -> {
         List<Map<String, Object>> choices = choices(place, schema, 2);
         compare(place, choices.getFirst(), either.text(), false);
         compare(place, choices.getLast(), either.fields(), false);
@@ -72,17 +72,20 @@ final class ShapeCheck {
     }
   }
 
-  private void fields(String place, Map<String, Object> schema, Shape.Fields shape) {
+  private void fields(String place, Map<String, Object> schema, JsonShape.Fields shape) {
     type(place, schema, "object", false);
     // What is answered, too, may have more there.
     same(place, "additionalProperties", schema.getOrDefault("additionalProperties", false), false);
     List<String> required =
-        shape.fields().stream().filter(Shape.Field::required).map(Shape.Field::name).toList();
+        shape.fields().stream()
+            .filter(JsonShape.Field::required)
+            .map(JsonShape.Field::name)
+            .toList();
     same(place, "required", schema.get("required"), required);
     Map<String, Object> properties = map(schema, "properties");
-    List<String> names = shape.fields().stream().map(Shape.Field::name).toList();
+    List<String> names = shape.fields().stream().map(JsonShape.Field::name).toList();
     same(place, "properties", List.copyOf(properties.keySet()), names);
-    for (Shape.Field field : shape.fields()) {
+    for (JsonShape.Field field : shape.fields()) {
       if (properties.containsKey(field.name())) {
         compare(
             place + "/" + field.name(),

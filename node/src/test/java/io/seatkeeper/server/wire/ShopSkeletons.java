@@ -1,7 +1,7 @@
 package io.seatkeeper.server.wire;
 
-import io.seatkeeper.server.api.changes.WebhookDocuments;
-import io.seatkeeper.server.api.orders.BasketDocuments;
+import io.seatkeeper.server.api.changes.WebhookBodies;
+import io.seatkeeper.server.api.orders.BasketBodies;
 import io.seatkeeper.server.http.TestServer;
 import java.util.Map;
 
@@ -23,21 +23,21 @@ final class ShopSkeletons {
     String hook =
         "{\"url\":\"http://127.0.0.1:9/\",\"types\":[\"order\"],\"events\":[\"show\"],\"paused\":true}";
     server.send("PUT", "/v1/webhooks/kept", server.secretKey(), hook, Map.of());
-    change.add("PUT", "/v1/webhooks/shop", hook, WebhookDocuments.NewWebhook.class);
+    change.add("PUT", "/v1/webhooks/shop", hook, WebhookBodies.NewWebhook.class);
     change.add("GET", "/v1/webhooks", null, null);
-    change.add("POST", "/v1/webhooks/kept/deliveries", "{}", WebhookDocuments.Redelivery.class);
+    change.add("POST", "/v1/webhooks/kept/deliveries", "{}", WebhookBodies.Redelivery.class);
     change.add("DELETE", "/v1/webhooks/shop", null, null);
     change.add("GET", "/v1/orders?state=open&reference=a&metadata=a:b&limit=5", null, null);
-    change.add("POST", "/v1/baskets", held(), BasketDocuments.NewBasket.class);
+    change.add("POST", "/v1/baskets", held(), BasketBodies.NewBasket.class);
     String paid = open();
     String payment = "{\"payment\":\"own-1\"}";
     change.add("GET", paid, null, null);
-    change.add("POST", paid + "/confirmation", payment, BasketDocuments.BasketPayment.class);
-    change.add("POST", paid + "/payments", payment, BasketDocuments.BasketPayment.class);
-    change.add("POST", paid + "/cancellation", "{}", BasketDocuments.BasketStep.class);
+    change.add("POST", paid + "/confirmation", payment, BasketBodies.BasketPayment.class);
+    change.add("POST", paid + "/payments", payment, BasketBodies.BasketPayment.class);
+    change.add("POST", paid + "/cancellation", "{}", BasketBodies.BasketStep.class);
     change.add(
-        "POST", paid + "/refunds", "{\"refund\":\"back-1\"}", BasketDocuments.BasketRefund.class);
-    change.add("POST", open() + "/failure", "{}", BasketDocuments.BasketStep.class);
+        "POST", paid + "/refunds", "{\"refund\":\"back-1\"}", BasketBodies.BasketRefund.class);
+    change.add("POST", open() + "/failure", "{}", BasketBodies.BasketStep.class);
   }
 
   private String held() {

@@ -1,8 +1,8 @@
 package io.seatkeeper.server.wire;
 
-import io.seatkeeper.server.exchange.Access;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.json.Shape;
+import io.seatkeeper.server.exchange.RouteAccess;
+import io.seatkeeper.server.json.JsonShape;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +25,7 @@ record Skeleton(
     String query,
     @Nullable String key,
     @Nullable String body,
-    Shape.@Nullable Fields shape,
+    JsonShape.@Nullable Fields shape,
     Set<String> methods) {
   String method() {
     return route.method().name();
@@ -73,7 +73,7 @@ record Skeleton(
   }
 
   boolean needsKey() {
-    return route.access() == Access.SECRET || route.access() == Access.PUBLIC;
+    return route.access() == RouteAccess.SECRET || route.access() == RouteAccess.PUBLIC;
   }
 
   boolean looksAtKey() {

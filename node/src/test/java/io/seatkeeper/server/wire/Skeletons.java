@@ -3,22 +3,22 @@ package io.seatkeeper.server.wire;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.server.api.KeyRequests;
-import io.seatkeeper.server.api.events.DeletionDocuments;
+import io.seatkeeper.server.api.events.DeletionBodies;
 import io.seatkeeper.server.api.events.EventRequests;
 import io.seatkeeper.server.api.receipts.SellerRequests;
+import io.seatkeeper.server.api.salesrules.SaleRequests;
 import io.seatkeeper.server.api.seats.SeatRequests;
-import io.seatkeeper.server.api.shows.CallOffDocuments;
+import io.seatkeeper.server.api.shows.EventCancellationBodies;
 import io.seatkeeper.server.api.shows.ShowRequests;
-import io.seatkeeper.server.api.terms.SaleRequests;
 import io.seatkeeper.server.api.texts.TextRequests;
-import io.seatkeeper.server.cluster.BackupAnswers;
-import io.seatkeeper.server.cluster.ClusterAnswers;
-import io.seatkeeper.server.exchange.Access;
+import io.seatkeeper.server.cluster.BackupResponses;
+import io.seatkeeper.server.cluster.ClusterResponses;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestVenue;
 import io.seatkeeper.server.json.JsonBody;
-import io.seatkeeper.server.json.Shape;
+import io.seatkeeper.server.json.JsonShape;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -304,7 +304,7 @@ final class Skeletons {
         """
         {"note":"The company is ill.","returnMoney":true}
         """,
-        CallOffDocuments.CallOff.class);
+        EventCancellationBodies.CallOff.class);
   }
 
   private void ends() {
@@ -317,15 +317,17 @@ final class Skeletons {
         "POST",
         "/v1/cluster/shards/main/transfer",
         "{\"to\":\"node\"}",
-        ClusterAnswers.Transfer.class);
+        ClusterResponses.Transfer.class);
     change(
-        "PUT", "/v1/cluster/nodes/node/drain", "{\"draining\":false}", ClusterAnswers.Drain.class);
-    change("PUT", "/v1/cluster/backup", "{\"whole\":false}", BackupAnswers.BackupStep.class);
+        "PUT",
+        "/v1/cluster/nodes/node/drain",
+        "{\"draining\":false}",
+        ClusterResponses.Drain.class);
+    change("PUT", "/v1/cluster/backup", "{\"whole\":false}", BackupResponses.BackupStep.class);
     add("DELETE", "/v1/hold-tokens/" + token, null, null);
     add("DELETE", "/v1/events/gone", null, null);
     get("/v1/deleted-events");
-    change(
-        "PUT", "/v1/deleted-events/gone", "{\"deleted\":true}", DeletionDocuments.Deletion.class);
+    change("PUT", "/v1/deleted-events/gone", "{\"deleted\":true}", DeletionBodies.Deletion.class);
     add("DELETE", "/v1/deleted-events/gone", null, null);
     add("DELETE", "/v1/texts/de/shop.hold", null, null);
     add("DELETE", "/v1/keys/door", null, null);
@@ -347,7 +349,7 @@ final class Skeletons {
   }
 
   private void add(
-      String method, String target, @Nullable String body, Shape.@Nullable Fields shape) {
+      String method, String target, @Nullable String body, JsonShape.@Nullable Fields shape) {
     int question = target.indexOf('?');
     String path = question < 0 ? target : target.substring(0, question);
     List<String> segments = List.of(path.substring(1).split("/", -1));
@@ -361,7 +363,7 @@ final class Skeletons {
         parameters.add(index);
       }
     }
-    String key = route.access() == Access.OPEN ? null : server.secretKey();
+    String key = route.access() == RouteAccess.OPEN ? null : server.secretKey();
     String query = question < 0 ? "" : target.substring(question + 1);
     Set<String> methods =
         server.routes().stream()

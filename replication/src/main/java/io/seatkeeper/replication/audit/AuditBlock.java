@@ -25,7 +25,7 @@ record AuditBlock(
   private static final int LENGTH_BYTES = 4;
 
   /** The block's bytes, sealed after {@code previous}. */
-  Sealed seal(Chain previous) {
+  Sealed seal(HashChainLink previous) {
     List<byte[]> encoded = new ArrayList<>(changes.size());
     int length = FIXED_BYTES;
     for (Change change : changes) {
@@ -33,14 +33,14 @@ record AuditBlock(
       encoded.add(bytes);
       length += 4 + bytes.length;
     }
-    ByteBuffer block = ByteBuffer.allocate(4 + length + Chain.BYTES);
+    ByteBuffer block = ByteBuffer.allocate(4 + length + HashChainLink.BYTES);
     block.putInt(length);
     block.putLong(index).putLong(logMillis).putLong(wallMillis).putLong(versionBefore);
     block.putInt(changes.size());
     for (byte[] bytes : encoded) {
       block.putInt(bytes.length).put(bytes);
     }
-    Chain link = previous.next(block.duplicate().flip());
+    HashChainLink link = previous.next(block.duplicate().flip());
     link.write(block);
     return new Sealed(block.flip(), link, lastVersion());
   }
@@ -51,7 +51,7 @@ record AuditBlock(
   }
 
   /** A block ready to be written. */
-  record Sealed(ByteBuffer bytes, Chain link, long lastVersion) {}
+  record Sealed(ByteBuffer bytes, HashChainLink link, long lastVersion) {}
 
   /**
    * Reads what follows the length, without the link.

@@ -15,8 +15,8 @@ import java.util.List;
  * @param chain the last block's link
  */
 public record AuditHead(
-    int event, int segment, long length, long index, long version, Chain chain) {
-  private static final int BYTES = 32 + Chain.BYTES;
+    int event, int segment, long length, long index, long version, HashChainLink chain) {
+  private static final int BYTES = 32 + HashChainLink.BYTES;
   private static final int HEADS_PER_FRAME = 8192;
 
   /** Turns heads into a snapshot's frames: first their number, then themselves. */
@@ -49,7 +49,7 @@ public record AuditHead(
               bytes.getLong(),
               bytes.getLong(),
               bytes.getLong(),
-              Chain.read(bytes)));
+              HashChainLink.read(bytes)));
     }
   }
 

@@ -36,12 +36,13 @@ final class AuditSegment {
   private AuditSegment() {}
 
   /** The header's content. */
-  record Header(int event, int segment, long indexBefore, long versionBefore, Chain previous) {
+  record Header(
+      int event, int segment, long indexBefore, long versionBefore, HashChainLink previous) {
     ByteBuffer write() {
       ByteBuffer bytes = ByteBuffer.allocate(HEADER_BYTES);
       bytes.put(MAGIC).putInt(event).putInt(segment).putLong(indexBefore).putLong(versionBefore);
       previous.write(bytes);
-      Chain.START.next(bytes.duplicate().flip()).write(bytes);
+      HashChainLink.START.next(bytes.duplicate().flip()).write(bytes);
       return bytes.flip();
     }
   }
@@ -82,10 +83,15 @@ final class AuditSegment {
     bytes.get(magic);
     Header header =
         new Header(
-            bytes.getInt(), bytes.getInt(), bytes.getLong(), bytes.getLong(), Chain.read(bytes));
-    Chain written = Chain.read(bytes);
-    Chain expected =
-        Chain.START.next(bytes.duplicate().position(0).limit(HEADER_BYTES - Chain.BYTES));
+            bytes.getInt(),
+            bytes.getInt(),
+            bytes.getLong(),
+            bytes.getLong(),
+            HashChainLink.read(bytes));
+    HashChainLink written = HashChainLink.read(bytes);
+    HashChainLink expected =
+        HashChainLink.START.next(
+            bytes.duplicate().position(0).limit(HEADER_BYTES - HashChainLink.BYTES));
     if (!Arrays.equals(magic, MAGIC)
         || !written.equals(expected)
         || header.event() != event
@@ -121,7 +127,7 @@ final class AuditSegment {
     private final Path file;
     private final Header header;
     private final ByteBuffer bytes;
-    private Chain link;
+    private HashChainLink link;
 
     /**
      * @param length how many bytes of the file count, or {@link #WHOLE}
@@ -142,7 +148,7 @@ final class AuditSegment {
     }
 
     /** The link of the block that was read last. */
-    Chain link() {
+    HashChainLink link() {
       return link;
     }
 
@@ -153,17 +159,17 @@ final class AuditSegment {
         return null;
       }
       int length = bytes.remaining() < 4 ? -1 : bytes.getInt(start);
-      if (length < 0 || length > bytes.remaining() - 4 - Chain.BYTES) {
+      if (length < 0 || length > bytes.remaining() - 4 - HashChainLink.BYTES) {
         throw damaged(start);
       }
       int end = start + 4 + length;
-      Chain expected = link.next(bytes.duplicate().limit(end));
-      Chain written = Chain.read(bytes.duplicate().position(end));
+      HashChainLink expected = link.next(bytes.duplicate().limit(end));
+      HashChainLink written = HashChainLink.read(bytes.duplicate().position(end));
       if (!written.equals(expected)) {
         throw damaged(start);
       }
       AuditBlock block = read(start, end);
-      bytes.position(end + Chain.BYTES);
+      bytes.position(end + HashChainLink.BYTES);
       link = written;
       return block;
     }

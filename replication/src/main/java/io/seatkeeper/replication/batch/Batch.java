@@ -1,12 +1,12 @@
 package io.seatkeeper.replication.batch;
 
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
+import io.seatkeeper.replication.CancellationCheck;
 import io.seatkeeper.replication.CausalToken;
 import io.seatkeeper.replication.CommandTrace;
 import io.seatkeeper.replication.CommandTrace.Interval;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.ShardException;
-import io.seatkeeper.replication.Wanted;
 import io.seatkeeper.replication.entry.EntryFormat;
 import io.seatkeeper.replication.state.AppliedShard;
 import io.seatkeeper.replication.time.TimeSource;
@@ -37,7 +37,7 @@ final class Batch {
     private final @Nullable CompletableFuture<Reply> caller;
     private final Executor home;
     private final CommandTrace trace;
-    private final Wanted wanted;
+    private final CancellationCheck cancellationCheck;
     private final long enqueuedNanos;
     private final boolean begins;
 
@@ -50,20 +50,21 @@ final class Batch {
         @Nullable CompletableFuture<Reply> caller,
         Executor home,
         CommandTrace trace,
-        Wanted wanted,
+        CancellationCheck cancellationCheck,
         long enqueuedNanos) {
       this.bytes = bytes;
       this.caller = caller;
       this.home = home;
       this.trace = trace;
-      this.wanted = wanted;
+      this.cancellationCheck = cancellationCheck;
       this.enqueuedNanos = enqueuedNanos;
-      this.begins = Lines.isBeginning(bytes);
+      this.begins = PriorityLanes.isBeginning(bytes);
     }
 
     /** A command of the node itself. */
     static Waiting own(byte[] bytes, long nowNanos) {
-      return new Waiting(bytes, null, Runnable::run, CommandTrace.NONE, Wanted.ALWAYS, nowNanos);
+      return new Waiting(
+          bytes, null, Runnable::run, CommandTrace.NONE, CancellationCheck.ALWAYS, nowNanos);
     }
 
     byte[] bytes() {
@@ -84,7 +85,7 @@ final class Batch {
     }
 
     boolean isWanted() {
-      return wanted.isWanted();
+      return cancellationCheck.isWanted();
     }
 
     long enqueuedNanos() {
@@ -169,7 +170,7 @@ final class Batch {
     answer(
         queue,
         (position, caller) -> {
-          Applied applied = entry.applied().get(position);
+          ApplyResult applied = entry.applied().get(position);
           caller.complete(
               new Reply(
                   entry.index(), entry.logMillis(), applied.outcome(), applied.repeated(), token));

@@ -1,5 +1,6 @@
 package io.seatkeeper.replication.batch;
 
+import io.seatkeeper.replication.CancellationCheck;
 import io.seatkeeper.replication.CausalToken;
 import io.seatkeeper.replication.CommandTrace;
 import io.seatkeeper.replication.LapsedException;
@@ -9,10 +10,9 @@ import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.replication.ShardObserver;
 import io.seatkeeper.replication.Threads;
-import io.seatkeeper.replication.Wanted;
 import io.seatkeeper.replication.batch.Batch.Waiting;
+import io.seatkeeper.replication.entry.InternalCommands;
 import io.seatkeeper.replication.entry.LogClock;
-import io.seatkeeper.replication.entry.OwnCommands;
 import io.seatkeeper.replication.entry.VoterClocks;
 import io.seatkeeper.replication.state.AppliedShard;
 import io.seatkeeper.replication.time.TimeSource;
@@ -44,13 +44,13 @@ public final class CommandBatcher implements AutoCloseable {
   private final String shard;
   private final Batching bounds;
   private final CommandQueue queue;
-  private final ReturnWindow window;
+  private final BatchLinger linger;
   private final TimeSource time;
   private final LogClock clock;
-  private final OwnCommands ownCommands;
+  private final InternalCommands internalCommands;
   private final EntryLog log;
   private final Consumer<Throwable> broken;
-  private final Callers callers;
+  private final ReplyDispatcher replyDispatcher;
   private final Thread thread;
   private final Map<Long, Batch> inFlight = new ConcurrentHashMap<>();
   private final AtomicBoolean idle = new AtomicBoolean();
@@ -96,19 +96,19 @@ public final class CommandBatcher implements AutoCloseable {
       Batching bounds,
       TimeSource time,
       LogClock clock,
-      OwnCommands ownCommands,
+      InternalCommands internalCommands,
       EntryLog log,
       Consumer<Throwable> broken) {
     this.shard = shard;
     this.bounds = bounds;
     this.queue = new CommandQueue(bounds);
-    this.window = new ReturnWindow(queue::commands, time);
+    this.linger = new BatchLinger(queue::commands, time);
     this.time = time;
     this.clock = clock;
-    this.ownCommands = ownCommands;
+    this.internalCommands = internalCommands;
     this.log = log;
     this.broken = broken;
-    this.callers = new Callers(shard, queue, time);
+    this.replyDispatcher = new ReplyDispatcher(shard, queue, time);
     this.thread = Thread.ofPlatform().name(shard + "-batcher").daemon().unstarted(this::run);
   }
 
@@ -117,12 +117,12 @@ public final class CommandBatcher implements AutoCloseable {
   }
 
   public void start() {
-    callers.start();
+    replyDispatcher.start();
     thread.start();
   }
 
   public CompletableFuture<Reply> submit(byte[] command) {
-    return submit(command, CommandTrace.NONE, Wanted.ALWAYS, null);
+    return submit(command, CommandTrace.NONE, CancellationCheck.ALWAYS, null);
   }
 
   /**
@@ -131,13 +131,14 @@ public final class CommandBatcher implements AutoCloseable {
    * @param home answers the caller and takes that at once; null for a thread of this
    */
   public CompletableFuture<Reply> submit(
-      byte[] command, CommandTrace trace, Wanted wanted, @Nullable Executor home) {
+      byte[] command, CommandTrace trace, CancellationCheck wanted, @Nullable Executor home) {
     CompletableFuture<Reply> caller = new CompletableFuture<>();
     ShardException refusal =
         accepting && leading
             ? queue.offer(
-                new Waiting(command, caller, callers.orOwn(home), trace, wanted, time.nanos()))
-            : Callers.unavailable();
+                new Waiting(
+                    command, caller, replyDispatcher.orOwn(home), trace, wanted, time.nanos()))
+            : ReplyDispatcher.unavailable();
     if (refusal != null) {
       caller.completeExceptionally(refusal);
       return caller;
@@ -234,17 +235,17 @@ public final class CommandBatcher implements AutoCloseable {
     long tookNanos = batch == null ? 0 : time.nanos() - batch.submittedNanos();
     // While other entries are in flight, this thread has them to apply.
     boolean waits =
-        batch != null && inFlight.size() == 1 && window.open(batch.callers(), tookNanos);
+        batch != null && inFlight.size() == 1 && linger.open(batch.callers(), tookNanos);
     inFlight.remove(callId);
     if (!waits) {
       submitOrWake();
     }
     if (batch != null) {
       observer.entryCommitted(tookNanos);
-      callers.complete(batch, entry, token);
+      replyDispatcher.complete(batch, entry, token);
     }
     if (waits) {
-      window.await();
+      linger.await();
       submitOrWake();
     }
   }
@@ -323,7 +324,7 @@ public final class CommandBatcher implements AutoCloseable {
    */
   private void beginLeadership() {
     giveUpOnFlying();
-    ownCommands.beginLeadership();
+    internalCommands.beginLeadership();
     leadershipIsNew = false;
     firstLeadership.complete(null);
   }
@@ -332,7 +333,7 @@ public final class CommandBatcher implements AutoCloseable {
     return leading
         && !leadershipIsNew
         && !abandoned
-        && !window.isOpen()
+        && !linger.isOpen()
         && inFlight.size() < bounds.entriesInFlight();
   }
 
@@ -342,9 +343,9 @@ public final class CommandBatcher implements AutoCloseable {
     }
     List<Waiting> commands = takeWanted();
     long logMillis = clock.logMillis();
-    byte[] own = ownCommands.checkpoint(logMillis);
+    byte[] own = internalCommands.checkpoint(logMillis);
     if (own == null && commands.isEmpty()) {
-      own = ownCommands.tick(logMillis);
+      own = internalCommands.tick(logMillis);
     }
     if (own != null) {
       commands.addFirst(Waiting.own(own, now));
@@ -358,7 +359,7 @@ public final class CommandBatcher implements AutoCloseable {
         command -> {
           boolean wanted = command.isWanted();
           if (!wanted) {
-            callers.refuse(command, new LapsedException());
+            replyDispatcher.refuse(command, new LapsedException());
           }
           return !wanted;
         });
@@ -371,17 +372,19 @@ public final class CommandBatcher implements AutoCloseable {
     entriesSubmitted++;
     commandsSubmitted += batch.callers();
     observer.entrySubmitted(batch.callers());
-    long logMillis = ownCommands.stamp(clock.logMillis());
+    long logMillis = internalCommands.stamp(clock.logMillis());
     var _ =
-        append(batch.callId(), batch.entry(logMillis, ownCommands.stampWall()))
+        append(batch.callId(), batch.entry(logMillis, internalCommands.stampWall()))
             .whenComplete(
                 (fate, failure) -> {
                   if (fate != Fate.APPLIED) {
                     inFlight.remove(batch.callId());
                     wake();
-                    callers.fail(
+                    replyDispatcher.fail(
                         batch,
-                        fate == Fate.NOT_APPENDED ? Callers.unavailable() : Callers.unknown());
+                        fate == Fate.NOT_APPENDED
+                            ? ReplyDispatcher.unavailable()
+                            : ReplyDispatcher.unknown());
                   }
                 });
   }
@@ -403,7 +406,7 @@ public final class CommandBatcher implements AutoCloseable {
     long oldest = now - Duration.ofMillis(bounds.answerMillis()).toNanos();
     for (Batch batch : inFlight.values()) {
       if (batch.submittedNanos() - oldest < 0) {
-        callers.fail(
+        replyDispatcher.fail(
             batch,
             new OutcomeUnknownException(
                 "The log did not answer in time: the request may have been carried out or not. Ask"
@@ -412,7 +415,7 @@ public final class CommandBatcher implements AutoCloseable {
     }
     Waiting late;
     while ((late = queue.takeOlderThan(oldest)) != null) {
-      callers.refuse(late, queue.overloaded());
+      replyDispatcher.refuse(late, queue.overloaded());
     }
   }
 
@@ -426,14 +429,14 @@ public final class CommandBatcher implements AutoCloseable {
   private void giveUpOnFlying() {
     for (Batch batch : List.copyOf(inFlight.values())) {
       inFlight.remove(batch.callId());
-      callers.fail(batch, Callers.unknown());
+      replyDispatcher.fail(batch, ReplyDispatcher.unknown());
     }
   }
 
   private void refuseQueued() {
     Waiting left;
     while ((left = queue.poll()) != null) {
-      callers.refuse(left, Callers.unavailable());
+      replyDispatcher.refuse(left, ReplyDispatcher.unavailable());
     }
   }
 
@@ -443,7 +446,7 @@ public final class CommandBatcher implements AutoCloseable {
       if (!hasRoom()) {
         LockSupport.parkNanos(this, LONGEST_NAP_NANOS);
       } else if (queue.isEmpty()) {
-        long untilTick = ownCommands.nanosUntilTick(clock.logMillis());
+        long untilTick = internalCommands.nanosUntilTick(clock.logMillis());
         LockSupport.parkNanos(this, Math.min(LONGEST_NAP_NANOS, untilTick));
       }
     }
@@ -458,7 +461,7 @@ public final class CommandBatcher implements AutoCloseable {
 
   /** While the log is full nobody has to wake it for a request: an entry that is applied does. */
   private void wakeForRoom() {
-    if (inFlight.size() < bounds.entriesInFlight() && !window.takes()) {
+    if (inFlight.size() < bounds.entriesInFlight() && !linger.takes()) {
       wake();
     }
   }
@@ -476,11 +479,11 @@ public final class CommandBatcher implements AutoCloseable {
     LockSupport.unpark(thread);
     Threads.join(thread);
     for (Batch batch : List.copyOf(inFlight.values())) {
-      callers.fail(
+      replyDispatcher.fail(
           batch,
           new OutcomeUnknownException(
               "The node closed before the log answered. Ask again with the same key."));
     }
-    callers.close();
+    replyDispatcher.close();
   }
 }

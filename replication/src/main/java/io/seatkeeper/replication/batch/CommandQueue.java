@@ -23,7 +23,7 @@ public final class CommandQueue {
   private static final long RETRY_AFTER_MILLIS = 1000;
 
   private final Batching bounds;
-  private final Lines<Waiting> waiting = new Lines<>();
+  private final PriorityLanes<Waiting> waiting = new PriorityLanes<>();
   private final AtomicInteger queued = new AtomicInteger();
   private final AtomicInteger unanswered = new AtomicInteger();
   private final AtomicLong queuedBytes = new AtomicLong();

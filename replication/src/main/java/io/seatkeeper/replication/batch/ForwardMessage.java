@@ -80,13 +80,13 @@ public final class ForwardMessage {
     }
   }
 
-  public static byte[] answers(List<Forwarder.Answer> answers) {
+  public static byte[] answers(List<LeaderForwarder.Answer> answers) {
     return new PeerWriter().list(answers, ForwardMessage::write).toBytes();
   }
 
-  private static void write(PeerWriter writer, Forwarder.Answer answer) {
+  private static void write(PeerWriter writer, LeaderForwarder.Answer answer) {
     switch (answer) {
-      case Forwarder.Replied(Reply reply) ->
+      case LeaderForwarder.Replied(Reply reply) ->
           writer
               .number(REPLIED)
               .number(reply.index())
@@ -94,13 +94,14 @@ public final class ForwardMessage {
               .bytes(OutcomeCodec.encode(reply.outcome()))
               .yes(reply.repeated())
               .text(reply.token().toString());
-      case Forwarder.NotReplied(ShardOverloadedException why) ->
+      case LeaderForwarder.NotReplied(ShardOverloadedException why) ->
           writer.number(OVERLOADED).text(words(why)).number(why.retryAfterMillis());
-      case Forwarder.NotReplied(ShardUnavailableException why) ->
+      case LeaderForwarder.NotReplied(ShardUnavailableException why) ->
           writer.number(UNAVAILABLE).text(words(why));
-      case Forwarder.NotReplied(CommandTooLargeException why) ->
+      case LeaderForwarder.NotReplied(CommandTooLargeException why) ->
           writer.number(TOO_LARGE).text(words(why));
-      case Forwarder.NotReplied(ShardException why) -> writer.number(UNKNOWN).text(words(why));
+      case LeaderForwarder.NotReplied(ShardException why) ->
+          writer.number(UNKNOWN).text(words(why));
     }
   }
 
@@ -112,9 +113,9 @@ public final class ForwardMessage {
    * The answers to so many commands. Where they cannot be read nobody here knows what became of the
    * commands, and nobody may say that they were not carried out.
    */
-  public static List<Forwarder.Answer> answers(byte[] message, int commands) {
+  public static List<LeaderForwarder.Answer> answers(byte[] message, int commands) {
     try {
-      List<Forwarder.Answer> answers = new PeerReader(message).list(ForwardMessage::read);
+      List<LeaderForwarder.Answer> answers = new PeerReader(message).list(ForwardMessage::read);
       if (answers.size() == commands) {
         return answers;
       }
@@ -124,20 +125,20 @@ public final class ForwardMessage {
     return unknown(commands, "it has not one part for each request");
   }
 
-  private static List<Forwarder.Answer> unknown(int commands, String why) {
+  private static List<LeaderForwarder.Answer> unknown(int commands, String why) {
     return Collections.nCopies(
         commands,
-        new Forwarder.NotReplied(
+        new LeaderForwarder.NotReplied(
             new OutcomeUnknownException(
                 "The leader's answer cannot be read ("
                     + why
                     + "). The nodes' builds may not fit together. Ask again with the same key.")));
   }
 
-  private static Forwarder.Answer read(PeerReader reader) {
+  private static LeaderForwarder.Answer read(PeerReader reader) {
     long kind = reader.number();
     if (kind == REPLIED) {
-      return new Forwarder.Replied(
+      return new LeaderForwarder.Replied(
           new Reply(
               reader.number(),
               reader.number(),
@@ -147,9 +148,9 @@ public final class ForwardMessage {
     }
     String words = reader.text();
     if (kind == OVERLOADED) {
-      return new Forwarder.NotReplied(new ShardOverloadedException(words, reader.number()));
+      return new LeaderForwarder.NotReplied(new ShardOverloadedException(words, reader.number()));
     }
-    return new Forwarder.NotReplied(
+    return new LeaderForwarder.NotReplied(
         kind == UNAVAILABLE
             ? new ShardUnavailableException(words)
             : kind == TOO_LARGE

@@ -11,11 +11,11 @@ import io.seatkeeper.replication.snapshot.SnapshotId;
 import io.seatkeeper.replication.snapshot.SnapshotStore;
 import io.seatkeeper.replication.state.SnapshotContents;
 import io.seatkeeper.replication.state.SnapshotDownload;
-import io.seatkeeper.replication.storage.ClosedFolder;
 import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.DurableFiles;
 import io.seatkeeper.replication.storage.GroupDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
+import io.seatkeeper.replication.storage.PrivateFolder;
 import io.seatkeeper.replication.storage.StorageException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -56,18 +56,21 @@ public final class ClusterBackup {
    * @throws PeerRefusedException when a group moves; the directory then has no manifest
    */
   public static BackupManifest copy(
-      PeerChannels peers, List<Hello> nodes, Supplier<List<PlacementView>> placements, Path target)
+      PeerChannels peers,
+      List<PeerStatus> nodes,
+      Supplier<List<PlacementView>> placements,
+      Path target)
       throws IOException {
     refuseFilled(target);
     List<PlacementView> before = placements.get();
     refuseMoves(before, before);
     make(target);
-    Hello first = nodes.getFirst();
+    PeerStatus first = nodes.getFirst();
     // A node that has just joined may not have begun the log of personal data.
     List<String> logs =
         nodes.stream()
             .flatMap(node -> node.groups().stream())
-            .map(Hello.Log::group)
+            .map(PeerStatus.Log::group)
             .distinct()
             .toList();
     Map<String, SnapshotId> snapshots = new TreeMap<>();
@@ -141,7 +144,7 @@ public final class ClusterBackup {
 
   private static void make(Path target) throws IOException {
     DurableFiles.createDirectories(target.toAbsolutePath().resolveSibling(""));
-    ClosedFolder.forBackup(target);
+    PrivateFolder.forBackup(target);
   }
 
   private static void refuseFilled(Path target) throws IOException {
@@ -150,9 +153,9 @@ public final class ClusterBackup {
     }
   }
 
-  private static String leaderOf(List<Hello> nodes, String group) {
-    for (Hello node : nodes) {
-      for (Hello.Log log : node.groups()) {
+  private static String leaderOf(List<PeerStatus> nodes, String group) {
+    for (PeerStatus node : nodes) {
+      for (PeerStatus.Log log : node.groups()) {
         if (log.group().equals(group) && log.leads()) {
           return node.address();
         }

@@ -47,7 +47,7 @@ public final class ClusterSetup implements AutoCloseable {
   private final ClusterConfig cluster;
   private final @Nullable PeerTls tls;
   private final PeerChannels peers;
-  private final ClusterOrders orders;
+  private final OperatorCommandRouter router;
 
   /**
    * Setting up the node with a configuration.
@@ -60,8 +60,8 @@ public final class ClusterSetup implements AutoCloseable {
         Objects.requireNonNull(config.cluster(), "a node without a cluster is set up by itself");
     this.tls = PeerTls.open(cluster);
     this.peers = new PeerChannels(tls == null ? null : tls.client());
-    this.orders =
-        new ClusterOrders(
+    this.router =
+        new OperatorCommandRouter(
             (node, method, request, deadlineMillis) ->
                 peers.call(node.address(), method, request, deadlineMillis),
             config.time());
@@ -102,9 +102,9 @@ public final class ClusterSetup implements AutoCloseable {
    * @throws StorageException when the directory is not empty or cannot be written
    */
   public NodeIdentity join() {
-    List<Hello> answers = Successors.without(peers, hellos());
-    Hello first = answers.getFirst();
-    for (Hello other : answers) {
+    List<PeerStatus> answers = SupersededClusterCheck.without(peers, hellos());
+    PeerStatus first = answers.getFirst();
+    for (PeerStatus other : answers) {
       if (!other.cluster().equals(first.cluster()) || other.incarnation() != first.incarnation()) {
         throw new PeerRefusedException(
             "The seeds %s and %s belong to different clusters. Name seeds of one only."
@@ -121,7 +121,7 @@ public final class ClusterSetup implements AutoCloseable {
             UUID.fromString(first.cluster()),
             first.incarnation(),
             first.shards(),
-            Successors.replacedBy(peers, first.address()));
+            SupersededClusterCheck.replacedBy(peers, first.address()));
     DataDirectory.found(config.dataDirectory(), identity);
     return identity;
   }
@@ -146,7 +146,7 @@ public final class ClusterSetup implements AutoCloseable {
                 + " acknowledged. Move the directory again after 'seatkeeper serve' has ended by"
                 + " itself, or start with an empty one.");
       }
-      if (CopiedDirectory.isLed(this, directory.identity())) {
+      if (RestoredDiskHandler.isLed(this, directory.identity())) {
         throw new PeerRefusedException(
             "The cluster sells without this node, so this is an older copy. Start the node: it"
                 + " joins as a new one.");
@@ -162,23 +162,24 @@ public final class ClusterSetup implements AutoCloseable {
    *
    * @throws PeerUnreachableException when nobody answers
    */
-  public List<Hello> hellos() {
+  public List<PeerStatus> hellos() {
     List<String> addresses = new ArrayList<>(cluster.seeds());
     if (!addresses.contains(cluster.address())) {
       addresses.add(cluster.address());
     }
-    List<Hello> answers = new ArrayList<>();
+    List<PeerStatus> answers = new ArrayList<>();
     PeerUnreachableException unreachable = null;
     List<String> reasons = new ArrayList<>();
     Map<String, CompletableFuture<byte[]>> asked = new HashMap<>();
     addresses.forEach(address -> asked.put(address, ask(address)));
     for (int at = 0; at < addresses.size(); at++) {
       try {
-        Hello hello =
-            Hello.of(ClusterOrders.answer(asked.computeIfAbsent(addresses.get(at), this::ask)));
-        answers.add(hello);
-        for (Hello.Log log : hello.groups()) {
-          for (Hello.Peer peer : log.peers()) {
+        PeerStatus status =
+            PeerStatus.of(
+                OperatorCommandRouter.answer(asked.computeIfAbsent(addresses.get(at), this::ask)));
+        answers.add(status);
+        for (PeerStatus.Log log : status.groups()) {
+          for (PeerStatus.Peer peer : log.peers()) {
             if (!addresses.contains(peer.address())) {
               addresses.add(peer.address());
             }
@@ -208,12 +209,12 @@ public final class ClusterSetup implements AutoCloseable {
    * @param nodes whom to ask, one after the other
    * @return empty when all are of builds that do not know the subject, or start
    */
-  public Optional<byte[]> report(List<Hello> nodes, String subject) {
+  public Optional<byte[]> report(List<PeerStatus> nodes, String subject) {
     byte[] request = new PeerWriter().text(subject).number(0).toBytes();
-    for (Hello node : nodes) {
+    for (PeerStatus node : nodes) {
       try {
         return Optional.of(
-            ClusterOrders.answer(
+            OperatorCommandRouter.answer(
                 peers.call(node.address(), PeerMethod.REPORT, request, REPORT_MILLIS)));
       } catch (PeerUnreachableException | PeerRefusedException e) {
         LOGGER.debug("{} does not report on {}", node.name(), subject, e);
@@ -242,7 +243,7 @@ public final class ClusterSetup implements AutoCloseable {
    * @throws PeerRefusedException when no such node answers
    */
   public void drain(String name, boolean draining) {
-    orders.drain(hellos(), name, draining);
+    router.drain(hellos(), name, draining);
   }
 
   /**
@@ -254,7 +255,7 @@ public final class ClusterSetup implements AutoCloseable {
    *     not caught up; the same order may be given again
    */
   public void remove(String name, String heir) {
-    orders.remove(this::hellos, name, heir);
+    router.remove(this::hellos, name, heir);
   }
 
   /**
@@ -266,14 +267,14 @@ public final class ClusterSetup implements AutoCloseable {
    * @throws StorageException when the directory is not empty
    */
   public BackupManifest backup(Path target) throws IOException {
-    List<Hello> nodes = hellos();
+    List<PeerStatus> nodes = hellos();
     BackupManifest manifest = ClusterBackup.copy(peers, nodes, this::placements, target);
     tell(nodes);
     return manifest;
   }
 
   /** Nodes show when they were last backed up; one that does not hear of it shows an older time. */
-  private void tell(List<Hello> nodes) {
+  private void tell(List<PeerStatus> nodes) {
     List<CompletableFuture<byte[]>> told =
         nodes.stream()
             .map(
@@ -309,7 +310,7 @@ public final class ClusterSetup implements AutoCloseable {
    * @throws PeerRefusedException when that is not possible, saying why
    */
   public void transfer(String shard, String name) {
-    orders.transfer(hellos(), shard, name);
+    router.transfer(hellos(), shard, name);
   }
 
   /**
@@ -318,7 +319,7 @@ public final class ClusterSetup implements AutoCloseable {
    * @throws PeerRefusedException when that is not possible, saying why
    */
   public void move(String group, String toShard) {
-    ClusterOrders.answer(
+    OperatorCommandRouter.answer(
         peers.call(
             catalogueLeader(),
             PeerMethod.MOVE,
@@ -332,13 +333,13 @@ public final class ClusterSetup implements AutoCloseable {
    * @throws PeerRefusedException when a member does not know it, or is away, saying who
    */
   public void switchBehaviour(String shard, int version) {
-    for (Hello node : hellos()) {
-      for (Hello.Log log : node.groups()) {
+    for (PeerStatus node : hellos()) {
+      for (PeerStatus.Log log : node.groups()) {
         if (log.group().equals(shard) && log.leads()) {
           if (!node.build().knows(version)) {
-            throw new PeerRefusedException(BehaviourSwitch.unknownTo(node, version));
+            throw new PeerRefusedException(FeatureVersionSwitch.unknownTo(node, version));
           }
-          ClusterOrders.answer(
+          OperatorCommandRouter.answer(
               peers.call(
                   node.address(),
                   PeerMethod.BEHAVIOUR,
@@ -354,13 +355,13 @@ public final class ClusterSetup implements AutoCloseable {
 
   /** Which placement group is where, by the catalogue's leader. */
   public List<PlacementView> placements() {
-    return Placements.of(
-        ClusterOrders.answer(
+    return PlacementsMessage.of(
+        OperatorCommandRouter.answer(
             peers.call(catalogueLeader(), PeerMethod.GROUPS, new byte[0], GROUPS_MILLIS)));
   }
 
   private String catalogueLeader() {
-    for (Hello node : hellos()) {
+    for (PeerStatus node : hellos()) {
       if (!node.groups().isEmpty() && node.groups().getFirst().leads()) {
         return node.address();
       }

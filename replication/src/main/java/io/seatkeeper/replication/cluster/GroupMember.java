@@ -167,15 +167,15 @@ public final class GroupMember implements CommandBatcher.EntryLog {
   }
 
   /** The same, as nodes tell each other; none where the log is not open. */
-  public List<Hello.Peer> peers() {
-    List<Hello.Peer> known = new ArrayList<>();
+  public List<PeerStatus.Peer> peers() {
+    List<PeerStatus.Peer> known = new ArrayList<>();
     try {
       RaftConfiguration members = members();
       for (RaftPeer voter : members.getCurrentPeers()) {
-        known.add(new Hello.Peer(voter.getId().toString(), voter.getAddress(), true));
+        known.add(new PeerStatus.Peer(voter.getId().toString(), voter.getAddress(), true));
       }
       for (RaftPeer listener : members.getCurrentPeers(RaftPeerRole.LISTENER)) {
-        known.add(new Hello.Peer(listener.getId().toString(), listener.getAddress(), false));
+        known.add(new PeerStatus.Peer(listener.getId().toString(), listener.getAddress(), false));
       }
     } catch (IOException e) {
       LOGGER.debug("{} is not open yet", group, e);

@@ -7,6 +7,7 @@ import io.seatkeeper.core.outcome.Outcome.Ticked;
 import io.seatkeeper.core.snapshot.GroupExport;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.AuditReader;
+import io.seatkeeper.replication.CancellationCheck;
 import io.seatkeeper.replication.CausalToken;
 import io.seatkeeper.replication.CausalTokenException;
 import io.seatkeeper.replication.ChangeListener;
@@ -19,16 +20,15 @@ import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardObserver;
 import io.seatkeeper.replication.ShardStatus;
 import io.seatkeeper.replication.ShardUnavailableException;
-import io.seatkeeper.replication.Wanted;
-import io.seatkeeper.replication.audit.AuditTrails;
+import io.seatkeeper.replication.audit.ShardAuditLogs;
 import io.seatkeeper.replication.batch.CommandBatcher;
-import io.seatkeeper.replication.batch.Forwarder;
+import io.seatkeeper.replication.batch.LeaderForwarder;
 import io.seatkeeper.replication.entry.LogClock;
 import io.seatkeeper.replication.snapshot.SnapshotId;
 import io.seatkeeper.replication.state.AppliedShard;
 import io.seatkeeper.replication.state.ReplicatedState;
 import io.seatkeeper.replication.state.ShardStateMachine;
-import io.seatkeeper.replication.state.SnapshotKeeper;
+import io.seatkeeper.replication.state.SnapshotScheduler;
 import io.seatkeeper.replication.storage.GroupDirectory;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -56,11 +56,11 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
   private final ReplicatedState.Factory states;
   private final AppliedShard applied;
   private final CommandBatcher batcher;
-  private final @Nullable Forwarder forwarder;
+  private final @Nullable LeaderForwarder forwarder;
   private final LogClock clock;
   private final ShardTime time;
-  private final SnapshotKeeper snapshots;
-  private final Supplier<AuditTrails> audit;
+  private final SnapshotScheduler snapshots;
+  private final Supplier<ShardAuditLogs> audit;
   private final NodeHealth health;
   private final ListenerSet listeners = new ListenerSet();
   private final IndexWaiters waiters;
@@ -83,11 +83,11 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
       ReplicatedState.Factory states,
       AppliedShard applied,
       CommandBatcher batcher,
-      @Nullable Forwarder forwarder,
+      @Nullable LeaderForwarder forwarder,
       LogClock clock,
       ShardTime time,
-      SnapshotKeeper snapshots,
-      Supplier<AuditTrails> audit,
+      SnapshotScheduler snapshots,
+      Supplier<ShardAuditLogs> audit,
       NodeHealth health,
       int mostWaiters) {
     this.group = group;
@@ -122,7 +122,10 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
 
   @Override
   public CompletableFuture<Reply> submit(
-      Request request, CommandTrace trace, Wanted wanted, @Nullable Executor home) {
+      Request request,
+      CommandTrace trace,
+      CancellationCheck cancellationCheck,
+      @Nullable Executor home) {
     if (health.isBroken()) {
       return CompletableFuture.failedFuture(closedNow());
     }
@@ -131,17 +134,17 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
       return CompletableFuture.completedFuture(taken);
     }
     byte[] command = states.encode(request);
-    Forwarder others = forwarder;
+    LeaderForwarder others = forwarder;
     if (others == null) {
-      return batcher.submit(command, trace, wanted, home);
+      return batcher.submit(command, trace, cancellationCheck, home);
     }
     boolean repeatable = request.key() != null;
     return batcher.isLeading()
         ? batcher
-            .submit(command, trace, wanted, home)
+            .submit(command, trace, cancellationCheck, home)
             .exceptionallyCompose(
-                failure -> again(others, command, repeatable, trace, wanted, failure))
-        : others.submit(command, repeatable, false, trace, wanted);
+                failure -> again(others, command, repeatable, trace, cancellationCheck, failure))
+        : others.submit(command, repeatable, false, trace, cancellationCheck);
   }
 
   /**
@@ -161,16 +164,16 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
 
   /** What the leader lost with its office, the next one gets. */
   private CompletableFuture<Reply> again(
-      Forwarder others,
+      LeaderForwarder others,
       byte[] command,
       boolean repeatable,
       CommandTrace trace,
-      Wanted wanted,
+      CancellationCheck cancellationCheck,
       Throwable failure) {
     boolean uncertain = failure instanceof OutcomeUnknownException;
     boolean lost = failure instanceof ShardUnavailableException || (uncertain && repeatable);
     return lost && !closed && !health.isBroken()
-        ? others.submit(command, repeatable, uncertain, trace, wanted)
+        ? others.submit(command, repeatable, uncertain, trace, cancellationCheck)
         : CompletableFuture.failedFuture(failure);
   }
 

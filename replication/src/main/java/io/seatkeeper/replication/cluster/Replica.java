@@ -7,25 +7,25 @@ import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.NodeHealth;
 import io.seatkeeper.replication.ReplicaStatus;
 import io.seatkeeper.replication.Reply;
-import io.seatkeeper.replication.audit.AuditTrails;
+import io.seatkeeper.replication.audit.ShardAuditLogs;
 import io.seatkeeper.replication.batch.CommandBatcher;
-import io.seatkeeper.replication.batch.Forwarder;
+import io.seatkeeper.replication.batch.LeaderForwarder;
+import io.seatkeeper.replication.entry.InternalCommands;
 import io.seatkeeper.replication.entry.LogClock;
-import io.seatkeeper.replication.entry.OwnCommands;
 import io.seatkeeper.replication.peer.PeerChannels;
 import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.raft.RaftSettings;
 import io.seatkeeper.replication.snapshot.SnapshotId;
 import io.seatkeeper.replication.snapshot.SnapshotStore;
 import io.seatkeeper.replication.state.AppliedShard;
-import io.seatkeeper.replication.state.LogHold;
-import io.seatkeeper.replication.state.ReplacedEntries;
+import io.seatkeeper.replication.state.LogRetentionHold;
+import io.seatkeeper.replication.state.LogTruncationWatcher;
 import io.seatkeeper.replication.state.ReplicatedState;
 import io.seatkeeper.replication.state.ShardStateMachine;
 import io.seatkeeper.replication.state.SnapshotContents;
-import io.seatkeeper.replication.state.SnapshotCourier;
-import io.seatkeeper.replication.state.SnapshotKeeper;
-import io.seatkeeper.replication.state.StartCheck;
+import io.seatkeeper.replication.state.SnapshotScheduler;
+import io.seatkeeper.replication.state.SnapshotTransfer;
+import io.seatkeeper.replication.state.StartupIntegrityCheck;
 import io.seatkeeper.replication.storage.GroupDirectory;
 import io.seatkeeper.replication.storage.LogVerifier;
 import io.seatkeeper.replication.storage.NodeIdentity;
@@ -63,13 +63,13 @@ public final class Replica implements ShardStateMachine.Restorer {
   private final ReplicatedState.Factory states;
   private final @Nullable PeerChannels peers;
   private final AppliedShard applied;
-  private final SnapshotKeeper snapshots;
-  private final SnapshotCourier courier;
+  private final SnapshotScheduler snapshots;
+  private final SnapshotTransfer transfer;
   private final CommandBatcher batcher;
-  private final LeaderCalls leaderCalls;
+  private final LeaderRpcHandler leaderRpcHandler;
   private final LocalShard shard;
   private final ShardStateMachine stateMachine;
-  private volatile AuditTrails audit;
+  private volatile ShardAuditLogs audit;
   private volatile boolean replacing;
   private @Nullable GroupMember member;
 
@@ -98,18 +98,20 @@ public final class Replica implements ShardStateMachine.Restorer {
     SnapshotStore store = SnapshotStore.open(directory.snapshots(), time);
     SnapshotContents contents = new SnapshotContents(identity.incarnation(), states);
     SnapshotId newest = store.newest();
-    long logStart = StartCheck.check(directory, store);
+    long logStart = StartupIntegrityCheck.check(directory, store);
     if (newest != null) {
       directory.adoptAudit(newest.index());
     }
     SnapshotContents.Restored restored =
-        newest == null ? contents.nothing() : StartCheck.load(store, contents, newest, logStart);
+        newest == null
+            ? contents.nothing()
+            : StartupIntegrityCheck.load(store, contents, newest, logStart);
     this.applied = new AppliedShard(restored, time::nanos);
     this.audit = openAudit(restored);
     this.snapshots =
-        new SnapshotKeeper(
+        new SnapshotScheduler(
             store, contents, () -> this.audit, config.upkeep(), time, health, newest);
-    this.courier = new SnapshotCourier(directory, store);
+    this.transfer = new SnapshotTransfer(directory, store);
     LogClock clock = new LogClock(time::nanos, time::millis);
     this.batcher =
         new CommandBatcher(
@@ -117,10 +119,11 @@ public final class Replica implements ShardStateMachine.Restorer {
             config.batching(),
             time,
             clock,
-            new OwnCommands(config.upkeep(), clock, applied, states::encode),
+            new InternalCommands(config.upkeep(), clock, applied, states::encode),
             (callId, entry) -> member().append(callId, entry),
             this::batcherBroke);
-    this.leaderCalls = new LeaderCalls(group, batcher, peers, traces, this::member, this::tick);
+    this.leaderRpcHandler =
+        new LeaderRpcHandler(group, batcher, peers, traces, this::member, this::tick);
     this.shard =
         new LocalShard(
             group,
@@ -131,21 +134,22 @@ public final class Replica implements ShardStateMachine.Restorer {
             batcher,
             peers == null
                 ? null
-                : new Forwarder(group, config.batching(), leaderCalls::leader, time::nanos),
+                : new LeaderForwarder(
+                    group, config.batching(), leaderRpcHandler::leader, time::nanos),
             clock,
             new ShardTime(clock, applied, batcher, time),
             snapshots,
             () -> this.audit,
             health,
             config.batching().queueCommands());
-    ReplacedEntries replaced = new ReplacedEntries(directory, health);
+    LogTruncationWatcher replaced = new LogTruncationWatcher(directory, health);
     replaced.appliedBefore(directory.appliedBefore(audit.lastIndexBefore()));
     this.stateMachine =
         new ShardStateMachine(clientId, applied, snapshots, shard, health, this, replaced);
   }
 
-  private AuditTrails openAudit(SnapshotContents.Restored restored) throws IOException {
-    return AuditTrails.open(
+  private ShardAuditLogs openAudit(SnapshotContents.Restored restored) throws IOException {
+    return ShardAuditLogs.open(
         directory.audit(), restored.auditHeads(), restored.after().index(), this::auditBroke);
   }
 
@@ -155,7 +159,8 @@ public final class Replica implements ShardStateMachine.Restorer {
     if (peers == null) {
       shard.join(null, _ -> {}, () -> true);
     } else {
-      shard.join(leaderCalls::acknowledgedIndex, itsMember::tellCommitted, itsMember::isOnlyVoter);
+      shard.join(
+          leaderRpcHandler::acknowledgedIndex, itsMember::tellCommitted, itsMember::isOnlyVoter);
     }
   }
 
@@ -174,7 +179,7 @@ public final class Replica implements ShardStateMachine.Restorer {
 
   /** Has the log keep what is not copied yet, as long as the disk has room. */
   public void keepLogFor(LongSupplier copiedIndex) {
-    snapshots.keepLogFor(new LogHold(copiedIndex, directory.log(), time));
+    snapshots.keepLogFor(new LogRetentionHold(copiedIndex, directory.log(), time));
   }
 
   /** Whether it is a log that sells: a node that starts waits for those. */
@@ -227,7 +232,7 @@ public final class Replica implements ShardStateMachine.Restorer {
     SnapshotId snapshot = snapshots.store().newest();
     return new ReplicaStatus(
         group,
-        ClusterLink.role(info),
+        ClusterParticipant.role(info),
         member().votes(),
         info.getCurrentTerm(),
         info.getLeaderId() == null ? "" : info.getLeaderId().toString(),
@@ -251,12 +256,12 @@ public final class Replica implements ShardStateMachine.Restorer {
     return stateMachine;
   }
 
-  LeaderCalls leaderCalls() {
-    return leaderCalls;
+  LeaderRpcHandler leaderCalls() {
+    return leaderRpcHandler;
   }
 
-  SnapshotCourier courier() {
-    return courier;
+  SnapshotTransfer courier() {
+    return transfer;
   }
 
   /** When the newest snapshot became durable here, by this machine's clock; empty for none. */
@@ -329,7 +334,7 @@ public final class Replica implements ShardStateMachine.Restorer {
       // The library forgets what is on its way to the disk when a snapshot takes the log's place:
       // later entries would wait for it for ever.
       member().awaitRest();
-      SnapshotId fetched = courier.fetch(channels(), leaderAddress, this::isHere);
+      SnapshotId fetched = transfer.fetch(channels(), leaderAddress, this::isHere);
       if (fetched != null) {
         snapshots.verify(fetched);
         snapshots.store().adopt(fetched, snapshots.store().incoming());

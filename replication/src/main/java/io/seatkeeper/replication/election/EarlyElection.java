@@ -22,7 +22,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Has a new leader elected before the Raft library's own timer would: at once when the old one's
- * port refuses, and when it has been {@linkplain SilenceWatch silent} for the election timeout.
+ * port refuses, and when it has been {@linkplain LeaderSilenceTimer silent} for the election
+ * timeout.
  *
  * <p>Either counts only when a majority of the voters finds the leader gone. All else is left to
  * the library. The election itself is an ordinary one.
@@ -36,7 +37,7 @@ public final class EarlyElection implements AutoCloseable {
 
   private static final long PAUSE_NANOS = 15_000_000;
 
-  private final Map<GroupMember, SilenceWatch> watches = new HashMap<>();
+  private final Map<GroupMember, LeaderSilenceTimer> watches = new HashMap<>();
   private final PeerChannels peers;
   private final Set<GroupMember> lookedAt = ConcurrentHashMap.newKeySet();
   private final CountDownLatch closed = new CountDownLatch(1);
@@ -45,7 +46,8 @@ public final class EarlyElection implements AutoCloseable {
   public EarlyElection(
       List<GroupMember> members, PeerChannels peers, PeerService service, long timeoutMillis) {
     this.peers = peers;
-    members.forEach(member -> watches.put(member, new SilenceWatch(member, peers, timeoutMillis)));
+    members.forEach(
+        member -> watches.put(member, new LeaderSilenceTimer(member, peers, timeoutMillis)));
     service.handleAside(PeerMethod.LEADER_GONE, request -> answer(new PeerReader(request)));
     service.onLostLeader(this::lookForLeaders);
   }
@@ -56,7 +58,7 @@ public final class EarlyElection implements AutoCloseable {
         (member, watch) ->
             Thread.ofVirtual()
                 .name(member.group() + "-silence-watch")
-                .start(() -> watch.watch(closed, following -> stands(following, false))));
+                .start(() -> watch.watch(closed, followerTerm -> stands(followerTerm, false))));
   }
 
   /** A connection on which entries came has broken: looks whether its leader is still there. */
@@ -82,18 +84,22 @@ public final class EarlyElection implements AutoCloseable {
 
   /** Whether there is no more to do here: the leader lives, or an election has begun. */
   private boolean isSettled(GroupMember member) throws IOException {
-    Following following = Following.of(member);
-    if (following == null) {
+    FollowerTerm followerTerm = FollowerTerm.of(member);
+    if (followerTerm == null) {
       return true;
     }
-    LeaderPort port = portOf(following.leader());
-    return port == LeaderPort.REFUSES ? stands(following, true) : port == LeaderPort.ANSWERS;
+    LeaderPortProbe probe = portOf(followerTerm.leader());
+    return probe == LeaderPortProbe.REFUSES
+        ? stands(followerTerm, true)
+        : probe == LeaderPortProbe.ANSWERS;
   }
 
-  private LeaderPort portOf(RaftPeer leader) {
+  private LeaderPortProbe portOf(RaftPeer leader) {
     // The first question may have gone over a connection that was just ending.
-    LeaderPort first = LeaderPort.of(leader, peers, ANSWER_MILLIS);
-    return first == LeaderPort.UNKNOWN ? LeaderPort.of(leader, peers, ANSWER_MILLIS) : first;
+    LeaderPortProbe first = LeaderPortProbe.of(leader, peers, ANSWER_MILLIS);
+    return first == LeaderPortProbe.UNKNOWN
+        ? LeaderPortProbe.of(leader, peers, ANSWER_MILLIS)
+        : first;
   }
 
   /**
@@ -101,18 +107,18 @@ public final class EarlyElection implements AutoCloseable {
    *
    * @param refused whether the leader's port refuses; otherwise it is silent
    */
-  private boolean stands(Following following, boolean refused) throws IOException {
-    if (!following.self().isChosenBeside(survivors(following, refused), following.voters())
-        || !following.stand()) {
+  private boolean stands(FollowerTerm followerTerm, boolean refused) throws IOException {
+    if (!followerTerm.self().isChosenBeside(survivors(followerTerm, refused), followerTerm.voters())
+        || !followerTerm.stand()) {
       return false;
     }
     LOGGER
         .atInfo()
-        .addKeyValue("shard", following.member().group())
+        .addKeyValue("shard", followerTerm.member().group())
         .log(
             "{}: the leader's process at {} {}; this node asks to be elected",
-            following.member().group(),
-            following.leader().getAddress(),
+            followerTerm.member().group(),
+            followerTerm.leader().getAddress(),
             refused ? "is gone" : "has been silent for the election timeout");
     return true;
   }
@@ -120,26 +126,26 @@ public final class EarlyElection implements AutoCloseable {
   /**
    * The other voters that find the leader gone, too. Builds that do not know the question don't.
    */
-  private List<Survivor> survivors(Following following, boolean refused) {
+  private List<LeaderLossWitness> survivors(FollowerTerm followerTerm, boolean refused) {
     byte[] question =
         new PeerWriter()
-            .text(following.member().group())
-            .number(following.term())
+            .text(followerTerm.member().group())
+            .number(followerTerm.term())
             .yes(refused)
             .toBytes();
-    List<CompletableFuture<Optional<Survivor>>> answers =
-        following.others().stream().map(voter -> survivor(voter, question)).toList();
+    List<CompletableFuture<Optional<LeaderLossWitness>>> answers =
+        followerTerm.others().stream().map(voter -> survivor(voter, question)).toList();
     return answers.stream().flatMap(answer -> answer.join().stream()).toList();
   }
 
-  private CompletableFuture<Optional<Survivor>> survivor(RaftPeer voter, byte[] question) {
+  private CompletableFuture<Optional<LeaderLossWitness>> survivor(RaftPeer voter, byte[] question) {
     return peers
         .call(voter.getAddress(), PeerMethod.LEADER_GONE, question, ANSWER_MILLIS)
         .handle(
             (answer, failure) ->
                 failure != null || answer.length == 0
                     ? Optional.empty()
-                    : Optional.of(Survivor.of(new PeerReader(answer)))
+                    : Optional.of(LeaderLossWitness.of(new PeerReader(answer)))
                         .filter(said -> said.node().equals(voter.getId().toString())));
   }
 
@@ -149,14 +155,14 @@ public final class EarlyElection implements AutoCloseable {
     long term = question.number();
     // Only a port that refuses is called for the answer: a silent one would hold it up.
     boolean refused = question.yes();
-    for (Map.Entry<GroupMember, SilenceWatch> watched : watches.entrySet()) {
+    for (Map.Entry<GroupMember, LeaderSilenceTimer> watched : watches.entrySet()) {
       GroupMember member = watched.getKey();
-      Following following = member.group().equals(group) ? Following.of(member) : null;
-      if (following != null
-          && following.term() == term
-          && (watched.getValue().isSilent(following)
-              || (refused && portOf(following.leader()) == LeaderPort.REFUSES))) {
-        return following.self().toBytes();
+      FollowerTerm followerTerm = member.group().equals(group) ? FollowerTerm.of(member) : null;
+      if (followerTerm != null
+          && followerTerm.term() == term
+          && (watched.getValue().isSilent(followerTerm)
+              || (refused && portOf(followerTerm.leader()) == LeaderPortProbe.REFUSES))) {
+        return followerTerm.self().toBytes();
       }
     }
     return new byte[0];

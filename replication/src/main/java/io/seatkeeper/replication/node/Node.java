@@ -3,33 +3,33 @@ package io.seatkeeper.replication.node;
 import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.CommandTrace;
 import io.seatkeeper.replication.FatalHandler;
-import io.seatkeeper.replication.LogVotes;
 import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.NodeHealth;
 import io.seatkeeper.replication.NodeStartException;
+import io.seatkeeper.replication.QuorumStatus;
 import io.seatkeeper.replication.ReplicaStatus;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardReplicationStatus;
 import io.seatkeeper.replication.ShardRouter;
-import io.seatkeeper.replication.ShardStanding;
-import io.seatkeeper.replication.cluster.AgeCheck;
-import io.seatkeeper.replication.cluster.Candidacy;
-import io.seatkeeper.replication.cluster.ClusterLink;
-import io.seatkeeper.replication.cluster.CopiedDirectory;
+import io.seatkeeper.replication.cluster.ClusterParticipant;
+import io.seatkeeper.replication.cluster.DiskRollbackDetector;
+import io.seatkeeper.replication.cluster.ElectionEligibility;
 import io.seatkeeper.replication.cluster.GroupMember;
 import io.seatkeeper.replication.cluster.MembershipStep;
-import io.seatkeeper.replication.cluster.ProgressWatch;
+import io.seatkeeper.replication.cluster.ProgressWatchdog;
 import io.seatkeeper.replication.cluster.Replica;
-import io.seatkeeper.replication.cluster.Standings;
-import io.seatkeeper.replication.cluster.Successors;
+import io.seatkeeper.replication.cluster.ReplicationStatusReader;
+import io.seatkeeper.replication.cluster.RestoredDiskHandler;
+import io.seatkeeper.replication.cluster.SupersededClusterCheck;
 import io.seatkeeper.replication.election.EarlyElection;
 import io.seatkeeper.replication.peer.PeerChannels;
 import io.seatkeeper.replication.peer.PeerService;
-import io.seatkeeper.replication.people.PeopleFounding;
-import io.seatkeeper.replication.people.PeopleLog;
+import io.seatkeeper.replication.personaldata.PersonalDataBootstrap;
+import io.seatkeeper.replication.personaldata.PersonalDataLog;
 import io.seatkeeper.replication.raft.MemberNetwork;
 import io.seatkeeper.replication.raft.PeerTls;
-import io.seatkeeper.replication.raft.RaftMeter;
-import io.seatkeeper.replication.raft.RaftMeters;
+import io.seatkeeper.replication.raft.RaftMetric;
+import io.seatkeeper.replication.raft.RaftMetricsReader;
 import io.seatkeeper.replication.raft.RaftNode;
 import io.seatkeeper.replication.state.ReplicatedState;
 import io.seatkeeper.replication.state.SeatState;
@@ -64,15 +64,15 @@ public final class Node implements AutoCloseable {
   private final NodeLogs logs;
   private final RaftNode raft;
   private final @Nullable PeerTls tls;
-  private final @Nullable ClusterLink link;
-  private final Standings standings;
-  private final RaftMeters raftMeters;
-  private final Candidacy candidacy;
+  private final @Nullable ClusterParticipant participant;
+  private final ReplicationStatusReader statusReader;
+  private final RaftMetricsReader raftMetricsReader;
+  private final ElectionEligibility electionEligibility;
   private final @Nullable EarlyElection election;
-  private final ProgressWatch progress;
+  private final ProgressWatchdog progress;
   private @Nullable Stop lastStop;
-  private final PeopleLog people;
-  private final MarkerKeeper marker;
+  private final PersonalDataLog people;
+  private final DurableMarkerTask marker;
   private final AtomicBoolean closed = new AtomicBoolean();
   private boolean markerStarted;
   private boolean orderly;
@@ -121,7 +121,7 @@ public final class Node implements AutoCloseable {
     this.logs = new NodeLogs(replicas);
     health.onBreak(this::abandonCallers);
     PeerService service = new PeerService();
-    AgeCheck ages = AgeCheck.of(directory, replicas, health, config.time());
+    DiskRollbackDetector ages = DiskRollbackDetector.of(directory, replicas, health, config.time());
     this.raft =
         RaftNode.create(
             directory,
@@ -132,37 +132,38 @@ public final class Node implements AutoCloseable {
             stateMachines,
             health,
             ages,
-            CopiedDirectory.outdating(directory));
+            RestoredDiskHandler.outdating(directory));
     for (Replica replica : replicas) {
       replica.join(new GroupMember(raft, replica.group()));
     }
-    this.link =
+    this.participant =
         cluster == null || peers == null
             ? null
-            : new ClusterLink(identity, config, raft, replicas, peers, service, ages, steps);
-    new NodeCalls(directory, health, config.time()).answerAt(service);
-    this.standings = new Standings(replicas, link == null ? id -> id : link::nameOf);
-    this.raftMeters = logs.meters();
+            : new ClusterParticipant(identity, config, raft, replicas, peers, service, ages, steps);
+    new NodeRpcHandler(directory, health, config.time()).answerAt(service);
+    this.statusReader =
+        new ReplicationStatusReader(replicas, participant == null ? id -> id : participant::nameOf);
+    this.raftMetricsReader = logs.meters();
     List<GroupMember> members = replicas.stream().map(Replica::member).toList();
-    this.candidacy = new Candidacy(members, config.scheduler());
+    this.electionEligibility = new ElectionEligibility(members, config.scheduler());
     this.election =
         cluster == null || peers == null
             ? null
             : new EarlyElection(members, peers, service, cluster.electionTimeoutMillis());
-    BooleanSupplier member = link == null ? () -> true : link::isMember;
-    this.progress = new ProgressWatch(replicas, member, config.patience(), health);
+    BooleanSupplier member = participant == null ? () -> true : participant::isMember;
+    this.progress = new ProgressWatchdog(replicas, member, config.patience(), health);
     this.people =
-        new PeopleLog(
+        new PersonalDataLog(
             logs.named(NodeIdentity.PEOPLE),
-            new PeopleFounding(identity, raft, logs.catalogue()),
+            new PersonalDataBootstrap(identity, raft, logs.catalogue()),
             config.forgetMillis(),
             config.batching().batchBytes(),
             config.scheduler(),
             health);
-    List<MarkerKeeper.Promise> promises = new ArrayList<>();
+    List<DurableMarkerTask.Promise> promises = new ArrayList<>();
     replicas.forEach(replica -> promises.add(replica::promise));
     promises.add(ages::keep);
-    this.marker = new MarkerKeeper(promises, config.upkeep(), config.scheduler(), health);
+    this.marker = new DurableMarkerTask(promises, config.upkeep(), config.scheduler(), health);
   }
 
   /**
@@ -215,7 +216,7 @@ public final class Node implements AutoCloseable {
       node = begin(config, fatalHandler, states, steps, traces);
       node.lastStop = lastStop;
     }
-    node.cluster().ifPresent(ClusterLink::opened);
+    node.cluster().ifPresent(ClusterParticipant::opened);
     return node;
   }
 
@@ -238,11 +239,12 @@ public final class Node implements AutoCloseable {
     Node node = null;
     Stop lastStop = null;
     try {
-      directory = CopiedDirectory.settle(config, directory);
-      lastStop = LastStop.take(config, directory, states);
-      try (Successors successors = Successors.lookFor(config, directory.identity())) {
+      directory = RestoredDiskHandler.settle(config, directory);
+      lastStop = PreviousShutdown.take(config, directory, states);
+      try (SupersededClusterCheck clusterCheck =
+          SupersededClusterCheck.lookFor(config, directory.identity())) {
         node = new Node(config, health, directory, states, steps, lastStop, traces);
-        node.start(successors);
+        node.start(clusterCheck);
       }
       return node;
     } catch (IOException | RuntimeException e) {
@@ -251,14 +253,14 @@ public final class Node implements AutoCloseable {
     }
   }
 
-  private void start(Successors successors) throws IOException {
+  private void start(SupersededClusterCheck clusterCheck) throws IOException {
     logs.all().forEach(Replica::start);
     raft.start();
     progress.start();
-    if (link == null) {
-      new NodeOpening(logs, health, config.time()).awaitLeadership();
+    if (participant == null) {
+      new StartupGate(logs, health, config.time()).awaitLeadership();
     } else {
-      startAsMember(link, successors);
+      startAsMember(participant, clusterCheck);
     }
     if (!markerStarted) {
       startMarker();
@@ -277,18 +279,19 @@ public final class Node implements AutoCloseable {
     markerStarted = true;
   }
 
-  private void startAsMember(ClusterLink cluster, Successors successors) throws IOException {
+  private void startAsMember(ClusterParticipant cluster, SupersededClusterCheck clusterCheck)
+      throws IOException {
     if (directory.identity().founder() && !directory.isFormed()) {
       // Until its logs have their first entries, it begins anew at its next start. Nobody is taken
       // in before.
-      new NodeOpening(logs, health, config.time()).awaitLeadership();
+      new StartupGate(logs, health, config.time()).awaitLeadership();
     }
     // From here on it may be asked to vote, and must remember that it was.
     startMarker();
-    candidacy.start();
+    electionEligibility.start();
     Optional.ofNullable(election).ifPresent(EarlyElection::start);
     cluster.start();
-    new NodeOpening(logs, health, config.time()).awaitMembership(cluster, successors);
+    new StartupGate(logs, health, config.time()).awaitMembership(cluster, clusterCheck);
   }
 
   private static void abandon(
@@ -320,7 +323,7 @@ public final class Node implements AutoCloseable {
   }
 
   /** What the node keeps about people. */
-  public PeopleLog people() {
+  public PersonalDataLog people() {
     return people;
   }
 
@@ -340,8 +343,8 @@ public final class Node implements AutoCloseable {
   }
 
   /** The node's part in its cluster; empty for a node that is alone for good. */
-  public Optional<ClusterLink> cluster() {
-    return Optional.ofNullable(link);
+  public Optional<ClusterParticipant> cluster() {
+    return Optional.ofNullable(participant);
   }
 
   /** Until when the node's certificate is valid; empty where nodes speak plain text. */
@@ -367,18 +370,18 @@ public final class Node implements AutoCloseable {
   }
 
   /** How the node stands in the replication of each log. */
-  public List<ShardStanding> standings() {
-    return standings.all();
+  public List<ShardReplicationStatus> standings() {
+    return statusReader.all();
   }
 
   /** Who votes in each log, whom it misses, and whether this node should have a vote. */
-  public List<LogVotes> votes() {
-    return link == null ? logs.votesAlone() : link.votes();
+  public List<QuorumStatus> votes() {
+    return participant == null ? logs.votesAlone() : participant.votes();
   }
 
   /** What the Raft library measures of each log, a fixed choice of it. */
-  public List<RaftMeter> raftMeters() {
-    return raftMeters.read();
+  public List<RaftMetric> raftMeters() {
+    return raftMetricsReader.read();
   }
 
   /** When a backup was finished last that this node was told of, by its clock; 0 for never. */
@@ -419,8 +422,8 @@ public final class Node implements AutoCloseable {
     if (!closed.compareAndSet(false, true)) {
       return;
     }
-    if (link != null && !health.isBroken()) {
-      link.handOverAll();
+    if (participant != null && !health.isBroken()) {
+      participant.handOverAll();
     }
     health.closing();
     people.close();
@@ -449,19 +452,19 @@ public final class Node implements AutoCloseable {
   /** Tells everyone who waits here to ask elsewhere, and lets another node lead. */
   private void abandonCallers() {
     logs.all().forEach(replica -> replica.batcher().abandon());
-    if (link != null) {
+    if (participant != null) {
       raft.closeElsewhere();
     }
   }
 
   private void release() throws IOException {
     closed.set(true);
-    if (link != null) {
-      link.close();
+    if (participant != null) {
+      participant.close();
     }
     people.close();
     progress.close();
-    candidacy.close();
+    electionEligibility.close();
     Optional.ofNullable(election).ifPresent(EarlyElection::close);
     logs.all().forEach(Replica::stop);
     if (markerStarted) {

@@ -1,11 +1,11 @@
 package io.seatkeeper.replication.node;
 
-import io.seatkeeper.replication.LogVotes;
+import io.seatkeeper.replication.QuorumStatus;
 import io.seatkeeper.replication.ReplicaStatus;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.cluster.Replica;
-import io.seatkeeper.replication.people.PeopleState;
-import io.seatkeeper.replication.raft.RaftMeters;
+import io.seatkeeper.replication.personaldata.PersonalDataState;
+import io.seatkeeper.replication.raft.RaftMetricsReader;
 import io.seatkeeper.replication.state.ReplicatedState;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import java.io.IOException;
@@ -57,20 +57,20 @@ record NodeLogs(List<Replica> all) {
 
   /** How a log's state is made. */
   static ReplicatedState.Factory statesOf(String group, ReplicatedState.Factory states) {
-    return group.equals(NodeIdentity.PEOPLE) ? PeopleState.FACTORY : states;
+    return group.equals(NodeIdentity.PEOPLE) ? PersonalDataState.FACTORY : states;
   }
 
   /** Who votes, where no other node ever does. */
-  List<LogVotes> votesAlone() {
-    List<LogVotes> votes = new ArrayList<>();
+  List<QuorumStatus> votesAlone() {
+    List<QuorumStatus> votes = new ArrayList<>();
     for (Replica replica : all) {
-      List<LogVotes.Member> self =
+      List<QuorumStatus.Member> self =
           replica.member().peers().stream()
-              .map(peer -> new LogVotes.Member("", peer.id(), peer.address(), true))
+              .map(peer -> new QuorumStatus.Member("", peer.id(), peer.address(), true))
               .toList();
       if (!self.isEmpty()) {
         boolean leads = replica.shard().status().leader();
-        votes.add(new LogVotes(replica.group(), leads, self, List.of(), null));
+        votes.add(new QuorumStatus(replica.group(), leads, self, List.of(), null));
       }
     }
     return votes;
@@ -91,9 +91,9 @@ record NodeLogs(List<Replica> all) {
     return statuses;
   }
 
-  RaftMeters meters() {
+  RaftMetricsReader meters() {
     Map<String, String> logs = new HashMap<>();
     all.forEach(replica -> logs.put(replica.member().libraryName(), replica.group()));
-    return new RaftMeters(logs);
+    return new RaftMetricsReader(logs);
   }
 }

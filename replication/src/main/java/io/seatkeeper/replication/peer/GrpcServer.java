@@ -45,7 +45,7 @@ final class GrpcServer implements AutoCloseable {
             .withChildOption(ChannelOption.SO_KEEPALIVE, null)
             .executor(aside)
             .addServices(services())
-            .maxInboundMessageSize(Frame.MOST_BYTES)
+            .maxInboundMessageSize(PeerFrame.MOST_BYTES)
             .permitKeepAliveTime(LEAST_PING_SECONDS, TimeUnit.SECONDS)
             .permitKeepAliveWithoutCalls(true)
             .build()
@@ -97,12 +97,13 @@ final class GrpcServer implements AutoCloseable {
               service.answer(0, method, request), (goesOn, answer) -> goesOn && send(answer));
     }
 
-    private boolean send(Frame answer) {
-      if (answer.kind() == Frame.ANSWERED) {
+    private boolean send(PeerFrame answer) {
+      if (answer.kind() == PeerFrame.ANSWERED) {
         answers.onNext(answer.bytes());
         return true;
       }
-      Status status = answer.kind() == Frame.REFUSED ? Status.FAILED_PRECONDITION : Status.INTERNAL;
+      Status status =
+          answer.kind() == PeerFrame.REFUSED ? Status.FAILED_PRECONDITION : Status.INTERNAL;
       answers.onError(status.withDescription(answer.words()).asRuntimeException());
       return false;
     }

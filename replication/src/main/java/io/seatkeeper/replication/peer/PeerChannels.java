@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
 /** Connections to peers, by address, opened when first used. Safe for concurrent use. */
 public final class PeerChannels implements AutoCloseable {
   private final PeerThreads threads = new PeerThreads("peer-calls");
-  private final Dialler dialler;
+  private final PeerDialler dialler;
 
   /** The connections that take calls. Like all below, used on their thread only. */
-  private final Map<Route, Connection> current = new HashMap<>();
+  private final Map<Route, PeerConnection> current = new HashMap<>();
 
   /** Those too that only wait for their last answers. */
-  private final Map<Connection, Route> all = new HashMap<>();
+  private final Map<PeerConnection, Route> all = new HashMap<>();
 
   private boolean closed;
 
@@ -30,7 +30,7 @@ public final class PeerChannels implements AutoCloseable {
    * @param tls how connections are encrypted; null for plain text
    */
   public PeerChannels(@Nullable SslContext tls) {
-    this.dialler = new Dialler(threads, tls);
+    this.dialler = new PeerDialler(threads, tls);
   }
 
   /**
@@ -41,15 +41,15 @@ public final class PeerChannels implements AutoCloseable {
    */
   public CompletableFuture<byte[]> call(
       String address, PeerMethod method, byte[] request, long deadlineMillis) {
-    Connection.Call call =
-        new Connection.Call(method, request, deadlineMillis, new CompletableFuture<>());
+    PeerConnection.Call call =
+        new PeerConnection.Call(method, request, deadlineMillis, new CompletableFuture<>());
     if (!PeerThreads.offer(threads.loop(), () -> send(address, call))) {
       refuse(call);
     }
     return call.answer();
   }
 
-  private void send(String address, Connection.Call call) {
+  private void send(String address, PeerConnection.Call call) {
     if (closed) {
       threads.aside().execute(() -> refuse(call));
     } else {
@@ -57,7 +57,7 @@ public final class PeerChannels implements AutoCloseable {
     }
   }
 
-  private static void refuse(Connection.Call call) {
+  private static void refuse(PeerConnection.Call call) {
     call.answer().completeExceptionally(new PeerRefusedException("This node is stopping."));
   }
 
@@ -84,15 +84,15 @@ public final class PeerChannels implements AutoCloseable {
                 .forEach(connection -> connection.ended(new TimeoutException())));
   }
 
-  private Connection connection(Route route) {
-    Connection known = current.get(route);
+  private PeerConnection connection(Route route) {
+    PeerConnection known = current.get(route);
     if (known != null && known.takesCalls()) {
       return known;
     }
-    current.values().removeIf(Connection::hasEnded);
-    all.keySet().removeIf(Connection::hasEnded);
-    Connection fresh =
-        new Connection(route.address(), threads, nanos -> retire(route.address(), nanos));
+    current.values().removeIf(PeerConnection::hasEnded);
+    all.keySet().removeIf(PeerConnection::hasEnded);
+    PeerConnection fresh =
+        new PeerConnection(route.address(), threads, nanos -> retire(route.address(), nanos));
     current.put(route, fresh);
     all.put(fresh, route);
     fresh.open(dialler);
@@ -105,7 +105,7 @@ public final class PeerChannels implements AutoCloseable {
         .forEach(connection -> connection.retireIfSilentSince(silentSinceNanos));
   }
 
-  private List<Connection> on(Predicate<Route> which) {
+  private List<PeerConnection> on(Predicate<Route> which) {
     return all.entrySet().stream()
         .filter(each -> which.test(each.getValue()))
         .map(Map.Entry::getKey)

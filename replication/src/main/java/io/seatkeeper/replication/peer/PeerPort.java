@@ -99,11 +99,11 @@ public final class PeerPort implements AutoCloseable {
 
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
-      switch (Greeting.ofCaller(in)) {
+      switch (ProtocolHandshake.ofCaller(in)) {
         case NOT_KNOWN_YET -> {}
         case FRAMES -> {
-          var _ = context.writeAndFlush(Greeting.answer());
-          context.pipeline().addLast(new Frame.Reader(), new Answers()).remove(this);
+          var _ = context.writeAndFlush(ProtocolHandshake.answer());
+          context.pipeline().addLast(new PeerFrame.Reader(), new Answers()).remove(this);
         }
         case GRPC -> context.pipeline().addLast(older.relay()).remove(this);
         case OTHER -> {
@@ -128,11 +128,11 @@ public final class PeerPort implements AutoCloseable {
   }
 
   /** Answers the calls of one connection, each as soon as it can. */
-  private final class Answers extends SimpleChannelInboundHandler<Frame> {
+  private final class Answers extends SimpleChannelInboundHandler<PeerFrame> {
     private boolean ofLeader;
 
     @Override
-    protected void channelRead0(ChannelHandlerContext context, Frame call) {
+    protected void channelRead0(ChannelHandlerContext context, PeerFrame call) {
       PeerMethod method = PeerMethod.of(call.kind());
       ofLeader |= method != null && method.isOfLeader();
       Runnable answer =

@@ -84,21 +84,23 @@ public final class PeerService {
    *
    * @param method null for one that this build does not know
    */
-  CompletableFuture<Frame> answer(int id, @Nullable PeerMethod method, byte[] request) {
+  CompletableFuture<PeerFrame> answer(int id, @Nullable PeerMethod method, byte[] request) {
     if (method == null || !handlers.containsKey(method)) {
       return CompletableFuture.completedFuture(
-          Frame.saying(id, Frame.FAILED, "it is starting, or does not know the question"));
+          PeerFrame.saying(id, PeerFrame.FAILED, "it is starting, or does not know the question"));
     }
     return ask(method, request)
         .handle(
             (bytes, failure) ->
-                failure == null ? new Frame(id, Frame.ANSWERED, bytes) : frameOf(id, failure));
+                failure == null
+                    ? new PeerFrame(id, PeerFrame.ANSWERED, bytes)
+                    : frameOf(id, failure));
   }
 
-  private static Frame frameOf(int id, Throwable failure) {
+  private static PeerFrame frameOf(int id, Throwable failure) {
     Throwable cause = failure.getCause() == null ? failure : failure.getCause();
     return cause instanceof PeerRefusedException
-        ? Frame.saying(id, Frame.REFUSED, String.valueOf(cause.getMessage()))
-        : Frame.saying(id, Frame.FAILED, cause.toString());
+        ? PeerFrame.saying(id, PeerFrame.REFUSED, String.valueOf(cause.getMessage()))
+        : PeerFrame.saying(id, PeerFrame.FAILED, cause.toString());
   }
 }

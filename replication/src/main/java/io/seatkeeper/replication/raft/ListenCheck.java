@@ -16,13 +16,13 @@ public final class ListenCheck implements AutoCloseable {
   private static final int FIRST_FREE_FOR_ALL = 1024;
 
   private final List<ServerSocket> held = new ArrayList<>();
-  private final FreedPort.Pause pause;
+  private final PortReleaseWaiter.Pause pause;
 
   public ListenCheck() {
-    this(FreedPort::sleep);
+    this(PortReleaseWaiter::sleep);
   }
 
-  ListenCheck(FreedPort.Pause pause) {
+  ListenCheck(PortReleaseWaiter.Pause pause) {
     this.pause = pause;
   }
 
@@ -52,7 +52,7 @@ public final class ListenCheck implements AutoCloseable {
       if (isNotHere(address) || holds(address)) {
         throw e;
       }
-      return FreedPort.listen(address, e, pause);
+      return PortReleaseWaiter.listen(address, e, pause);
     }
   }
 

@@ -38,8 +38,8 @@ final class MemberTransport implements ServerFactory, RaftServerRpc {
   private final VoteSteps steps;
   private final Map<RaftGroupId, String> logs;
   private final MemberCalls calls;
-  private final Map<RaftGroupId, Set<EntrySender>> senders = new HashMap<>();
-  private volatile @Nullable MemberAnswers answers;
+  private final Map<RaftGroupId, Set<LogReplicator>> senders = new HashMap<>();
+  private volatile @Nullable RaftRpcHandler handler;
   private volatile @Nullable PeerPort port;
 
   /**
@@ -66,23 +66,23 @@ final class MemberTransport implements ServerFactory, RaftServerRpc {
     sendersOf(log).forEach(sender -> sender.tellCommitted(index));
   }
 
-  private Set<EntrySender> sendersOf(RaftGroupId log) {
+  private Set<LogReplicator> sendersOf(RaftGroupId log) {
     return Objects.requireNonNull(senders.get(log));
   }
 
   @Override
   public RaftServerRpc newRaftServerRpc(RaftServer server) {
-    MemberAnswers made = new MemberAnswers(server, steps, logs);
+    RaftRpcHandler made = new RaftRpcHandler(server, steps, logs);
     made.answerAt(network.service());
-    answers = made;
+    handler = made;
     return this;
   }
 
   @Override
   public LogAppender newLogAppender(
       RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
-    Set<EntrySender> running = sendersOf(division.getMemberId().getGroupId());
-    return new EntrySender(division, leader, follower, calls, steps, running);
+    Set<LogReplicator> running = sendersOf(division.getMemberId().getGroupId());
+    return new LogReplicator(division, leader, follower, calls, steps, running);
   }
 
   @Override
@@ -125,12 +125,12 @@ final class MemberTransport implements ServerFactory, RaftServerRpc {
 
   @Override
   public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto request) {
-    throw new UnsupportedOperationException("EntrySender sends entries");
+    throw new UnsupportedOperationException("LogReplicator sends entries");
   }
 
   @Override
   public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request) {
-    throw new UnsupportedOperationException("EntrySender offers snapshots");
+    throw new UnsupportedOperationException("LogReplicator offers snapshots");
   }
 
   @Override
@@ -141,6 +141,6 @@ final class MemberTransport implements ServerFactory, RaftServerRpc {
   @Override
   public void close() {
     Optional.ofNullable(port).ifPresent(PeerPort::close);
-    Optional.ofNullable(answers).ifPresent(MemberAnswers::close);
+    Optional.ofNullable(handler).ifPresent(RaftRpcHandler::close);
   }
 }

@@ -136,7 +136,7 @@ public final class RaftNode implements AutoCloseable {
     RaftGroupId log = groupId(identity, name);
     boolean told = members.isEmpty();
     if (!told) {
-      FirstMembers.write(logs, log, members);
+      InitialRaftConfiguration.write(logs, log, members);
     }
     RaftClientReply reply =
         server.groupManagement(

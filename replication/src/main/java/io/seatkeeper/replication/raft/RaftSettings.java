@@ -38,7 +38,7 @@ public final class RaftSettings {
     RaftProperties properties = common(directory);
     election(properties, cluster.electionTimeoutMillis());
     firstElection(properties, cluster.firstElectionMillis());
-    // EntryIntake keeps them in order.
+    // AppendSequencer keeps them in order.
     RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
     // Snapshots come with audit trails: the state machine fetches both by itself.
     RaftServerConfigKeys.Log.Appender.setInstallSnapshotEnabled(properties, false);

@@ -2,7 +2,7 @@ package io.seatkeeper.replication.state;
 
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.snapshot.GroupExport;
@@ -10,7 +10,7 @@ import io.seatkeeper.core.state.DeletedEvent;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.ShardObserver;
 import io.seatkeeper.replication.entry.EntryFormat;
-import io.seatkeeper.replication.entry.OwnCommands;
+import io.seatkeeper.replication.entry.InternalCommands;
 import io.seatkeeper.replication.snapshot.FrameWriter;
 import io.seatkeeper.replication.snapshot.SnapshotId;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * The shard's state behind its one lock, with the place in the log it stands for. One thread
  * applies; anybody reads between two entries.
  */
-public final class AppliedShard implements OwnCommands.AppliedState {
+public final class AppliedShard implements InternalCommands.AppliedState {
   /** How many other answers one refusal outweighs, and how many refusals are remembered. */
   private static final int TAKEN_WEIGHT = 16;
 
@@ -58,7 +58,7 @@ public final class AppliedShard implements OwnCommands.AppliedState {
       long index,
       long logMillis,
       long wallMillis,
-      List<Applied> applied,
+      List<ApplyResult> applied,
       List<Change> changes,
       List<DeletedEvent> deleted) {}
 
@@ -105,7 +105,7 @@ public final class AppliedShard implements OwnCommands.AppliedState {
   Entry apply(SnapshotId entry, byte[] bytes) {
     long beganNanos = nanoTime.getAsLong();
     EntryFormat.Reader reader = new EntryFormat.Reader(bytes);
-    List<Applied> applied = new ArrayList<>(reader.commands());
+    List<ApplyResult> applied = new ArrayList<>(reader.commands());
     List<Change> changes = new ArrayList<>();
     List<DeletedEvent> deleted;
     lock.lock();
@@ -113,7 +113,7 @@ public final class AppliedShard implements OwnCommands.AppliedState {
       int taken = takenLately;
       for (int command = 0; command < reader.commands(); command++) {
         reader.next();
-        Applied result =
+        ApplyResult result =
             state.apply(
                 entry.index(),
                 reader.logMillis(),
@@ -145,7 +145,7 @@ public final class AppliedShard implements OwnCommands.AppliedState {
     return changedIndex;
   }
 
-  private static boolean isTaken(Applied result) {
+  private static boolean isTaken(ApplyResult result) {
     return result.outcome() instanceof Refused refused && refused.rejection().meansTaken();
   }
 

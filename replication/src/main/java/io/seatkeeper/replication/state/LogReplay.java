@@ -72,7 +72,7 @@ public final class LogReplay {
     StoredLog.read(directory.log(), 0, bytes -> reached.note(LogEntryProto.parseFrom(bytes)));
     List<SnapshotId> snapshots = SnapshotStore.in(directory.snapshots());
     if (!snapshots.isEmpty() && snapshots.getLast().index() > reached.last.index()) {
-      try (Replay newest = begin(null)) {
+      try (OfflineState newest = begin(null)) {
         reached.last = newest.last();
         reached.wallMillis = newest.read(ShardView::wallMillis);
       }
@@ -91,21 +91,22 @@ public final class LogReplay {
    */
   public void writeTo(GroupDirectory target, NodeIdentity next) throws IOException {
     DurableFiles.copyTree(trails(), target.audit());
-    try (Replay replay = begin(target.audit())) {
+    try (OfflineState offlineState = begin(target.audit())) {
       StoredLog.read(
           directory.log(),
-          replay.last().index() + 1,
-          bytes -> apply(LogEntryProto.parseFrom(bytes), replay));
-      replay.writeTo(SnapshotStore.open(target.snapshots()), next.incarnation(), states);
+          offlineState.last().index() + 1,
+          bytes -> apply(LogEntryProto.parseFrom(bytes), offlineState));
+      offlineState.writeTo(SnapshotStore.open(target.snapshots()), next.incarnation(), states);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted", e);
     }
   }
 
-  private void apply(LogEntryProto entry, Replay replay) throws IOException {
+  private void apply(LogEntryProto entry, OfflineState offlineState) throws IOException {
     try {
-      replay.apply(idOf(entry), entry.hasStateMachineLogEntry() ? bytesOf(entry) : NO_COMMANDS);
+      offlineState.apply(
+          idOf(entry), entry.hasStateMachineLogEntry() ? bytesOf(entry) : NO_COMMANDS);
     } catch (RuntimeException e) {
       throw new StorageException(
           "Entry "
@@ -136,14 +137,14 @@ public final class LogReplay {
   }
 
   /** Begins with the newest snapshot that can be read and that the log goes on after. */
-  private Replay begin(@Nullable Path trailsRoot) throws IOException {
+  private OfflineState begin(@Nullable Path trailsRoot) throws IOException {
     long first = StoredLog.firstIndex(directory.log());
     DamagedSnapshotException damaged = null;
     for (SnapshotId snapshot : SnapshotStore.in(directory.snapshots()).reversed()) {
       try {
         if (first <= snapshot.index() + 1) {
           Path file = directory.snapshots().resolve(snapshot.fileName());
-          return Replay.from(file, snapshot, incarnation, states, trailsRoot);
+          return OfflineState.from(file, snapshot, incarnation, states, trailsRoot);
         }
       } catch (DamagedSnapshotException e) {
         damaged = e;
@@ -158,6 +159,6 @@ public final class LogReplay {
               + first
               + ": what was before is gone. Name another node's directory, or restore a backup.");
     }
-    return Replay.from(null, new SnapshotId(0, -1), incarnation, states, trailsRoot);
+    return OfflineState.from(null, new SnapshotId(0, -1), incarnation, states, trailsRoot);
   }
 }

@@ -2,7 +2,7 @@ package io.seatkeeper.replication.state;
 
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.snapshot.GroupExport;
 import io.seatkeeper.core.state.DeletedEvent;
@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 public interface ReplicatedState {
 
   /** Applies one encoded request. */
-  Applied apply(long index, long logMillis, long wallMillis, byte[] bytes, int offset, int length);
+  ApplyResult apply(
+      long index, long logMillis, long wallMillis, byte[] bytes, int offset, int length);
 
   /**
    * Why a request would be refused now because what it asks for is taken; null when it would not,

@@ -5,7 +5,7 @@ import io.seatkeeper.core.codec.Snapshot;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.engine.SeatEngine;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.snapshot.GroupExport;
 import io.seatkeeper.core.snapshot.SnapshotCodec;
@@ -45,10 +45,10 @@ public final class SeatState implements ReplicatedState {
   }
 
   @Override
-  public Applied apply(
+  public ApplyResult apply(
       long index, long logMillis, long wallMillis, byte[] bytes, int offset, int length) {
     Request request = CommandCodec.decode(bytes, offset, length);
-    Applied applied = engine.apply(index, logMillis, wallMillis, request);
+    ApplyResult applied = engine.apply(index, logMillis, wallMillis, request);
     deleted.addAll(engine.leftBehind());
     return applied;
   }

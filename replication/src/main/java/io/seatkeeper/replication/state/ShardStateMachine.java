@@ -50,11 +50,11 @@ public final class ShardStateMachine extends BaseStateMachine {
 
   private final ByteString ownClientId;
   private final AppliedShard applied;
-  private final SnapshotKeeper snapshots;
+  private final SnapshotScheduler snapshots;
   private final EntryFollower follower;
   private final NodeHealth health;
   private final Restorer restorer;
-  private final ReplacedEntries replaced;
+  private final LogTruncationWatcher replaced;
   private volatile CountDownLatch fetchedIsUsed = new CountDownLatch(0);
 
   /** Where a whole state comes from when the leader's log no longer has what is missing here. */
@@ -93,11 +93,11 @@ public final class ShardStateMachine extends BaseStateMachine {
   public ShardStateMachine(
       ClientId ownClientId,
       AppliedShard applied,
-      SnapshotKeeper snapshots,
+      SnapshotScheduler snapshots,
       EntryFollower follower,
       NodeHealth health,
       Restorer restorer,
-      ReplacedEntries replaced) {
+      LogTruncationWatcher replaced) {
     this.ownClientId = ownClientId.toByteString();
     this.applied = applied;
     this.snapshots = snapshots;

@@ -35,12 +35,12 @@ public final class DataDirectory implements AutoCloseable {
   static final String TENTATIVE = "node.id.new";
   private static final String UNFINISHED = "node.id.unfinished";
   static final List<String> PARTS =
-      List.of("raft", "snapshots", "audit", "marker", "applied", "shards", KnownAges.FILE);
+      List.of("raft", "snapshots", "audit", "marker", "applied", "shards", PeerAgesFile.FILE);
 
   private final Path root;
   private final FileChannel lockChannel;
   private final NodeIdentity identity;
-  private final BackupNote backupNote;
+  private final LastBackupFile lastBackupFile;
   private final Map<String, GroupDirectory> groups = new LinkedHashMap<>();
 
   private DataDirectory(Path root, FileChannel lockChannel, NodeIdentity identity, boolean formed)
@@ -48,7 +48,7 @@ public final class DataDirectory implements AutoCloseable {
     this.root = root;
     this.lockChannel = lockChannel;
     this.identity = identity;
-    this.backupNote = BackupNote.open(root.resolve("last-backup"));
+    this.lastBackupFile = LastBackupFile.open(root.resolve("last-backup"));
     for (String group : identity.logs()) {
       boolean main = group.equals(MAIN);
       Path place = place(root, group);
@@ -135,7 +135,7 @@ public final class DataDirectory implements AutoCloseable {
     return open(
         root,
         lock -> {
-          OldLife old = new OldLife(root);
+          RetiredNodeData old = new RetiredNodeData(root);
           if (old.isUnderWay()) {
             if (!old.hasHeir()) {
               return endOldLife(root, lock);
@@ -156,7 +156,7 @@ public final class DataDirectory implements AutoCloseable {
 
   private static DataDirectory open(Path root, Opening opening) {
     try {
-      ClosedFolder.forUserAlone(root);
+      PrivateFolder.forUserAlone(root);
       FileChannel lockChannel = lock(root);
       try {
         return opening.open(lockChannel);
@@ -212,7 +212,7 @@ public final class DataDirectory implements AutoCloseable {
       Path root, FileChannel lockChannel, NodeIdentity identity) throws IOException {
     refuseNode(root);
     checkVersion(root);
-    FilePlace.refuseForgetfulDisk(root.resolve("version"));
+    FileIdentity.refuseForgetfulDisk(root.resolve("version"));
     Path unfinished = root.resolve(UNFINISHED);
     if (Files.exists(unfinished)) {
       for (String part : PARTS) {
@@ -247,7 +247,7 @@ public final class DataDirectory implements AutoCloseable {
 
   /** The type of the file system that it is on; empty where nobody can tell. */
   public String fileSystem() {
-    return FilePlace.typeOf(root);
+    return FileIdentity.typeOf(root);
   }
 
   /** Makes every copy of the directory older than it, and the directory itself none. */
@@ -273,8 +273,8 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /** How old the other nodes' directories were when they were heard. */
-  public KnownAges knownAges() {
-    return KnownAges.open(root.resolve(KnownAges.FILE));
+  public PeerAgesFile knownAges() {
+    return PeerAgesFile.open(root.resolve(PeerAgesFile.FILE));
   }
 
   /**
@@ -283,12 +283,12 @@ public final class DataDirectory implements AutoCloseable {
    * @return the directory as the new node has it; this object is of no use afterwards
    */
   public DataDirectory beginAnew() throws IOException {
-    new OldLife(root).end(false);
+    new RetiredNodeData(root).end(false);
     return endOldLife(root, lockChannel);
   }
 
   private static DataDirectory endOldLife(Path root, FileChannel lockChannel) throws IOException {
-    OldLife old = new OldLife(root);
+    RetiredNodeData old = new RetiredNodeData(root);
     NodeIdentity before = old.putAside();
     NodeIdentity next =
         NodeIdentity.joining(
@@ -411,8 +411,8 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /** When a backup of the cluster was finished last. */
-  public BackupNote backupNote() {
-    return backupNote;
+  public LastBackupFile backupNote() {
+    return lastBackupFile;
   }
 
   /** Where the log lives. */

@@ -71,7 +71,7 @@ public final class DurableMarker {
       }
       // Builds that did not know of places leave the one that is there, and rewrite the slots.
       ByteBuffer place = read(channel, PLACE_AT, PLACE_MAGIC);
-      copied = place != null && !new FilePlace(place.getLong(8), place.getLong(16)).isOf(file);
+      copied = place != null && !new FileIdentity(place.getLong(8), place.getLong(16)).isOf(file);
     }
     if (bestSequence < 0) {
       throw StorageException.lost(
@@ -146,7 +146,7 @@ public final class DurableMarker {
   private void writeNew(Path next) throws IOException {
     try (FileChannel channel =
         FileChannel.open(next, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-      FilePlace place = disowned ? FilePlace.NOWHERE : FilePlace.ofNew(next);
+      FileIdentity place = disowned ? FileIdentity.NOWHERE : FileIdentity.ofNew(next);
       write(channel, PLACE_AT, slot(PLACE_MAGIC, place.inode(), place.birthNanos()));
       write(channel, 0, slot(MAGIC, sequence, index));
       write(channel, SLOT_DISTANCE, slot(MAGIC, sequence - 1, index));

@@ -80,8 +80,8 @@ public final class StoppedNode implements AutoCloseable {
 
   /** Founds another node in its place, and puts aside what it has. */
   public void replace(NodeIdentity next, DataDirectory.Filling filling) {
-    Path heir = root.resolve(OldLife.HEIR);
-    OldLife life = new OldLife(root);
+    Path heir = root.resolve(RetiredNodeData.HEIR);
+    RetiredNodeData data = new RetiredNodeData(root);
     try {
       DurableFiles.deleteTree(heir);
       try {
@@ -91,8 +91,8 @@ public final class StoppedNode implements AutoCloseable {
         DurableFiles.deleteTree(heir);
         throw e;
       }
-      life.end(true);
-      life.bequeath();
+      data.end(true);
+      data.bequeath();
     } catch (IOException e) {
       throw new StorageException(
           "The data directory "

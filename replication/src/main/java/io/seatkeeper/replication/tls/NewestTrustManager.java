@@ -18,12 +18,13 @@ final class NewestTrustManager extends X509ExtendedTrustManager {
   private static final String HOST_CHECK = "HTTPS";
 
   private final Supplier<TlsMaterial> newest;
-  private final Sessions sessions;
+  private final TlsSessionLimiter tlsSessionLimiter;
   private final RefusalLog log;
 
-  NewestTrustManager(Supplier<TlsMaterial> newest, Sessions sessions, RefusalLog log) {
+  NewestTrustManager(
+      Supplier<TlsMaterial> newest, TlsSessionLimiter tlsSessionLimiter, RefusalLog log) {
     this.newest = newest;
-    this.sessions = sessions;
+    this.tlsSessionLimiter = tlsSessionLimiter;
     this.log = log;
   }
 
@@ -35,7 +36,7 @@ final class NewestTrustManager extends X509ExtendedTrustManager {
   public void checkClientTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
       throws CertificateException {
     check("a client", chain, () -> trust().checkClientTrusted(chain, authType, engine));
-    sessions.metAsServer(engine);
+    tlsSessionLimiter.metAsServer(engine);
   }
 
   @Override
@@ -60,7 +61,7 @@ final class NewestTrustManager extends X509ExtendedTrustManager {
           requireHostCheck(engine.getSSLParameters());
           trust().checkServerTrusted(chain, authType, engine);
         });
-    sessions.metAsClient(engine);
+    tlsSessionLimiter.metAsClient(engine);
   }
 
   @Override

@@ -29,7 +29,7 @@ public final class PeerCertificates implements AutoCloseable {
   private final Logger logger;
   private final X509ExtendedKeyManager keyManager;
   private final X509ExtendedTrustManager trustManager;
-  private final Sessions sessions = new Sessions();
+  private final TlsSessionLimiter tlsSessionLimiter = new TlsSessionLimiter();
   private final ScheduledTask watcher;
   private volatile Loaded loaded;
   private String lastFault = "";
@@ -66,7 +66,7 @@ public final class PeerCertificates implements AutoCloseable {
     this.trustManager =
         new NewestTrustManager(
             () -> loaded.material(),
-            sessions,
+            tlsSessionLimiter,
             new RefusalLog(TimeSource.SYSTEM::nanos, loggers.apply(RefusalLog.class)));
     // Real time: the TLS implementation checks certificates by the machine's clock.
     this.watcher =
@@ -199,7 +199,7 @@ public final class PeerCertificates implements AutoCloseable {
       if (!contents.equals(old.contents())) {
         TlsMaterial material = TlsMaterial.of(contents, now.get());
         loaded = new Loaded(old.number() + 1, contents, material, old.forgetful());
-        sessions.forgetAll();
+        tlsSessionLimiter.forgetAll();
         logger.info("New TLS files are in use; the certificate expires at {}", notAfter());
       }
       return "";

@@ -24,8 +24,8 @@ class AuditBlockTest {
               new EventChanged(1, 12, EventFact.UPDATED, "name")));
 
   private static byte[] body() {
-    ByteBuffer sealed = BLOCK.seal(Chain.START).bytes();
-    byte[] body = new byte[sealed.limit() - 4 - Chain.BYTES];
+    ByteBuffer sealed = BLOCK.seal(HashChainLink.START).bytes();
+    byte[] body = new byte[sealed.limit() - 4 - HashChainLink.BYTES];
     sealed.get(4, body);
     return body;
   }

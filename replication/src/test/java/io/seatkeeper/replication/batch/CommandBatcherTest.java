@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.core.codec.CommandCodec;
 import io.seatkeeper.core.command.Command.Tick;
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Outcome.Ticked;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.CancellationCheck;
 import io.seatkeeper.replication.CausalToken;
 import io.seatkeeper.replication.CommandTrace;
 import io.seatkeeper.replication.LapsedException;
@@ -18,11 +19,10 @@ import io.seatkeeper.replication.Nodes;
 import io.seatkeeper.replication.OutcomeUnknownException;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.ShardUnavailableException;
-import io.seatkeeper.replication.Wanted;
 import io.seatkeeper.replication.batch.CommandBatcher.EntryLog;
 import io.seatkeeper.replication.batch.CommandBatcher.Fate;
+import io.seatkeeper.replication.entry.InternalCommands;
 import io.seatkeeper.replication.entry.LogClock;
-import io.seatkeeper.replication.entry.OwnCommands;
 import io.seatkeeper.replication.state.AppliedShard;
 import io.seatkeeper.replication.time.TimeSource;
 import java.time.Duration;
@@ -158,13 +158,13 @@ class CommandBatcherTest {
   }
 
   private CompletableFuture<Reply> askInPlace() {
-    return batcher.submit(TICK, CommandTrace.NONE, Wanted.ALWAYS, Runnable::run);
+    return batcher.submit(TICK, CommandTrace.NONE, CancellationCheck.ALWAYS, Runnable::run);
   }
 
   /** There may be a command of the node itself before those of the callers. */
   private void apply(long callId, int callers) {
-    List<Applied> outcomes =
-        Collections.nCopies(callers + 1, new Applied(new Ticked(), false, List.of()));
+    List<ApplyResult> outcomes =
+        Collections.nCopies(callers + 1, new ApplyResult(new Ticked(), false, List.of()));
     batcher.applied(
         callId,
         new AppliedShard.Entry(callId, 0, 0, outcomes, List.of(), List.of()),
@@ -173,12 +173,12 @@ class CommandBatcherTest {
 
   @Test
   void shouldAnswerACallerWhoComesAfterTheReplierEnded() {
-    Replier replier = new Replier("late");
-    replier.start();
-    replier.close();
+    ReplyThread replyThread = new ReplyThread("late");
+    replyThread.start();
+    replyThread.close();
     CompletableFuture<Void> answered = new CompletableFuture<>();
 
-    replier.execute(() -> answered.complete(null));
+    replyThread.execute(() -> answered.complete(null));
 
     assertThat(answered).isDone();
   }
@@ -192,8 +192,8 @@ class CommandBatcherTest {
 
   private CommandBatcher batcher(EntryLog log) {
     LogClock clock = new LogClock(System::nanoTime, System::currentTimeMillis);
-    OwnCommands own =
-        new OwnCommands(
+    InternalCommands own =
+        new InternalCommands(
             new Upkeep(1000, 1000, 1000, 60_000, 1000, 1000),
             clock,
             new NothingApplied(),
@@ -210,7 +210,7 @@ class CommandBatcherTest {
         .isInstanceOf(refusal);
   }
 
-  private static final class NothingApplied implements OwnCommands.AppliedState {
+  private static final class NothingApplied implements InternalCommands.AppliedState {
     private final LedgerState state = new LedgerState();
 
     @Override

@@ -10,10 +10,10 @@ import io.seatkeeper.core.command.Command.HoldObjects;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.command.TokenLease;
+import io.seatkeeper.replication.CancellationCheck;
 import io.seatkeeper.replication.CommandTrace;
 import io.seatkeeper.replication.NodeConfig.Batching;
 import io.seatkeeper.replication.Reply;
-import io.seatkeeper.replication.Wanted;
 import io.seatkeeper.replication.batch.Batch.Waiting;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -39,7 +39,8 @@ class CommandQueueTest {
   private boolean offer(byte[] command, long nanos) {
     CompletableFuture<Reply> caller = new CompletableFuture<>();
     return queue.offer(
-            new Waiting(command, caller, Runnable::run, CommandTrace.NONE, Wanted.ALWAYS, nanos))
+            new Waiting(
+                command, caller, Runnable::run, CommandTrace.NONE, CancellationCheck.ALWAYS, nanos))
         == null;
   }
 

@@ -14,10 +14,11 @@ import org.junit.jupiter.api.Test;
 
 class ForwardMessageTest {
   private static final CausalToken TOKEN = new CausalToken(1, "s1", 1, 9);
-  private static final List<Forwarder.Answer> ANSWERS =
+  private static final List<LeaderForwarder.Answer> ANSWERS =
       List.of(
-          new Forwarder.Replied(new Reply(9, 10, new Outcome.WorkspaceCreated("w"), false, TOKEN)),
-          new Forwarder.NotReplied(new ShardUnavailableException("away")));
+          new LeaderForwarder.Replied(
+              new Reply(9, 10, new Outcome.WorkspaceCreated("w"), false, TOKEN)),
+          new LeaderForwarder.NotReplied(new ShardUnavailableException("away")));
 
   private static final List<byte[]> COMMANDS = List.of(new byte[] {1, 2}, new byte[] {3});
 
@@ -28,7 +29,7 @@ class ForwardMessageTest {
             answer ->
                 assertThat(answer)
                     .isInstanceOfSatisfying(
-                        Forwarder.NotReplied.class,
+                        LeaderForwarder.NotReplied.class,
                         refused ->
                             assertThat(refused.why())
                                 .isInstanceOf(OutcomeUnknownException.class)
@@ -37,11 +38,11 @@ class ForwardMessageTest {
 
   @Test
   void shouldReadTheAnswersThatWereWritten() {
-    List<Forwarder.Answer> read =
+    List<LeaderForwarder.Answer> read =
         ForwardMessage.answers(ForwardMessage.answers(ANSWERS), ANSWERS.size());
 
     assertThat(read.getFirst()).isEqualTo(ANSWERS.getFirst());
-    assertThat(((Forwarder.NotReplied) read.getLast()).why())
+    assertThat(((LeaderForwarder.NotReplied) read.getLast()).why())
         .isInstanceOf(ShardUnavailableException.class)
         .hasMessage("away");
   }

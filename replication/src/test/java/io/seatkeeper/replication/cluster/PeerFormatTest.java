@@ -17,7 +17,7 @@ import io.seatkeeper.replication.CausalToken;
 import io.seatkeeper.replication.Releases;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.batch.ForwardMessage;
-import io.seatkeeper.replication.batch.Forwarder;
+import io.seatkeeper.replication.batch.LeaderForwarder;
 import io.seatkeeper.replication.peer.PeerReader;
 import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.peer.PeerWriter;
@@ -44,8 +44,8 @@ class PeerFormatTest {
         .orElseThrow();
   }
 
-  private static Hello hello(Build build, int behaviour) {
-    return new Hello(
+  private static PeerStatus hello(Build build, int behaviour) {
+    return new PeerStatus(
         "n1",
         "c",
         5,
@@ -56,9 +56,9 @@ class PeerFormatTest {
         true,
         false,
         1_700_000_000_000L,
-        List.of(new Hello.Clock("n2", 3, 1)),
+        List.of(new PeerStatus.Clock("n2", 3, 1)),
         List.of(
-            new Hello.Log(
+            new PeerStatus.Log(
                 "s1",
                 "leader",
                 3,
@@ -66,14 +66,16 @@ class PeerFormatTest {
                 77,
                 5000,
                 "n1",
-                List.of(new Hello.Peer("n1", "a:1", true), new Hello.Peer("n4", "d:1", false)),
+                List.of(
+                    new PeerStatus.Peer("n1", "a:1", true),
+                    new PeerStatus.Peer("n4", "d:1", false)),
                 behaviour)),
         build);
   }
 
   @Test
   void shouldReadTheHelloOfABuildThatDoesNotSayWhatItKnows() throws IOException {
-    assertThat(Hello.of(kept("hello"))).isEqualTo(hello(Build.UNSAID, 0));
+    assertThat(PeerStatus.of(kept("hello"))).isEqualTo(hello(Build.UNSAID, 0));
   }
 
   @Test
@@ -87,7 +89,7 @@ class PeerFormatTest {
   void shouldReadTheHelloOfALaterBuildThatSaysMore() throws IOException {
     byte[] said = hello(new Build("0.2.0", 4), 3).toBytes();
 
-    Hello read = Hello.of(Arrays.copyOf(said, said.length + 5));
+    PeerStatus read = PeerStatus.of(Arrays.copyOf(said, said.length + 5));
 
     assertThat(read).isEqualTo(hello(new Build("0.2.0", 4), 3));
     assertThat(read.build().knows(4)).isTrue();
@@ -98,26 +100,26 @@ class PeerFormatTest {
   void shouldReadTheHelloOfABuildThatDoesNotSayHowOldDirectoriesAre() {
     byte[] said = hello(new Build("0.2.0", 4), 3).toBytes();
 
-    Hello read = Hello.of(Arrays.copyOf(said, said.length - 3 * Long.BYTES));
+    PeerStatus read = PeerStatus.of(Arrays.copyOf(said, said.length - 3 * Long.BYTES));
 
-    assertThat(read.ages()).isEqualTo(Hello.Ages.UNSAID);
+    assertThat(read.ages()).isEqualTo(PeerStatus.Ages.UNSAID);
   }
 
   @Test
   void shouldNotWaitForABuildThatDoesNotSayForHowLongItIsOpen() {
     byte[] said = hello(new Build("0.2.0", 4), 3).toBytes();
 
-    Hello read = Hello.of(Arrays.copyOf(said, said.length - Long.BYTES));
+    PeerStatus read = PeerStatus.of(Arrays.copyOf(said, said.length - Long.BYTES));
 
-    assertThat(read.openMillis()).isEqualTo(Hello.OPEN_UNSAID);
+    assertThat(read.openMillis()).isEqualTo(PeerStatus.OPEN_UNSAID);
   }
 
   @Test
   void shouldAnswerWhoDoesNotSayWhoAsks() {
-    AskingNode caller = new AskingNode("c", "n1", "a:1");
+    PeerStatusRequest caller = new PeerStatusRequest("c", "n1", "a:1");
 
-    assertThat(AskingNode.of(new byte[0])).isNull();
-    assertThat(AskingNode.of(caller.toBytes())).isEqualTo(caller);
+    assertThat(PeerStatusRequest.of(new byte[0])).isNull();
+    assertThat(PeerStatusRequest.of(caller.toBytes())).isEqualTo(caller);
   }
 
   @Test
@@ -125,7 +127,7 @@ class PeerFormatTest {
     byte[] question = new PeerWriter().text("c").text("n1").text("nowhere").toBytes();
 
     assertThatExceptionOfType(PeerRefusedException.class)
-        .isThrownBy(() -> AskingNode.of(question))
+        .isThrownBy(() -> PeerStatusRequest.of(question))
         .withMessageContaining("host:port");
   }
 
@@ -146,15 +148,17 @@ class PeerFormatTest {
 
   @Test
   void shouldReadAndSayALeadersAnswersAsAnEarlierBuild() throws IOException {
-    List<Forwarder.Answer> read = ForwardMessage.answers(kept("answers"), 6);
+    List<LeaderForwarder.Answer> read = ForwardMessage.answers(kept("answers"), 6);
 
     assertThat(read.subList(0, 2))
         .containsExactly(
-            new Forwarder.Replied(new Reply(9, 10, new Outcome.WorkspaceCreated("w"), true, TOKEN)),
-            new Forwarder.Replied(
+            new LeaderForwarder.Replied(
+                new Reply(9, 10, new Outcome.WorkspaceCreated("w"), true, TOKEN)),
+            new LeaderForwarder.Replied(
                 new Reply(10, 11, new Refused(Rejection.EVENT_UNKNOWN, "7"), false, TOKEN)));
     assertThat(read.subList(2, 6))
-        .extracting(answer -> ((Forwarder.NotReplied) answer).why().getClass().getSimpleName())
+        .extracting(
+            answer -> ((LeaderForwarder.NotReplied) answer).why().getClass().getSimpleName())
         .containsExactly(
             "ShardOverloadedException",
             "ShardUnavailableException",
@@ -165,13 +169,13 @@ class PeerFormatTest {
 
   @Test
   void shouldReadAndSayWhichGroupIsWhereAsAnEarlierBuild() throws IOException {
-    List<PlacementView> read = Placements.of(kept("placements"));
+    List<PlacementView> read = PlacementsMessage.of(kept("placements"));
 
     assertThat(read)
         .containsExactly(
             new PlacementView("opera", "s1", 3, "s2", 4, 4),
             new PlacementView("arena", "s2", 1, null, 0, 1));
-    assertThat(Placements.toBytes(read)).isEqualTo(kept("placements"));
+    assertThat(PlacementsMessage.toBytes(read)).isEqualTo(kept("placements"));
   }
 
   @Test

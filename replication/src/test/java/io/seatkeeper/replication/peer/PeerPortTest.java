@@ -51,7 +51,7 @@ final class PeerPortTest {
 
   @Test
   void shouldCarryTheLargestMessageThereAndBack() {
-    byte[] large = new byte[Frame.MOST_BYTES];
+    byte[] large = new byte[PeerFrame.MOST_BYTES];
     new Random(1).nextBytes(large);
 
     assertThat(Arrays.mismatch(call(PeerMethod.FETCH, large).join(), large)).isEqualTo(-1);
@@ -210,7 +210,7 @@ final class PeerPortTest {
       socket.getOutputStream().write(GREETING);
       socket.getOutputStream().write(HexFormat.of().parseHex("00000000000000077f"));
 
-      assertThat(socket.getInputStream().readNBytes(13)).endsWith(0, 0, 0, 7, Frame.FAILED);
+      assertThat(socket.getInputStream().readNBytes(13)).endsWith(0, 0, 0, 7, PeerFrame.FAILED);
     }
   }
 

@@ -50,7 +50,7 @@ final class ListenCheckTest {
   @Test
   void shouldWaitForThePortOfAKilledNode() throws Exception {
     ServerSocket killed = new ServerSocket(0, 9, InetAddress.getLoopbackAddress());
-    FreedPort.Pause freedByTheSecond =
+    PortReleaseWaiter.Pause freedByTheSecond =
         () -> {
           if (pauses.incrementAndGet() == 2) {
             killed.close();

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.NodeHealth;
 import io.seatkeeper.replication.Nodes;
-import io.seatkeeper.replication.cluster.Candidacy;
+import io.seatkeeper.replication.cluster.ElectionEligibility;
 import io.seatkeeper.replication.cluster.GroupMember;
-import io.seatkeeper.replication.cluster.Hello;
+import io.seatkeeper.replication.cluster.PeerStatus;
 import io.seatkeeper.replication.peer.PeerChannels;
 import io.seatkeeper.replication.peer.PeerService;
 import io.seatkeeper.replication.storage.DataDirectory;
@@ -53,7 +53,7 @@ final class NewVoterTest {
   private ClusterConfig cluster;
   private DataDirectory directory;
   private RaftNode node;
-  private Candidacy candidacy;
+  private ElectionEligibility electionEligibility;
   private PlayedPeer peer;
 
   /** Each order to the library takes the next lower number, also one that comes too early. */
@@ -84,13 +84,14 @@ final class NewVoterTest {
     // As a node does before it asks to be taken in: from here on the directory keeps its log.
     directory.group("main").promise(-1);
     firstOrder = node.nextCallId();
-    candidacy =
-        new Candidacy(List.of(new GroupMember(node, "main")), new Scheduler(TimeSource.SYSTEM));
-    candidacy.start();
+    electionEligibility =
+        new ElectionEligibility(
+            List.of(new GroupMember(node, "main")), new Scheduler(TimeSource.SYSTEM));
+    electionEligibility.start();
   }
 
   private void stop() throws IOException {
-    candidacy.close();
+    electionEligibility.close();
     node.close();
     directory.close();
   }
@@ -169,7 +170,7 @@ final class NewVoterTest {
   }
 
   private static List<String> ids(GroupMember member) {
-    return member.peers().stream().map(Hello.Peer::id).toList();
+    return member.peers().stream().map(PeerStatus.Peer::id).toList();
   }
 
   /** The library closes the log of a node that wants to be elected and is no voter. */

@@ -24,7 +24,7 @@ final class FaultsOfMemory {
             6,
             List.of(
                 new Edit(
-                    "state/RequestLog.java",
+                    "state/OutcomeCache.java",
                     "forget(rows.walk(true).next());",
                     "forget(rows.walk(rows.firmSize() == 0).next());"))),
         new BrokenEngine(
@@ -33,7 +33,7 @@ final class FaultsOfMemory {
             3,
             List.of(
                 new Edit(
-                    "engine/Expiry.java",
+                    "engine/DeadlineExpiry.java",
                     "state.logMillis() - state.requestWindowMillis()",
                     "state.logMillis() - state.requestWindowMillis() / 2"))),
         new BrokenEngine(
@@ -42,7 +42,7 @@ final class FaultsOfMemory {
             2,
             List.of(
                 new Edit(
-                    "state/RequestLog.java",
+                    "state/OutcomeCache.java",
                     "return rows.chunk(number).hasDigestOf(RequestRow.in(number), key);",
                     "return number == number || key == null;"))),
         new BrokenEngine(
@@ -77,14 +77,15 @@ final class FaultsOfMemory {
             "The state hash says the same of tokens that end at different times.",
             4,
             List.of(
-                new Edit("state/StateTerms.java", "hash = StateHash.fold(hash, deadline);", ""))),
+                new Edit(
+                    "state/StateHashTerms.java", "hash = StateHash.fold(hash, deadline);", ""))),
         new BrokenEngine(
             "hash-ignores-owners",
             "The state hash says the same whoever has a seat.",
             8,
             List.of(
                 new Edit(
-                    "state/StateTerms.java",
+                    "state/StateHashTerms.java",
                     "StateHash.fold(StateHash.fold(salt + object * SPREAD, properties), ownerHash)",
                     "StateHash.fold(salt + object * SPREAD, properties)"))));
   }

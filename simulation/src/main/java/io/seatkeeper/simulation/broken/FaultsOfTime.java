@@ -15,7 +15,7 @@ final class FaultsOfTime {
             2,
             List.of(
                 new Edit(
-                    "engine/Expiry.java",
+                    "engine/DeadlineExpiry.java",
                     "long now = state.logMillis();",
                     "long now = Long.MIN_VALUE;"))),
         new BrokenEngine(

@@ -6,7 +6,7 @@ import io.seatkeeper.core.command.Command.HoldObjects;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Change.ObjectChanged;
 import io.seatkeeper.core.outcome.Change.OrderChanged;
 import io.seatkeeper.core.outcome.Change.Reason;
@@ -56,7 +56,7 @@ final class Deadlines {
    */
   record Tombstone(long token, long least, long most) {}
 
-  private static boolean isNew(Applied applied) {
+  private static boolean isNew(ApplyResult applied) {
     return applied.changes().stream()
         .anyMatch(
             change -> change instanceof OrderChanged order && order.state() == OrderState.OPEN);
@@ -114,7 +114,11 @@ final class Deadlines {
 
   /** Takes note of an answer that is not repeated; checks it against earlier ones. */
   void note(
-      Request request, Applied applied, String groupOfOrder, long logMillis, List<String> faults) {
+      Request request,
+      ApplyResult applied,
+      String groupOfOrder,
+      long logMillis,
+      List<String> faults) {
     if (applied.outcome() instanceof TokenExtended extended) {
       postpone(extended.token(), extended.deadlineLogMillis());
     }

@@ -1,6 +1,5 @@
 package io.seatkeeper.simulation.check;
 
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.BookObjects;
 import io.seatkeeper.core.command.Command.EndToken;
@@ -11,7 +10,8 @@ import io.seatkeeper.core.command.OrderCommand;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RoomCommand;
 import io.seatkeeper.core.command.Selection;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.command.VersionedFeature;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.Change.EventChanged;
 import io.seatkeeper.core.outcome.Change.ObjectChanged;
@@ -25,9 +25,9 @@ import io.seatkeeper.core.state.EventOrigin;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.EventView.AllotmentView;
 import io.seatkeeper.core.state.EventView.AreaShareView;
-import io.seatkeeper.core.state.RoomView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.TokenView;
+import io.seatkeeper.core.state.WaitingRoomView;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -68,7 +68,7 @@ public final class InvariantChecker {
    *
    * @return what does not hold, a sentence each; empty when all does
    */
-  public List<String> check(Request request, Applied applied, ShardView view) {
+  public List<String> check(Request request, ApplyResult applied, ShardView view) {
     faults = new ArrayList<>();
     position++;
     expect(view.position() == position, "the position is ", view.position());
@@ -185,7 +185,7 @@ public final class InvariantChecker {
     money.give(departure.money);
   }
 
-  private void followRoom(Request request, Applied applied, ShardView view) {
+  private void followRoom(Request request, ApplyResult applied, ShardView view) {
     TokenView entered =
         applied.outcome() instanceof Outcome.Entered in ? view.token(in.token()) : null;
     if (entered != null && !entered.ended()) {
@@ -194,7 +194,8 @@ public final class InvariantChecker {
     }
     if (request.command() instanceof RoomCommand.AddTime(int number, long millis)
         && applied.outcome() instanceof Outcome.Done) {
-      RoomView room = Objects.requireNonNull(Objects.requireNonNull(view.event(number)).room());
+      WaitingRoomView room =
+          Objects.requireNonNull(Objects.requireNonNull(view.event(number)).room());
       for (int entry = 0; entry < room.entries(); entry++) {
         TokenView token = view.token(room.entry(entry).token());
         if (token != null) {
@@ -204,7 +205,7 @@ public final class InvariantChecker {
     }
   }
 
-  private void followEnd(Request request, Applied applied, ShardView view) {
+  private void followEnd(Request request, ApplyResult applied, ShardView view) {
     if (request.command() instanceof EndToken end && applied.outcome() instanceof Outcome.Done) {
       TokenView token = view.token(end.lease().token());
       if (token != null) {
@@ -269,7 +270,7 @@ public final class InvariantChecker {
   }
 
   /** I5: a refused or repeated request changes nothing, a done one all it was asked for. */
-  private void checkAllOrNothing(Request request, Applied applied) {
+  private void checkAllOrNothing(Request request, ApplyResult applied) {
     boolean own = false;
     int objects = 0;
     for (Change change : applied.changes()) {
@@ -301,7 +302,7 @@ public final class InvariantChecker {
   }
 
   /** Where the changes begin that the request made itself. */
-  private static int firstOwn(Applied applied) {
+  private static int firstOwn(ApplyResult applied) {
     int at = 0;
     while (at < applied.changes().size() && isOfTime(applied.changes().get(at))) {
       at++;
@@ -399,10 +400,10 @@ public final class InvariantChecker {
 
   /** The group that a command is about: empty for none, null when that is not to be seen. */
   private @Nullable String groupOf(Command command, ShardView view) {
-    if (!Behaviour.MOVING.isIn(view.behaviourVersion())) {
+    if (!VersionedFeature.MOVING.isIn(view.behaviourVersion())) {
       return "";
     }
-    String ofToken = Behaviour.TOKEN_RETRIES.isIn(view.behaviourVersion()) ? "" : null;
+    String ofToken = VersionedFeature.TOKEN_RETRIES.isIn(view.behaviourVersion()) ? "" : null;
     return switch (command) {
       case Command.CreateEvent create -> EventOrigin.groupOf(create.key());
       case EndToken end -> ofToken;

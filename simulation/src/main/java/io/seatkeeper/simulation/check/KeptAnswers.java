@@ -1,9 +1,9 @@
 package io.seatkeeper.simulation.check;
 
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.command.VersionedFeature;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
@@ -61,7 +61,7 @@ final class KeptAnswers {
   /** Takes note of an answer, and checks it against earlier ones. */
   void note(
       Request request,
-      Applied applied,
+      ApplyResult applied,
       @Nullable String group,
       ShardView view,
       List<String> faults) {
@@ -70,7 +70,7 @@ final class KeptAnswers {
       oldest.remove();
     }
     windowMillis = view.requestWindowMillis();
-    keepsOwn = Behaviour.TOKEN_RETRIES.isIn(view.behaviourVersion());
+    keepsOwn = VersionedFeature.TOKEN_RETRIES.isIn(view.behaviourVersion());
     RequestKey key = request.key();
     if (key != null) {
       boolean light =
@@ -88,7 +88,7 @@ final class KeptAnswers {
     }
   }
 
-  private void note(Answer answer, Applied applied, ShardView view, List<String> faults) {
+  private void note(Answer answer, ApplyResult applied, ShardView view, List<String> faults) {
     RequestKey key = answer.key();
     Identity identity = Identity.of(key);
     Answer earlier = answers.get(identity);
@@ -153,7 +153,7 @@ final class KeptAnswers {
   }
 
   /** Whether an answer must be remembered: only those that changed something are. */
-  private static boolean changedSomething(RequestKey key, Applied applied, ShardView view) {
+  private static boolean changedSomething(RequestKey key, ApplyResult applied, ShardView view) {
     return switch (applied.outcome()) {
       case Outcome.Refused refused -> false;
       case ObjectsBooked done -> done.objects() > 0;
@@ -186,7 +186,7 @@ final class KeptAnswers {
   }
 
   /** Its announced time may have come with this request, and opened it: that is no update. */
-  private static boolean eventChanged(Applied applied) {
+  private static boolean eventChanged(ApplyResult applied) {
     return applied.changes().stream()
         .anyMatch(
             change ->
@@ -195,7 +195,7 @@ final class KeptAnswers {
                         || event.fact() == Change.EventFact.BROUGHT_BACK));
   }
 
-  static boolean orderChanged(Applied applied) {
+  static boolean orderChanged(ApplyResult applied) {
     return applied.changes().stream()
         .anyMatch(
             change ->

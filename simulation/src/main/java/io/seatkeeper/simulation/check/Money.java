@@ -5,7 +5,7 @@ import io.seatkeeper.core.command.OrderCommand;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
 import io.seatkeeper.core.command.OrderCommand.RecordRefund;
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.Change.EventChanged;
 import io.seatkeeper.core.outcome.Change.OrderChanged;
@@ -47,7 +47,7 @@ final class Money {
   }
 
   /** Takes note of an answer, and checks the orders that it and the changes speak of. */
-  void check(Request request, Applied applied, ShardView view, List<String> faults) {
+  void check(Request request, ApplyResult applied, ShardView view, List<String> faults) {
     if (request.command() instanceof OrderCommand command
         && applied.outcome() instanceof Outcome.Done done
         && !applied.repeated()) {

@@ -4,16 +4,16 @@ import io.seatkeeper.core.command.Command.BookObjects;
 import io.seatkeeper.core.command.Command.ChangeObjectStatus;
 import io.seatkeeper.core.command.Command.ChangePlaces;
 import io.seatkeeper.core.command.Command.ReleaseObjects;
+import io.seatkeeper.core.command.ObjectStatusStep;
 import io.seatkeeper.core.command.OrderCommand;
 import io.seatkeeper.core.command.OrderCommand.CancelOrder;
 import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
 import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
 import io.seatkeeper.core.command.OrderCommand.VoidOrder;
 import io.seatkeeper.core.command.OrderItem;
-import io.seatkeeper.core.command.PlaceStep;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.Selection;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Change.ObjectChanged;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.ObjectsBooked;
@@ -40,7 +40,7 @@ final class Promises {
   private final Set<Held> touched = new LinkedHashSet<>();
 
   /** Takes note of an answer that is not repeated. */
-  void note(Request request, Applied applied, ShardView view, List<String> faults) {
+  void note(Request request, ApplyResult applied, ShardView view, List<String> faults) {
     if (request.command() instanceof BookObjects book
         && applied.outcome() instanceof ObjectsBooked done) {
       noteBooking(book, done, view, faults);
@@ -97,7 +97,7 @@ final class Promises {
   }
 
   /** An order that was not booked had nothing to lose. */
-  private void noteEnd(OrderCommand command, Applied applied, ShardView view) {
+  private void noteEnd(OrderCommand command, ApplyResult applied, ShardView view) {
     boolean wasBooked =
         applied.changes().stream()
             .anyMatch(
@@ -171,7 +171,7 @@ final class Promises {
     }
   }
 
-  private void noteStep(PlaceStep step, ShardView view) {
+  private void noteStep(ObjectStatusStep step, ShardView view) {
     Held place = new Held(step.event(), step.object());
     if (!isArea(place, view)) {
       lose(place);

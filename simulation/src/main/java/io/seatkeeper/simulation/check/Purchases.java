@@ -9,7 +9,7 @@ import io.seatkeeper.core.command.Command.HoldObjects;
 import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.Selection;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Change.ObjectChanged;
 import io.seatkeeper.core.outcome.Change.Reason;
 import io.seatkeeper.core.outcome.Outcome.ObjectsBooked;
@@ -132,7 +132,7 @@ final class Purchases {
   }
 
   /** Checks the counts that changed just now, and the limit of the one who took something. */
-  void check(Request request, Applied applied, ShardView view, List<String> faults) {
+  void check(Request request, ApplyResult applied, ShardView view, List<String> faults) {
     for (Count count : touched) {
       compare(view, count.event(), count.buyer(), faults);
     }

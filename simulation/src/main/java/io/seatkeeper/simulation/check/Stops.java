@@ -3,7 +3,7 @@ package io.seatkeeper.simulation.check;
 import io.seatkeeper.core.command.Command.FreezeGroup;
 import io.seatkeeper.core.command.Command.UnfreezeGroup;
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Outcome.GroupActivated;
 import io.seatkeeper.core.outcome.Outcome.GroupForgotten;
 import io.seatkeeper.core.outcome.Outcome.GroupFrozen;
@@ -52,7 +52,7 @@ final class Stops {
   }
 
   /** After what time ended, and before a request's own changes: lets a group go on. */
-  void before(Applied applied, ShardView view, List<String> faults) {
+  void before(ApplyResult applied, ShardView view, List<String> faults) {
     long logMillis = view.logMillis();
     if (applied.outcome() instanceof GroupUnfrozen unfrozen) {
       if (left.contains(unfrozen.group())) {
@@ -72,7 +72,7 @@ final class Stops {
   }
 
   /** After a request's own changes: stops a group. */
-  void after(Request request, Applied applied, Set<Integer> eventsOfGroup, long logMillis) {
+  void after(Request request, ApplyResult applied, Set<Integer> eventsOfGroup, long logMillis) {
     if (applied.outcome() instanceof GroupFrozen frozen
         && request.command() instanceof FreezeGroup
         && !stopped.containsKey(frozen.group())

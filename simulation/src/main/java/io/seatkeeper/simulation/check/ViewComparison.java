@@ -3,7 +3,7 @@ package io.seatkeeper.simulation.check;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.RoomCommand;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.Change.EventChanged;
 import io.seatkeeper.core.outcome.Change.ObjectChanged;
@@ -12,8 +12,8 @@ import io.seatkeeper.core.state.ChartView;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.EventView.AreaShareView;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.core.state.RoomView;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.WaitingRoomView;
 import io.seatkeeper.core.state.WorkspaceView;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -65,7 +65,7 @@ public final class ViewComparison {
    * that changed, and the token and key of the request.
    */
   public static List<String> touched(
-      ShardView expected, ShardView actual, Request request, Applied applied) {
+      ShardView expected, ShardView actual, Request request, ApplyResult applied) {
     ViewComparison comparison = new ViewComparison(expected, actual);
     comparison.compareCounts();
     for (Change change : applied.changes()) {
@@ -253,7 +253,7 @@ public final class ViewComparison {
 
   /** All there is to be read of an event's waiting room, as one value. */
   private static List<Object> room(@Nullable EventView event) {
-    RoomView room = event == null ? null : event.room();
+    WaitingRoomView room = event == null ? null : event.room();
     if (room == null) {
       return List.of();
     }

@@ -3,7 +3,7 @@ package io.seatkeeper.simulation.cluster;
 import io.seatkeeper.core.command.Command.BookObjects;
 import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
 import io.seatkeeper.core.command.Selection;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Outcome.ObjectsBooked;
 import io.seatkeeper.core.outcome.Outcome.OrderConfirmed;
 import io.seatkeeper.core.state.EventView;
@@ -33,10 +33,10 @@ final class Acknowledged {
 
   static void compare(List<Told> told, Town town, Chronicle chronicle, List<String> faults) {
     Acknowledged acknowledged = new Acknowledged(town, chronicle, faults);
-    Map<Object, Applied> byPosition = new HashMap<>();
+    Map<Object, ApplyResult> byPosition = new HashMap<>();
     for (Told one : told) {
       Object at = List.of(one.shard().name, one.position());
-      Applied before = byPosition.putIfAbsent(at, one.answer());
+      ApplyResult before = byPosition.putIfAbsent(at, one.answer());
       if ((before != null && !before.equals(one.answer()))
           || !one.shard().witness.answerAt(one.position()).equals(one.answer())) {
         faults.add("I3: a client heard " + one.answer() + ", which no replica answered");

@@ -2,7 +2,7 @@ package io.seatkeeper.simulation.cluster;
 
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.simulation.world.Dice;
@@ -39,7 +39,7 @@ final class Clientele implements Mailbox {
   private record Late(int round, Flight flight, SimulatedShard shard, Request request) {}
 
   /** What a client heard. */
-  record Told(Request request, SimulatedShard shard, int position, Applied answer) {}
+  record Told(Request request, SimulatedShard shard, int position, ApplyResult answer) {}
 
   Clientele(Dice dice, Weather weather, Chronicle chronicle, Town town, WorldGenerator people) {
     this.dice = dice;
@@ -122,7 +122,7 @@ final class Clientele implements Mailbox {
       silence(flight);
       return;
     }
-    Applied answer = shard.witness.answerAt(position);
+    ApplyResult answer = shard.witness.answerAt(position);
     chronicle.count(Happening.ANSWER);
     if (answer.repeated()) {
       chronicle.count(Happening.REPEATED);

@@ -3,15 +3,15 @@ package io.seatkeeper.simulation.cluster;
 import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.core.engine.StateDivergedException;
 import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.state.CachedOutcome;
 import io.seatkeeper.core.state.EventImage;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.InvariantBrokenException;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.core.state.RememberedRequest;
 import io.seatkeeper.core.state.RequestsImage;
-import io.seatkeeper.core.state.RoomImage;
 import io.seatkeeper.core.state.ShardImage;
 import io.seatkeeper.core.state.TokensImage;
+import io.seatkeeper.core.state.WaitingRoomImage;
 import io.seatkeeper.core.state.WorkspaceView;
 import io.seatkeeper.simulation.world.Dice;
 import java.util.ArrayList;
@@ -83,16 +83,16 @@ final class HashCoverage {
     int altered = dice.position(requests.size());
     RequestsImage others = new RequestsImage();
     int left = altered;
-    for (RememberedRequest request : requests) {
+    for (CachedOutcome cachedOutcome : requests) {
       others.add(
           left-- != 0
-              ? request
-              : new RememberedRequest(
-                  request.key(),
-                  request.logMillis() - (time ? 1 : 0),
-                  request.group(),
-                  request.light() == time,
-                  request.outcome()));
+              ? cachedOutcome
+              : new CachedOutcome(
+                  cachedOutcome.key(),
+                  cachedOutcome.logMillis() - (time ? 1 : 0),
+                  cachedOutcome.group(),
+                  cachedOutcome.light() == time,
+                  cachedOutcome.outcome()));
     }
     return new Altered(
         time ? "when an answer was given" : "whether an answer may be forgotten early",
@@ -134,7 +134,7 @@ final class HashCoverage {
     List<EventImage> events = new ArrayList<>(image.events());
     int at = dice.position(events.size());
     EventImage event = events.get(at);
-    boolean called = !event.room().equals(RoomImage.NONE) && dice.chance(50);
+    boolean called = !event.room().equals(WaitingRoomImage.NONE) && dice.chance(50);
     events.set(
         at,
         new EventImage(
@@ -165,8 +165,8 @@ final class HashCoverage {
         with(image, image.workspaces(), events, image.orders()));
   }
 
-  private static RoomImage calledOneMore(RoomImage room) {
-    return new RoomImage(
+  private static WaitingRoomImage calledOneMore(WaitingRoomImage room) {
+    return new WaitingRoomImage(
         room.plan(),
         room.rule(),
         room.draws(),

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.engine.SeatEngine;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.simulation.trial.EngineSubject;
 import io.seatkeeper.simulation.trial.Subject;
@@ -57,7 +57,7 @@ final class SimulatedReplica {
   private void apply(EngineSubject engine, SimulatedEntry entry, Request request) {
     try {
       witness.before(entry);
-      Applied answer = engine.apply(entry.index, entry.logMillis, entry.wallMillis, request);
+      ApplyResult answer = engine.apply(entry.index, entry.logMillis, entry.wallMillis, request);
       witness.saw(this, request, answer);
     } catch (RuntimeException e) {
       witness.fail(name, e);

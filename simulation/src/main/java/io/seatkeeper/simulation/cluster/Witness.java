@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.seatkeeper.core.command.Command.ActivateGroupChunk;
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Outcome.GroupActivated;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.simulation.check.InvariantChecker;
@@ -32,7 +32,7 @@ final class Witness {
   private final @Nullable NaiveShard model;
   private final InvariantChecker invariants = new InvariantChecker();
   private final NamesSeen names = new NamesSeen();
-  private final List<Applied> answers = new ArrayList<>();
+  private final List<ApplyResult> answers = new ArrayList<>();
   private long[] hashes = new long[1024];
   private int[] steps = new int[1024];
   private @Nullable SimulatedEntry entry;
@@ -70,7 +70,7 @@ final class Witness {
   }
 
   /** What every replica answers to a command. */
-  Applied answerAt(int position) {
+  ApplyResult answerAt(int position) {
     return answers.get(position - 1);
   }
 
@@ -88,7 +88,7 @@ final class Witness {
   }
 
   /** A replica has applied a command. */
-  void saw(SimulatedReplica replica, Request request, Applied answer) {
+  void saw(SimulatedReplica replica, Request request, ApplyResult answer) {
     int position = (int) replica.view().position();
     if (position > answers.size()) {
       first(replica, request, answer, position);
@@ -121,7 +121,7 @@ final class Witness {
     }
   }
 
-  private void first(SimulatedReplica replica, Request request, Applied answer, int position) {
+  private void first(SimulatedReplica replica, Request request, ApplyResult answer, int position) {
     SimulatedEntry now = requireNonNull(entry);
     ShardView view = replica.view();
     answers.add(answer);
@@ -153,7 +153,7 @@ final class Witness {
     }
   }
 
-  private void check(Request request, Applied answer, ShardView view, List<String> faults) {
+  private void check(Request request, ApplyResult answer, ShardView view, List<String> faults) {
     if (request.command() instanceof ActivateGroupChunk chunk
         && answer.outcome() instanceof GroupActivated
         && !answer.repeated()
@@ -172,11 +172,11 @@ final class Witness {
   }
 
   private void compareWithModel(
-      Step step, Applied answer, ShardView view, boolean everything, List<String> faults) {
+      Step step, ApplyResult answer, ShardView view, boolean everything, List<String> faults) {
     if (model == null) {
       return;
     }
-    Applied expected =
+    ApplyResult expected =
         model.apply(step.index(), step.logMillis(), step.wallMillis(), step.request());
     AnswerComparison.compare(expected, answer, faults);
     names.add(step.request());

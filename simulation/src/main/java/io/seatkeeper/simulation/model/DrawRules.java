@@ -6,9 +6,9 @@ import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.room.DrawHashes;
-import io.seatkeeper.core.state.RoomDraw;
-import io.seatkeeper.core.state.SlipBatch;
+import io.seatkeeper.core.state.JoinBatch;
+import io.seatkeeper.core.state.QueueDraw;
+import io.seatkeeper.core.waitingroom.DrawHashes;
 
 /** When the draws of a waiting room open and close, and which seeds they take. */
 final class DrawRules {
@@ -51,7 +51,7 @@ final class DrawRules {
         room.draws.removeLast();
       }
       if (room.draws.size() < 16) {
-        room.draws.add(RoomDraw.openFrom(room.batches()));
+        room.draws.add(QueueDraw.openFrom(room.batches()));
       }
     }
   }
@@ -64,12 +64,12 @@ final class DrawRules {
     if (room == null) {
       throw Refusal.of(Rejection.SEED_DIFFERS, event.key);
     }
-    RoomDraw draw =
+    QueueDraw draw =
         room.draws.stream()
             .filter(each -> each.closed() && each.line().equals(command.line()))
             .findFirst()
             .orElseThrow(() -> Refusal.of(Rejection.SEED_DIFFERS, event.key));
-    RoomDraw seeded = draw.seeded(command.beaconValue(), command.milestones());
+    QueueDraw seeded = draw.seeded(command.beaconValue(), command.milestones());
     if (draw.milestones().length() > 0) {
       Refusal.when(!seeded.equals(draw), Rejection.SEED_DIFFERS, event.key);
     } else {
@@ -88,10 +88,10 @@ final class DrawRules {
   void close(NaiveEvent event, NaiveRoom room) {
     DrawHashes hashes = new DrawHashes();
     byte[] line = hashes.line(event.key, room.plan.puzzle().toArray());
-    for (SlipBatch batch : room.batches) {
+    for (JoinBatch batch : room.batches) {
       line = hashes.line(line, batch.root().toArray(), batch.people());
     }
-    RoomDraw open = room.draws.removeLast();
+    QueueDraw open = room.draws.removeLast();
     room.draws.add(
         open.closedWith(
             room.batches(),

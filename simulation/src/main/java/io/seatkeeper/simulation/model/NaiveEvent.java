@@ -11,7 +11,7 @@ import io.seatkeeper.core.state.Deletion;
 import io.seatkeeper.core.state.EventSale;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.core.state.RoomView;
+import io.seatkeeper.core.state.WaitingRoomView;
 import io.seatkeeper.simulation.model.NaiveObject.Share;
 import java.util.ArrayList;
 import java.util.List;
@@ -171,7 +171,7 @@ public final class NaiveEvent implements EventView {
   }
 
   @Override
-  public @Nullable RoomView room() {
+  public @Nullable WaitingRoomView room() {
     return room;
   }
 

@@ -1,30 +1,30 @@
 package io.seatkeeper.simulation.model;
 
-import io.seatkeeper.core.command.DoorRule;
-import io.seatkeeper.core.command.RoomPlan;
-import io.seatkeeper.core.state.RoomDraw;
-import io.seatkeeper.core.state.RoomEntry;
-import io.seatkeeper.core.state.RoomView;
-import io.seatkeeper.core.state.SlipBatch;
+import io.seatkeeper.core.command.AdmissionPolicy;
+import io.seatkeeper.core.command.WaitingRoomSettings;
+import io.seatkeeper.core.state.AdmittedVisitor;
+import io.seatkeeper.core.state.JoinBatch;
+import io.seatkeeper.core.state.QueueDraw;
+import io.seatkeeper.core.state.WaitingRoomView;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A waiting room as the model knows it: everything counted afresh. */
-final class NaiveRoom implements RoomView {
-  RoomPlan plan = RoomPlan.NONE;
-  DoorRule rule = DoorRule.MEASURED;
-  final List<RoomDraw> draws = new ArrayList<>(List.of(RoomDraw.OPEN));
+final class NaiveRoom implements WaitingRoomView {
+  WaitingRoomSettings plan = WaitingRoomSettings.NONE;
+  AdmissionPolicy rule = AdmissionPolicy.MEASURED;
+  final List<QueueDraw> draws = new ArrayList<>(List.of(QueueDraw.OPEN));
   long called;
   long admitted;
-  final List<SlipBatch> batches = new ArrayList<>();
-  final List<RoomEntry> entries = new ArrayList<>();
+  final List<JoinBatch> batches = new ArrayList<>();
+  final List<AdmittedVisitor> entries = new ArrayList<>();
 
   /** Whether nothing is left of it. */
   boolean isUnused() {
-    return plan.equals(RoomPlan.NONE)
-        && rule.equals(DoorRule.MEASURED)
-        && draws.equals(List.of(RoomDraw.OPEN))
+    return plan.equals(WaitingRoomSettings.NONE)
+        && rule.equals(AdmissionPolicy.MEASURED)
+        && draws.equals(List.of(QueueDraw.OPEN))
         && called == 0
         && admitted == 0
         && batches.isEmpty()
@@ -32,17 +32,17 @@ final class NaiveRoom implements RoomView {
   }
 
   @Override
-  public RoomPlan plan() {
+  public WaitingRoomSettings plan() {
     return plan;
   }
 
   @Override
-  public DoorRule rule() {
+  public AdmissionPolicy rule() {
     return rule;
   }
 
   @Override
-  public List<RoomDraw> draws() {
+  public List<QueueDraw> draws() {
     return List.copyOf(draws);
   }
 
@@ -67,13 +67,13 @@ final class NaiveRoom implements RoomView {
   }
 
   @Override
-  public SlipBatch batch(int number) {
+  public JoinBatch batch(int number) {
     return batches.get(number);
   }
 
   @Override
   public long peopleBefore(int batch) {
-    return batches.subList(0, batch).stream().mapToLong(SlipBatch::people).sum();
+    return batches.subList(0, batch).stream().mapToLong(JoinBatch::people).sum();
   }
 
   @Override
@@ -82,17 +82,17 @@ final class NaiveRoom implements RoomView {
   }
 
   @Override
-  public RoomEntry entry(int number) {
+  public AdmittedVisitor entry(int number) {
     return entries.get(number);
   }
 
   @Override
   public int guests() {
-    return (int) entries.stream().filter(RoomEntry::isGuest).count();
+    return (int) entries.stream().filter(AdmittedVisitor::isGuest).count();
   }
 
   @Override
-  public @Nullable RoomEntry entryOf(long token) {
+  public @Nullable AdmittedVisitor entryOf(long token) {
     return entries.stream().filter(entry -> entry.token() == token).findFirst().orElse(null);
   }
 }

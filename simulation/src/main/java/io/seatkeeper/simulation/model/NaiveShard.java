@@ -31,7 +31,7 @@ import io.seatkeeper.core.command.OrderCommand;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.RoomCommand;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Rejection;
@@ -83,7 +83,7 @@ public final class NaiveShard extends NaiveView {
   String by = "";
 
   /** Applies one request; the contract is that of {@code SeatEngine}. */
-  public Applied apply(long atIndex, long logMillis, long atWallMillis, Request request) {
+  public ApplyResult apply(long atIndex, long logMillis, long atWallMillis, Request request) {
     index = Math.max(index, atIndex);
     now = Math.max(now, logMillis);
     wallMillis = behaviourVersion >= 3 ? Math.max(wallMillis, atWallMillis) : atWallMillis;
@@ -102,8 +102,8 @@ public final class NaiveShard extends NaiveView {
           earlier.key().digestHigh() == key.digestHigh()
               && earlier.key().digestLow() == key.digestLow();
       return sameBody
-          ? new Applied(earlier.outcome(), true, changes)
-          : new Applied(new Outcome.Refused(Rejection.REQUEST_KEY_REUSED, ""), false, changes);
+          ? new ApplyResult(earlier.outcome(), true, changes)
+          : new ApplyResult(new Outcome.Refused(Rejection.REQUEST_KEY_REUSED, ""), false, changes);
     }
 
     keyed = key != null;
@@ -113,7 +113,7 @@ public final class NaiveShard extends NaiveView {
     try {
       outcome = carryOut(request.command());
     } catch (Refusal refusal) {
-      return new Applied(refusal.refused(), false, changes);
+      return new ApplyResult(refusal.refused(), false, changes);
     }
     if (key != null && changing) {
       boolean light =
@@ -121,7 +121,7 @@ public final class NaiveShard extends NaiveView {
       LightRules.makeRoom(requestLog, requestCapacity);
       requestLog.add(new Remembered(key, outcome, now, light));
     }
-    return new Applied(outcome, false, changes);
+    return new ApplyResult(outcome, false, changes);
   }
 
   private Outcome carryOut(Command command) {

@@ -1,7 +1,7 @@
 package io.seatkeeper.simulation.model;
 
 import io.seatkeeper.core.command.Selection;
-import io.seatkeeper.core.state.TokenUse;
+import io.seatkeeper.core.state.TokenLifecycle;
 import io.seatkeeper.core.state.TokenView;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -16,7 +16,7 @@ final class NaiveToken {
   final String buyer;
   long deadlineLogMillis;
   boolean ended;
-  TokenUse use = TokenUse.NONE;
+  TokenLifecycle use = TokenLifecycle.NONE;
 
   /** What it holds, in the order in which it was held; an area keeps its first place. */
   final List<NaiveObject> held = new ArrayList<>();

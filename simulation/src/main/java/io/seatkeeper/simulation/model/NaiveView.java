@@ -4,15 +4,15 @@ import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.core.state.AdmittedVisitor;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.GroupView;
 import io.seatkeeper.core.state.MoneyView;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.core.state.PaperView;
-import io.seatkeeper.core.state.RoomEntry;
-import io.seatkeeper.core.state.RoomView;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.core.state.TokenView;
+import io.seatkeeper.core.state.WaitingRoomView;
 import io.seatkeeper.core.state.WorkspaceView;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,7 +28,7 @@ abstract sealed class NaiveView implements ShardView permits NaiveShard {
       Comparator.comparing(OrderView::group).thenComparing(OrderView::reference);
 
   final SortedMap<String, WorkspaceView> workspaces = new TreeMap<>();
-  final List<PaperView> papers = new ArrayList<>();
+  final List<StoredDocument> papers = new ArrayList<>();
   final SortedMap<Integer, NaiveEvent> events = new TreeMap<>();
   final List<NaiveToken> tokens = new ArrayList<>();
   final List<OrderView> orders = new ArrayList<>();
@@ -130,7 +130,7 @@ abstract sealed class NaiveView implements ShardView permits NaiveShard {
   }
 
   @Override
-  public @Nullable PaperView paper(String workspace, String name) {
+  public @Nullable StoredDocument paper(String workspace, String name) {
     return papers(workspace, name).stream()
         .filter(paper -> paper.name().equals(name))
         .findFirst()
@@ -138,10 +138,10 @@ abstract sealed class NaiveView implements ShardView permits NaiveShard {
   }
 
   @Override
-  public List<PaperView> papers(String workspace, String beginning) {
+  public List<StoredDocument> papers(String workspace, String beginning) {
     return papers.stream()
         .filter(paper -> paper.workspace().equals(workspace) && paper.name().startsWith(beginning))
-        .sorted(Comparator.comparing(PaperView::name))
+        .sorted(Comparator.comparing(StoredDocument::name))
         .toList();
   }
 
@@ -173,7 +173,7 @@ abstract sealed class NaiveView implements ShardView permits NaiveShard {
     return events().stream().filter(event -> isOn(event.room())).toList();
   }
 
-  private static boolean isOn(@Nullable RoomView room) {
+  private static boolean isOn(@Nullable WaitingRoomView room) {
     return room != null && room.plan().on();
   }
 
@@ -182,13 +182,13 @@ abstract sealed class NaiveView implements ShardView permits NaiveShard {
     NaiveEvent found = event(event);
     return found == null || found.room == null
         ? 0
-        : (int) found.room.entries.stream().filter(entry -> isChoosing(found, entry)).count();
+        : (int) found.room.entries.stream().filter(visitor -> isChoosing(found, visitor)).count();
   }
 
-  private boolean isChoosing(NaiveEvent event, RoomEntry entry) {
-    TokenView token = token(entry.token());
+  private boolean isChoosing(NaiveEvent event, AdmittedVisitor visitor) {
+    TokenView token = token(visitor.token());
     if (token == null) {
-      return entry.deadlineLogMillis() > now;
+      return visitor.deadlineLogMillis() > now;
     }
     boolean booked = token.selections().isEmpty() && event.peopleOf(token.buyer()) > 0;
     return !token.ended() && token.use().orders() == 0 && !booked;

@@ -12,7 +12,7 @@ import io.seatkeeper.core.state.OrderLedger;
 import io.seatkeeper.core.state.OrderLine;
 import io.seatkeeper.core.state.OrderMarks;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.core.state.TokenUse;
+import io.seatkeeper.core.state.TokenLifecycle;
 import io.seatkeeper.simulation.model.SelectionRules.Pick;
 import java.util.ArrayList;
 import java.util.List;
@@ -97,7 +97,7 @@ final class OpenOrderRules {
     int orders = token.use.orders() + (shard.openOrders(token.token).isEmpty() ? 1 : 0);
     token.deadlineLogMillis =
         Math.max(token.deadlineLogMillis, command.payByLogMillis() + AFTERWARDS_MILLIS);
-    token.use = new TokenUse(token.use.extensions(), token.use.extendedMillis(), orders);
+    token.use = new TokenLifecycle(token.use.extensions(), token.use.extendedMillis(), orders);
     shard.orders.add(order);
     shard.changed(selectionRules.event(lines.getFirst().event()).orderChanged(order));
     return answer(order);

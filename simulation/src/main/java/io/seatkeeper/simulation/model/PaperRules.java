@@ -4,7 +4,7 @@ import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.core.command.Command.StorePaper;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.state.PaperView;
+import io.seatkeeper.core.state.StoredDocument;
 
 /** What organisers write. */
 final class PaperRules {
@@ -23,7 +23,7 @@ final class PaperRules {
     shard.checkBehaviour(PAPERS_BEHAVIOUR);
     Refusal.when(!name.matches(NAME), Rejection.MALFORMED_COMMAND, "name");
     Refusal.when(!shard.workspaces.containsKey(workspace), Rejection.WORKSPACE_UNKNOWN, workspace);
-    PaperView there = shard.paper(workspace, name);
+    StoredDocument there = shard.paper(workspace, name);
     boolean stores = command instanceof StorePaper;
     Refusal.when(!stores && there == null, Rejection.PAPER_UNKNOWN, name);
     long revision = there == null ? 0 : there.revision();
@@ -36,7 +36,7 @@ final class PaperRules {
     shard.papers.remove(there);
     if (command instanceof StorePaper store) {
       shard.papers.add(
-          new PaperView(workspace, name, shard.position, shard.wallMillis, store.bytes()));
+          new StoredDocument(workspace, name, shard.position, shard.wallMillis, store.bytes()));
       return new Outcome.PaperStored(name, shard.position);
     }
     return new Outcome.PaperRemoved(name);

@@ -12,16 +12,16 @@ import io.seatkeeper.core.command.RoomCommand.MoveDoor;
 import io.seatkeeper.core.command.RoomCommand.RecordSeed;
 import io.seatkeeper.core.command.RoomCommand.SetDoor;
 import io.seatkeeper.core.command.RoomCommand.SetRoom;
-import io.seatkeeper.core.command.RoomPlan;
 import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.command.TokenLease;
+import io.seatkeeper.core.command.WaitingRoomSettings;
 import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.room.DrawHashes;
-import io.seatkeeper.core.state.RoomDraw;
-import io.seatkeeper.core.state.RoomEntry;
-import io.seatkeeper.core.state.SlipBatch;
+import io.seatkeeper.core.state.AdmittedVisitor;
+import io.seatkeeper.core.state.JoinBatch;
+import io.seatkeeper.core.state.QueueDraw;
+import io.seatkeeper.core.waitingroom.DrawHashes;
 import java.math.BigInteger;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -78,8 +78,8 @@ final class RoomRules {
     };
   }
 
-  private Outcome set(NaiveEvent event, RoomPlan plan) {
-    if (!plan.equals(RoomPlan.NONE)) {
+  private Outcome set(NaiveEvent event, WaitingRoomSettings plan) {
+    if (!plan.equals(WaitingRoomSettings.NONE)) {
       long opens = plan.opensBeforeMillis();
       possible(
           opens >= 0 && opens <= MONTH_MILLIS,
@@ -99,7 +99,7 @@ final class RoomRules {
           "a seed that takes too long");
     }
     NaiveRoom room = event.room;
-    RoomPlan before = room == null ? RoomPlan.NONE : room.plan;
+    WaitingRoomSettings before = room == null ? WaitingRoomSettings.NONE : room.plan;
     possible(
         room == null
             || room.people() == 0
@@ -161,7 +161,7 @@ final class RoomRules {
 
     shard.aboutToChange();
     long before = room.people();
-    room.batches.add(new SlipBatch(command.root(), command.people()));
+    room.batches.add(new JoinBatch(command.root(), command.people()));
     return new Outcome.SlipsLogged(
         event.number, room.batches.size() - 1, before, room.draw().closed());
   }
@@ -204,7 +204,8 @@ final class RoomRules {
     long latest = shard.now + event.settings.maxHoldMillis();
     LongUnaryOperator later =
         end -> end <= shard.now ? end : Math.max(end, Math.min(latest, end + command.millis()));
-    room.entries.replaceAll(entry -> entry.until(later.applyAsLong(entry.deadlineLogMillis())));
+    room.entries.replaceAll(
+        visitor -> visitor.until(later.applyAsLong(visitor.deadlineLogMillis())));
     for (NaiveToken token : shard.tokens) {
       if (!token.ended && room.entryOf(token.token) != null) {
         token.deadlineLogMillis = later.applyAsLong(token.deadlineLogMillis);
@@ -230,9 +231,9 @@ final class RoomRules {
     selectionRules.checkWorkspace(command.lease(), event);
     Refusal.when(command.slip().length() != HASH, Rejection.MALFORMED_COMMAND, "slip");
     NaiveRoom room = openRoom(event);
-    RoomEntry last = null;
-    for (RoomEntry entry : room.entries) {
-      last = entry.slip().equals(command.slip()) ? entry : last;
+    AdmittedVisitor last = null;
+    for (AdmittedVisitor visitor : room.entries) {
+      last = visitor.slip().equals(command.slip()) ? visitor : last;
     }
     if (last != null && last.deadlineLogMillis() > shard.now) {
       return new Outcome.Entered(event.number, last.token(), last.deadlineLogMillis());
@@ -256,27 +257,27 @@ final class RoomRules {
     Refusal.when(room.entries() - room.guests() >= room.admitted, Rejection.ROOM_FULL, event.key);
 
     shard.aboutToChange();
-    RoomEntry entry =
-        new RoomEntry(
+    AdmittedVisitor visitor =
+        new AdmittedVisitor(
             command.slip(),
             command.proof(),
             position,
             command.lease().token(),
             deadline(room, command.lease()));
-    room.entries.add(entry);
+    room.entries.add(visitor);
     learn(command.lease());
-    return new Outcome.Entered(event.number, entry.token(), entry.deadlineLogMillis());
+    return new Outcome.Entered(event.number, visitor.token(), visitor.deadlineLogMillis());
   }
 
   private Outcome letIn(NaiveEvent event, LetIn command) {
     selectionRules.checkWorkspace(command.lease(), event);
     NaiveRoom room = openRoom(event);
-    RoomEntry known = room.entryOf(command.lease().token());
+    AdmittedVisitor known = room.entryOf(command.lease().token());
     if (known == null) {
       checkLease(room, command.lease());
 
       shard.aboutToChange();
-      known = RoomEntry.guest(command.lease().token(), deadline(room, command.lease()));
+      known = AdmittedVisitor.guest(command.lease().token(), deadline(room, command.lease()));
       room.entries.add(known);
       learn(command.lease());
     }
@@ -310,7 +311,7 @@ final class RoomRules {
     if (number < 0 || number >= room.batches()) {
       return null;
     }
-    SlipBatch batch = room.batch(number);
+    JoinBatch batch = room.batch(number);
     DrawHashes hashes = new DrawHashes();
     byte[] slip = command.slip().toArray();
     byte[] path = command.proof().path().toArray();
@@ -318,7 +319,7 @@ final class RoomRules {
     if (root == null || !Bytes.copyOf(root).equals(batch.root())) {
       return null;
     }
-    for (RoomDraw draw : room.draws) {
+    for (QueueDraw draw : room.draws) {
       if (number >= draw.firstBatch() && number < draw.batches()) {
         byte[] seed =
             Arrays.copyOfRange(draw.milestones().toArray(), MILESTONES - HASH, MILESTONES);

@@ -11,7 +11,7 @@ import io.seatkeeper.core.command.Command.BookObjects;
 import io.seatkeeper.core.command.Command.ChangeObjectStatus;
 import io.seatkeeper.core.command.Command.ChangePlaces;
 import io.seatkeeper.core.command.Command.ReleaseObjects;
-import io.seatkeeper.core.command.PlaceStep;
+import io.seatkeeper.core.command.ObjectStatusStep;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.Change.Reason;
 import io.seatkeeper.core.outcome.Outcome;
@@ -97,7 +97,7 @@ final class StatusRules {
     Refusal.when(command.steps().isEmpty(), Rejection.NOTHING_SELECTED, "");
     Refusal.when(command.steps().size() > 1000, Rejection.TOO_MANY_OBJECTS, 1000);
     String group = selectionRules.event(command.steps().getFirst().event()).group();
-    for (PlaceStep step : command.steps()) {
+    for (ObjectStatusStep step : command.steps()) {
       NaiveEvent event = selectionRules.event(step.event());
       Refusal.when(!event.group().equals(group), Rejection.EVENTS_IN_DIFFERENT_GROUPS, event.key);
       NaiveObject object = pick(step).object();
@@ -112,11 +112,11 @@ final class StatusRules {
     return new Outcome.StatusChanged(command.steps().stream().mapToInt(this::take).sum());
   }
 
-  private Pick pick(PlaceStep step) {
+  private Pick pick(ObjectStatusStep step) {
     return new Pick(selectionRules.event(step.event()), step.object(), step.quantity());
   }
 
-  private void checkStep(PlaceStep step, NaiveObject object) {
+  private void checkStep(ObjectStatusStep step, NaiveObject object) {
     String label = object.drawn.label();
     String status = step.status();
     Refusal.when(step.quantity() < 1, Rejection.QUANTITY_INVALID, label);
@@ -141,7 +141,7 @@ final class StatusRules {
     }
   }
 
-  private void checkSeat(PlaceStep step, NaiveObject object) {
+  private void checkSeat(ObjectStatusStep step, NaiveObject object) {
     String label = object.drawn.label();
     String now = statuses.getOrDefault(object, object.status);
     boolean wrong =
@@ -165,7 +165,7 @@ final class StatusRules {
     }
   }
 
-  private void checkArea(PlaceStep step, NaiveObject area) {
+  private void checkArea(ObjectStatusStep step, NaiveObject area) {
     String label = area.drawn.label();
     Refusal.when(!step.books() && !step.frees(), Rejection.AREA_HAS_NO_STATUS, label);
     Object source = step.token() != 0 ? step.token() : step.books() ? area : step.order();
@@ -183,12 +183,12 @@ final class StatusRules {
   }
 
   /** A step is the organiser's, whoever its access names. */
-  private static ChannelAccess access(PlaceStep step) {
+  private static ChannelAccess access(ObjectStatusStep step) {
     return new ChannelAccess(step.access().everyChannel(), step.access().channels());
   }
 
   /** Takes a step; says how many changes that made. */
-  private int take(PlaceStep step) {
+  private int take(ObjectStatusStep step) {
     Pick pick = pick(step);
     NaiveObject object = pick.object();
     long before = object.event.version;

@@ -6,7 +6,7 @@ import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderLine;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.core.state.TokenUse;
+import io.seatkeeper.core.state.TokenLifecycle;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
@@ -40,8 +40,9 @@ final class TokenRules {
 
       shard.aboutToChange();
       token.deadlineLogMillis = command.deadlineLogMillis();
-      TokenUse use = token.use;
-      token.use = new TokenUse(use.extensions() + 1, use.extendedMillis() + more, use.orders());
+      TokenLifecycle use = token.use;
+      token.use =
+          new TokenLifecycle(use.extensions() + 1, use.extendedMillis() + more, use.orders());
     }
     return new Outcome.TokenExtended(token.token, token.deadlineLogMillis);
   }

@@ -1,6 +1,6 @@
 package io.seatkeeper.simulation.trial;
 
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
@@ -11,7 +11,7 @@ public final class AnswerComparison {
   private AnswerComparison() {}
 
   /** Adds to {@code faults} what differs. */
-  public static void compare(Applied expected, Applied actual, List<String> faults) {
+  public static void compare(ApplyResult expected, ApplyResult actual, List<String> faults) {
     if (!same(expected.outcome(), actual.outcome())) {
       faults.add(
           "outcome: the model says " + expected.outcome() + ", the engine " + actual.outcome());

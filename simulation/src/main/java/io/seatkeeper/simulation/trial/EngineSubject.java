@@ -3,7 +3,7 @@ package io.seatkeeper.simulation.trial;
 import io.seatkeeper.core.codec.Snapshot;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.engine.SeatEngine;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.snapshot.SnapshotCodec;
 import io.seatkeeper.core.state.InvariantBrokenException;
@@ -23,9 +23,9 @@ public record EngineSubject(SeatEngine engine) implements Subject {
   }
 
   @Override
-  public Applied apply(long index, long logMillis, long wallMillis, Request request) {
+  public ApplyResult apply(long index, long logMillis, long wallMillis, Request request) {
     Refused taken = engine.whyTaken(logMillis, request);
-    Applied applied = engine.apply(index, logMillis, wallMillis, request);
+    ApplyResult applied = engine.apply(index, logMillis, wallMillis, request);
     if (taken != null && !applied.outcome().equals(taken)) {
       throw new InvariantBrokenException(
           "%s was foretold and %s came of %s".formatted(taken, applied.outcome(), request));

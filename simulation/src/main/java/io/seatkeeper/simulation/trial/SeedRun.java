@@ -4,7 +4,7 @@ import io.seatkeeper.core.codec.ChangeCodec;
 import io.seatkeeper.core.codec.CommandCodec;
 import io.seatkeeper.core.codec.OutcomeCodec;
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.simulation.model.NaiveShard;
 import io.seatkeeper.simulation.world.Step;
@@ -100,8 +100,9 @@ public final class SeedRun {
       Step step = trial.steps().get(at);
       byte[] bytes = CommandCodec.encode(step.request());
       Request request = CommandCodec.decode(bytes, 0, bytes.length);
-      Applied expected = trial.answers().get(at);
-      Applied actual = subject.apply(step.index(), step.logMillis(), step.wallMillis(), request);
+      ApplyResult expected = trial.answers().get(at);
+      ApplyResult actual =
+          subject.apply(step.index(), step.logMillis(), step.wallMillis(), request);
       if (!actual.equals(expected)) {
         faults.add("I6: " + name + " answered " + actual + " instead of " + expected);
       }
@@ -117,7 +118,7 @@ public final class SeedRun {
     }
 
     /** What is written to a log or a trail reads the same again. */
-    private static void checkBytes(Applied answer, List<String> faults) {
+    private static void checkBytes(ApplyResult answer, List<String> faults) {
       byte[] outcome = OutcomeCodec.encode(answer.outcome());
       if (!OutcomeCodec.decode(outcome, 0, outcome.length).equals(answer.outcome())) {
         faults.add("the bytes of an outcome read otherwise: " + answer.outcome());

@@ -2,14 +2,14 @@ package io.seatkeeper.simulation.trial;
 
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.engine.SeatEngine;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.state.ShardView;
 import java.util.function.Supplier;
 
 /** An engine under trial, or something between it and the trial. */
 public interface Subject {
   /** See {@link SeatEngine#apply}. */
-  Applied apply(long index, long logMillis, long wallMillis, Request request);
+  ApplyResult apply(long index, long logMillis, long wallMillis, Request request);
 
   /** See {@link SeatEngine#view}. */
   ShardView view();

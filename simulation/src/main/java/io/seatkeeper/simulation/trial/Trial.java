@@ -2,7 +2,7 @@ package io.seatkeeper.simulation.trial;
 
 import io.seatkeeper.core.command.Command.Checkpoint;
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.simulation.check.InvariantChecker;
 import io.seatkeeper.simulation.check.ViewComparison;
@@ -26,7 +26,7 @@ public final class Trial {
   private final NamesSeen names = new NamesSeen();
   private final List<Step> wishes = new ArrayList<>();
   private final List<Step> steps = new ArrayList<>();
-  private final List<Applied> answers = new ArrayList<>();
+  private final List<ApplyResult> answers = new ArrayList<>();
   private final List<Long> hashes = new ArrayList<>();
   private final long hashOfNothing;
 
@@ -74,9 +74,9 @@ public final class Trial {
   }
 
   private void check(Step step, List<String> faults) {
-    Applied expected =
+    ApplyResult expected =
         model.apply(step.index(), step.logMillis(), step.wallMillis(), step.request());
-    Applied actual =
+    ApplyResult actual =
         subject.apply(step.index(), step.logMillis(), step.wallMillis(), step.request());
     answers.add(actual);
     hashes.add(subject.view().stateHash());
@@ -125,7 +125,7 @@ public final class Trial {
   }
 
   /** What the engine answered to each step. */
-  public List<Applied> answers() {
+  public List<ApplyResult> answers() {
     return Collections.unmodifiableList(answers);
   }
 

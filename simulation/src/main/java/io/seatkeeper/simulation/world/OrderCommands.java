@@ -1,6 +1,5 @@
 package io.seatkeeper.simulation.world;
 
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Caller;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.ExtendToken;
@@ -15,6 +14,7 @@ import io.seatkeeper.core.command.OrderCommand.ShopNote;
 import io.seatkeeper.core.command.OrderCommand.VoidOrder;
 import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.command.Prices.TicketType;
+import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
@@ -129,7 +129,7 @@ final class OrderCommands {
 
   /** Of the newest order; most are of one basket, so that tokens have several open. */
   private ShopNote note() {
-    if (!Behaviour.NOTING.isIn(scene.behaviourVersion()) && orders % 23 != 0) {
+    if (!VersionedFeature.NOTING.isIn(scene.behaviourVersion()) && orders % 23 != 0) {
       return ShopNote.NONE;
     }
     return switch (orders % 9) {

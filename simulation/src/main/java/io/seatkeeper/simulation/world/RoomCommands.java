@@ -1,8 +1,9 @@
 package io.seatkeeper.simulation.world;
 
+import io.seatkeeper.core.command.AdmissionPolicy;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command;
-import io.seatkeeper.core.command.DoorRule;
+import io.seatkeeper.core.command.MerkleProof;
 import io.seatkeeper.core.command.RoomCommand;
 import io.seatkeeper.core.command.RoomCommand.Enter;
 import io.seatkeeper.core.command.RoomCommand.LetIn;
@@ -11,16 +12,15 @@ import io.seatkeeper.core.command.RoomCommand.MoveDoor;
 import io.seatkeeper.core.command.RoomCommand.RecordSeed;
 import io.seatkeeper.core.command.RoomCommand.SetDoor;
 import io.seatkeeper.core.command.RoomCommand.SetRoom;
-import io.seatkeeper.core.command.RoomPlan;
 import io.seatkeeper.core.command.SaleSchedule;
-import io.seatkeeper.core.command.SlipProof;
 import io.seatkeeper.core.command.TokenLease;
-import io.seatkeeper.core.room.DrawHashes;
-import io.seatkeeper.core.room.SeedChain;
-import io.seatkeeper.core.room.SlipTree;
+import io.seatkeeper.core.command.WaitingRoomSettings;
 import io.seatkeeper.core.state.EventView;
-import io.seatkeeper.core.state.RoomDraw;
-import io.seatkeeper.core.state.RoomView;
+import io.seatkeeper.core.state.QueueDraw;
+import io.seatkeeper.core.state.WaitingRoomView;
+import io.seatkeeper.core.waitingroom.DrawHashes;
+import io.seatkeeper.core.waitingroom.DrawSeedChain;
+import io.seatkeeper.core.waitingroom.MerkleTree;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -40,7 +40,7 @@ final class RoomCommands {
   private int secrets;
 
   /** People who joined together. */
-  private record Batch(int event, List<byte[]> slips, SlipTree tree) {}
+  private record Batch(int event, List<byte[]> slips, MerkleTree tree) {}
 
   RoomCommands(Dice dice, Scene scene, WorldClock clock, SaleCommands buyers) {
     this.dice = dice;
@@ -53,18 +53,18 @@ final class RoomCommands {
   Command next() {
     EventView event = dice.oneOf(scene.events());
     int number = dice.chance(99) ? event.event() : event.event() + 40;
-    RoomView room = event.room();
+    WaitingRoomView room = event.room();
     int kind = dice.between(1, 100);
     if (room == null || kind <= 5) {
       return new SetRoom(number, plan(room));
     }
     if (kind <= 10) {
-      return new SetDoor(number, new DoorRule(dice.chance(30), dice.between(-1, 9)));
+      return new SetDoor(number, new AdmissionPolicy(dice.chance(30), dice.between(-1, 9)));
     }
     if (kind <= 35) {
       return join(event, number);
     }
-    RoomDraw undrawn =
+    QueueDraw undrawn =
         room.draws().stream()
             .filter(draw -> draw.closed() && !draw.isDrawn())
             .findFirst()
@@ -91,9 +91,9 @@ final class RoomCommands {
     return batches.isEmpty() || kind <= 65 ? new LetIn(number, lease) : enter(event, number, lease);
   }
 
-  private RoomPlan plan(@Nullable RoomView room) {
+  private WaitingRoomSettings plan(@Nullable WaitingRoomView room) {
     if (dice.chance(4)) {
-      return RoomPlan.NONE;
+      return WaitingRoomSettings.NONE;
     }
     boolean odd = dice.chance(5);
     int opens = dice.between(odd ? -1 : 0, 20_000);
@@ -101,7 +101,7 @@ final class RoomCommands {
     if (room != null && room.people() > 0 && dice.chance(90)) {
       steps = room.plan().chainSteps();
     }
-    return new RoomPlan(
+    return new WaitingRoomSettings(
         dice.chance(80),
         opens,
         odd ? dice.between(-1, 30_000) : dice.between(0, opens),
@@ -122,7 +122,7 @@ final class RoomCommands {
       secret[2] = (byte) (named >> 16);
       slips.add(hashes.slip(event.key(), secret));
     }
-    SlipTree tree = new SlipTree(hashes, slips);
+    MerkleTree tree = new MerkleTree(hashes, slips);
     if (batches.size() == BATCHES_AT_ONCE) {
       batches.remove(dice.between(0, BATCHES_AT_ONCE - 1));
     }
@@ -131,15 +131,16 @@ final class RoomCommands {
     return new LogSlips(number, root, dice.chance(99) ? slips.size() : 0);
   }
 
-  private Command seed(RoomDraw draw, RoomPlan plan, int number) {
+  private Command seed(QueueDraw draw, WaitingRoomSettings settings, int number) {
     if (draw.line().length() == 0 || dice.chance(4)) {
       return new RecordSeed(number, draw.line(), Bytes.EMPTY);
     }
-    long steps = dice.chance(95) ? plan.chainSteps() : plan.chainSteps() + 1;
+    long steps = dice.chance(95) ? settings.chainSteps() : settings.chainSteps() + 1;
     byte[] value =
         new byte[dice.chance(draw.beacon().isEmpty() ? 5 : 80) ? dice.oneOf(48, 48, 48, 1001) : 0];
     byte[] milestones =
-        SeedChain.milestones(SeedChain.start(draw.line().toArray(), value), steps, () -> true);
+        DrawSeedChain.milestones(
+            DrawSeedChain.start(draw.line().toArray(), value), steps, () -> true);
     return new RecordSeed(
         number, draw.line(), Bytes.copyOf(Objects.requireNonNull(milestones)), Bytes.copyOf(value));
   }
@@ -157,7 +158,7 @@ final class RoomCommands {
             dice.chance(95) ? clock.logMillis() + dice.between(500, 40_000) : clock.logMillis(),
             dice.chance(50) ? lease.buyer() : TokenLease.UNNAMED + lease.token()),
         Bytes.copyOf(batch.slips().get(leaf)),
-        new SlipProof(
+        new MerkleProof(
             numberOf(batch, event),
             dice.chance(97) ? leaf : leaf + 1,
             dice.chance(98) ? path : Bytes.EMPTY));
@@ -165,7 +166,7 @@ final class RoomCommands {
 
   /** The number that the log gave to a batch; some other one when it never got there. */
   private int numberOf(Batch batch, EventView event) {
-    RoomView room = Objects.requireNonNull(event.room());
+    WaitingRoomView room = Objects.requireNonNull(event.room());
     Bytes root = Bytes.copyOf(batch.tree().root());
     for (int number = 0; number < room.batches(); number++) {
       if (room.batch(number).root().equals(root)) {

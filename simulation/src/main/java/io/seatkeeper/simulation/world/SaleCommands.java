@@ -1,6 +1,5 @@
 package io.seatkeeper.simulation.world;
 
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.BookObjects;
@@ -10,9 +9,10 @@ import io.seatkeeper.core.command.Command.EndToken;
 import io.seatkeeper.core.command.Command.HoldBestAvailable;
 import io.seatkeeper.core.command.Command.HoldObjects;
 import io.seatkeeper.core.command.Command.ReleaseObjects;
-import io.seatkeeper.core.command.PlaceStep;
+import io.seatkeeper.core.command.ObjectStatusStep;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.command.TokenLease;
+import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.TokenView;
 import java.util.ArrayList;
@@ -53,7 +53,7 @@ final class SaleCommands {
     } else if (kind <= 89) {
       return release(event);
     } else if (kind <= 97) {
-      boolean known = Behaviour.STEPPING.isIn(scene.behaviourVersion());
+      boolean known = VersionedFeature.STEPPING.isIn(scene.behaviourVersion());
       // By the count, so that the dice fall as they did for worlds of older versions.
       return (known ? kind <= 92 : kind == 90 && orders % 9 == 0)
           ? changePlaces(event)
@@ -196,14 +196,14 @@ final class SaleCommands {
 
   /** A few steps, which often meet the same place again. */
   private Command changePlaces(EventView event) {
-    List<PlaceStep> steps = new ArrayList<>();
+    List<ObjectStatusStep> steps = new ArrayList<>();
     long holder = isAnyHeld(event) && dice.chance(35) ? tokenThatHolds(event) : 0;
     Places.Wanted wanted = (at, object) -> holder == 0 || Places.heldBy(at, object, holder) > 0;
     for (Selection selection : inOneOrTwoEvents(event, wanted)) {
       for (int at = 0; at < selection.size(); at++) {
         for (int times = dice.chance(70) ? 1 : 2; times > 0; times--) {
           steps.add(
-              new PlaceStep(
+              new ObjectStatusStep(
                   selection.event(),
                   selection.object(at),
                   selection.quantity(at),

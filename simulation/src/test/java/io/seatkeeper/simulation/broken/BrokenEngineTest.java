@@ -41,8 +41,8 @@ class BrokenEngineTest {
 
   @Test
   void shouldRefuseToReplaceWhatIsNotThereExactlyOnce(@TempDir Path folder) {
-    Edit twice = new Edit("engine/Expiry.java", "tokens.", "");
-    Edit never = new Edit("engine/Expiry.java", "no such text", "");
+    Edit twice = new Edit("engine/DeadlineExpiry.java", "tokens.", "");
+    Edit never = new Edit("engine/DeadlineExpiry.java", "no such text", "");
 
     assertThatThrownBy(() -> compile(twice, folder)).hasMessageContaining("occurs twice in");
     assertThatThrownBy(() -> compile(never, folder)).hasMessageContaining("occurs nowhere in");
@@ -50,7 +50,7 @@ class BrokenEngineTest {
 
   @Test
   void shouldSayWhatDoesNotCompile(@TempDir Path folder) {
-    Edit wrong = new Edit("engine/Expiry.java", "void run() {", "void run() { now();");
+    Edit wrong = new Edit("engine/DeadlineExpiry.java", "void run() {", "void run() { now();");
 
     assertThatThrownBy(() -> compile(wrong, folder)).hasMessageContaining("cannot find symbol");
   }

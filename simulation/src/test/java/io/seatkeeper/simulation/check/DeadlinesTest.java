@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.Command.BookObjects;
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Outcome.ObjectsBooked;
-import io.seatkeeper.core.state.TokenUse;
+import io.seatkeeper.core.state.TokenLifecycle;
 import io.seatkeeper.core.state.TokenView;
 import io.seatkeeper.simulation.check.Deadlines.Tombstone;
 import java.util.ArrayList;
@@ -123,7 +123,7 @@ class DeadlinesTest {
   void shouldRejectABookingWithAnEndedToken() {
     deadlines.end(ended(10_000), faults);
     BookObjects book = new BookObjects(TOKEN, "order", "", List.of(), ChannelAccess.GENERAL);
-    Applied booked = new Applied(new ObjectsBooked("order", 1), false, List.of());
+    ApplyResult booked = new ApplyResult(new ObjectsBooked("order", 1), false, List.of());
 
     deadlines.note(Request.unkeyed(book), booked, "", 5000, faults);
 
@@ -131,10 +131,10 @@ class DeadlinesTest {
   }
 
   private static TokenView live(long deadline) {
-    return new TokenView(TOKEN, "alpha", "eve", deadline, false, TokenUse.NONE, List.of());
+    return new TokenView(TOKEN, "alpha", "eve", deadline, false, TokenLifecycle.NONE, List.of());
   }
 
   private static TokenView ended(long deadline) {
-    return new TokenView(TOKEN, "alpha", "eve", deadline, true, TokenUse.NONE, List.of());
+    return new TokenView(TOKEN, "alpha", "eve", deadline, true, TokenLifecycle.NONE, List.of());
   }
 }

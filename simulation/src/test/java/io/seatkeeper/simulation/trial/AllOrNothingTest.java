@@ -6,7 +6,7 @@ import io.seatkeeper.core.command.Command.Checkpoint;
 import io.seatkeeper.core.command.Command.Tick;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.engine.SeatEngine;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.simulation.model.NaiveShard;
@@ -38,7 +38,7 @@ class AllOrNothingTest {
         Step step = world.next();
         model.apply(step.index(), step.logMillis(), step.wallMillis(), step.request());
 
-        Applied answer = apply(asked, step, step.request());
+        ApplyResult answer = apply(asked, step, step.request());
         boolean traceless = answer.repeated();
         if (answer.outcome() instanceof Refused refused && !answer.repeated()) {
           met.add(refused.rejection());
@@ -58,7 +58,7 @@ class AllOrNothingTest {
     assertThat(repeated).isGreaterThan(100);
   }
 
-  private static Applied apply(SeatEngine engine, Step step, Request request) {
+  private static ApplyResult apply(SeatEngine engine, Step step, Request request) {
     Request asTaken = isWishedCheckpoint(request) ? Request.unkeyed(new Tick()) : request;
     return engine.apply(step.index(), step.logMillis(), step.wallMillis(), asTaken);
   }

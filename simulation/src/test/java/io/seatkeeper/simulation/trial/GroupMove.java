@@ -17,7 +17,7 @@ import io.seatkeeper.core.command.Command.UnfreezeGroup;
 import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.command.OrderCommand;
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Change.EventChanged;
 import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.outcome.Outcome;
@@ -136,7 +136,7 @@ final class GroupMove {
                 && !(command instanceof EndToken || command instanceof ExtendToken));
     if (ofAnEvent) {
       long content = side.engine.view().contentHash();
-      Applied applied =
+      ApplyResult applied =
           side.apply(time.index(), time.worldMillis(), time.wallMillis(), Request.unkeyed(command));
       assertThat(applied.outcome()).isInstanceOf(Outcome.Refused.class);
       assertThat(applied.changes()).isEmpty();
@@ -150,15 +150,15 @@ final class GroupMove {
     assertThat(first).as("the outcome of %s", command).isInstanceOf(Done.class);
     if (dice.chance(20)) {
       long content = side.engine.view().contentHash();
-      Applied again = apply(side, command);
+      ApplyResult again = apply(side, command);
       assertThat(again.outcome()).as("the outcome of %s again", command).isEqualTo(first);
       assertThat(again.changes()).isEmpty();
       assertThat(side.engine.view().contentHash()).isEqualTo(content);
     }
   }
 
-  private Applied apply(MovingSide side, Command command) {
-    Applied applied =
+  private ApplyResult apply(MovingSide side, Command command) {
+    ApplyResult applied =
         side.apply(time.index(), time.worldMillis(), time.wallMillis(), Request.unkeyed(command));
     assertThat(applied.changes())
         .allMatch(

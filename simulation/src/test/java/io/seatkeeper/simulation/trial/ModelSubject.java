@@ -1,7 +1,7 @@
 package io.seatkeeper.simulation.trial;
 
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.simulation.model.NaiveShard;
 import java.util.function.Supplier;
@@ -11,7 +11,7 @@ final class ModelSubject implements Subject {
   private final NaiveShard shard = new NaiveShard();
 
   @Override
-  public Applied apply(long index, long logMillis, long wallMillis, Request request) {
+  public ApplyResult apply(long index, long logMillis, long wallMillis, Request request) {
     return shard.apply(index, logMillis, wallMillis, request);
   }
 

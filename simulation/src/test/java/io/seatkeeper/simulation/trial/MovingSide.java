@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.core.codec.Snapshot;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.engine.SeatEngine;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.snapshot.SnapshotCodec;
 import io.seatkeeper.simulation.world.TimeShift;
@@ -38,7 +38,7 @@ final class MovingSide {
     ahead += LONG_TIME;
   }
 
-  Applied apply(long index, long worldMillis, long wallMillis, Request request) {
+  ApplyResult apply(long index, long worldMillis, long wallMillis, Request request) {
     Request here = new Request(TimeShift.later(request.command(), ahead), request.key());
     return engine.apply(index, worldMillis + ahead, wallMillis, here);
   }

@@ -16,7 +16,7 @@ import io.seatkeeper.core.command.Command.StoreChartChunk;
 import io.seatkeeper.core.command.Command.Tick;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.engine.SeatEngine;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.Change.EventChanged;
 import io.seatkeeper.core.outcome.Change.ObjectChanged;
@@ -80,7 +80,7 @@ class MovingSubject implements Subject {
   }
 
   @Override
-  public Applied apply(long atIndex, long logMillis, long atWallMillis, Request request) {
+  public ApplyResult apply(long atIndex, long logMillis, long atWallMillis, Request request) {
     position++;
     boolean ofTheCatalogue = isOfTheCatalogue(request.command());
     if (owner == away && ofTheCatalogue) {
@@ -94,13 +94,13 @@ class MovingSubject implements Subject {
     worldMillis = Math.max(worldMillis, logMillis);
     wallMillis = atWallMillis;
     leftBehind.values().removeIf(token -> token.deadlineLogMillis() <= worldMillis);
-    Applied applied = owner.apply(atIndex, logMillis, atWallMillis, asSent(request));
+    ApplyResult applied = owner.apply(atIndex, logMillis, atWallMillis, asSent(request));
     // What is answered once more was copied when it was done: much may have changed since.
     if (applied.outcome() instanceof Outcome.Done done && ofTheCatalogue && !applied.repeated()) {
       copy(request.command(), done);
     }
     Outcome outcome = Objects.requireNonNull(owner.inTimeOfTheWorld(applied.outcome()));
-    return new Applied(
+    return new ApplyResult(
         outcome, applied.repeated(), applied.changes().stream().map(this::told).toList());
   }
 

@@ -3,13 +3,13 @@ package io.seatkeeper.simulation.trial;
 import static java.util.Objects.requireNonNull;
 
 import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.core.state.AdmittedVisitor;
 import io.seatkeeper.core.state.Deletion;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.core.state.RoomEntry;
-import io.seatkeeper.core.state.RoomView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.TokenView;
+import io.seatkeeper.core.state.WaitingRoomView;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -61,12 +61,12 @@ final class MovingView {
   private int choosing(int event) {
     ShardView view = owner.engine.view();
     EventView found = view.event(event);
-    RoomView room = found == null ? null : found.room();
+    WaitingRoomView room = found == null ? null : found.room();
     int choosing = 0;
     for (int number = 0; found != null && room != null && number < room.entries(); number++) {
-      RoomEntry entry = room.entry(number);
-      TokenView token = token(entry.token(), view.token(entry.token()));
-      boolean lives = entry.deadlineLogMillis() - owner.ahead > subject.worldMillis();
+      AdmittedVisitor visitor = room.entry(number);
+      TokenView token = token(visitor.token(), view.token(visitor.token()));
+      boolean lives = visitor.deadlineLogMillis() - owner.ahead > subject.worldMillis();
       choosing += (token == null ? lives : isChoosing(token, found)) ? 1 : 0;
     }
     return choosing;
@@ -126,19 +126,19 @@ final class MovingView {
         (call, truth) ->
             switch (call.method()) {
               case "version" -> (long) requireNonNull(truth) - moves;
-              case "room" -> truth == null ? null : room((RoomView) truth);
+              case "room" -> truth == null ? null : room((WaitingRoomView) truth);
               case "deletion" -> ((Deletion) requireNonNull(truth)).delayed(-owner.ahead);
               default -> truth;
             });
   }
 
-  private RoomView room(RoomView room) {
+  private WaitingRoomView room(WaitingRoomView room) {
     return between(
-        RoomView.class,
+        WaitingRoomView.class,
         room,
         (_, truth) ->
-            truth instanceof RoomEntry entry
-                ? entry.until(entry.deadlineLogMillis() - owner.ahead)
+            truth instanceof AdmittedVisitor visitor
+                ? visitor.until(visitor.deadlineLogMillis() - owner.ahead)
                 : truth);
   }
 

@@ -1,6 +1,5 @@
 package io.seatkeeper.simulation.trial;
 
-import io.seatkeeper.core.command.Behaviour;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.BookObjects;
 import io.seatkeeper.core.command.Command.Checkpoint;
@@ -19,10 +18,11 @@ import io.seatkeeper.core.command.RoomCommand;
 import io.seatkeeper.core.command.RoomCommand.Enter;
 import io.seatkeeper.core.command.RoomCommand.LetIn;
 import io.seatkeeper.core.command.TokenLease;
+import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.state.EventView;
-import io.seatkeeper.core.state.RoomView;
-import io.seatkeeper.core.state.TokenUse;
+import io.seatkeeper.core.state.TokenLifecycle;
 import io.seatkeeper.core.state.TokenView;
+import io.seatkeeper.core.state.WaitingRoomView;
 import io.seatkeeper.simulation.model.NaiveShard;
 import io.seatkeeper.simulation.world.Step;
 import io.seatkeeper.simulation.world.TimeShift;
@@ -52,7 +52,7 @@ final class OneGroupWorld {
   private List<Step> run(long seed, int commands) {
     WorldGenerator world = new WorldGenerator(seed, model);
     List<Step> steps = new ArrayList<>();
-    Request begin = Request.unkeyed(new SwitchBehaviour(Behaviour.MOVING.since()));
+    Request begin = Request.unkeyed(new SwitchBehaviour(VersionedFeature.MOVING.since()));
     steps.add(new Step(0, 0, 0, begin));
     while (steps.size() < commands) {
       Step wished = world.next();
@@ -118,13 +118,13 @@ final class OneGroupWorld {
     TokenLease lease = signed.get(token);
     return isIdle(token)
         && known != null
-        && (!known.use().equals(TokenUse.NONE)
+        && (!known.use().equals(TokenLifecycle.NONE)
             || (lease != null && lease.deadlineLogMillis() != known.deadlineLogMillis()));
   }
 
   private boolean hasIdleInside(int number) {
     EventView event = model.event(number);
-    RoomView room = event == null ? null : event.room();
+    WaitingRoomView room = event == null ? null : event.room();
     return room != null
         && IntStream.range(0, room.entries()).anyMatch(entry -> isIdle(room.entry(entry).token()));
   }

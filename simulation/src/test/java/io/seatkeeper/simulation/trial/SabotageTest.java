@@ -12,7 +12,7 @@ import io.seatkeeper.core.command.OrderCommand.RecordPayment;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.command.TokenLease;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome.ObjectsBooked;
@@ -45,8 +45,9 @@ class SabotageTest {
         () ->
             new Saboteur() {
               @Override
-              public Applied apply(long index, long logMillis, long wallMillis, Request request) {
-                Applied answer = super.apply(index, logMillis, wallMillis, request);
+              public ApplyResult apply(
+                  long index, long logMillis, long wallMillis, Request request) {
+                ApplyResult answer = super.apply(index, logMillis, wallMillis, request);
                 boolean taken =
                     answer.outcome() instanceof Refused refused
                         && refused.rejection() == Rejection.OBJECT_NOT_FREE;
@@ -67,8 +68,9 @@ class SabotageTest {
         () ->
             new Saboteur() {
               @Override
-              public Applied apply(long index, long logMillis, long wallMillis, Request request) {
-                Applied answer = super.apply(index, logMillis, wallMillis, request);
+              public ApplyResult apply(
+                  long index, long logMillis, long wallMillis, Request request) {
+                ApplyResult answer = super.apply(index, logMillis, wallMillis, request);
                 return answer.repeated()
                     ? super.apply(index, logMillis, wallMillis, Request.unkeyed(request.command()))
                     : answer;
@@ -83,11 +85,13 @@ class SabotageTest {
         () ->
             new Saboteur() {
               @Override
-              public Applied apply(long index, long logMillis, long wallMillis, Request request) {
+              public ApplyResult apply(
+                  long index, long logMillis, long wallMillis, Request request) {
                 if (request.command() instanceof BookObjects book && book.order().endsWith("7")) {
                   super.apply(index, logMillis, wallMillis, Request.unkeyed(new Command.Tick()));
                   int objects = book.selections().stream().mapToInt(Selection::size).sum();
-                  return new Applied(new ObjectsBooked(book.order(), objects), false, List.of());
+                  return new ApplyResult(
+                      new ObjectsBooked(book.order(), objects), false, List.of());
                 }
                 return super.apply(index, logMillis, wallMillis, request);
               }
@@ -101,7 +105,8 @@ class SabotageTest {
         () ->
             new Saboteur() {
               @Override
-              public Applied apply(long index, long logMillis, long wallMillis, Request request) {
+              public ApplyResult apply(
+                  long index, long logMillis, long wallMillis, Request request) {
                 return super.apply(
                     index, logMillis, wallMillis, withLease(request, Lease.PROLONGED));
               }
@@ -115,16 +120,18 @@ class SabotageTest {
         () ->
             new Saboteur() {
               @Override
-              public Applied apply(long index, long logMillis, long wallMillis, Request request) {
-                Applied answer = super.apply(index, logMillis, wallMillis, request);
+              public ApplyResult apply(
+                  long index, long logMillis, long wallMillis, Request request) {
+                ApplyResult answer = super.apply(index, logMillis, wallMillis, request);
                 if (answer.outcome() instanceof Refused
                     && request.command() instanceof BookObjects book
                     && !book.selections().isEmpty()
                     && book.selections().getFirst().size() > 1) {
-                  Applied half = super.apply(index, logMillis, wallMillis, firstObjectOnly(book));
+                  ApplyResult half =
+                      super.apply(index, logMillis, wallMillis, firstObjectOnly(book));
                   List<Change> changes = new ArrayList<>(answer.changes());
                   changes.addAll(half.changes());
-                  return new Applied(answer.outcome(), false, changes);
+                  return new ApplyResult(answer.outcome(), false, changes);
                 }
                 return answer;
               }
@@ -154,7 +161,7 @@ class SabotageTest {
           int replica = replicas.getAndIncrement();
           return new Saboteur() {
             @Override
-            public Applied apply(long index, long logMillis, long wallMillis, Request request) {
+            public ApplyResult apply(long index, long logMillis, long wallMillis, Request request) {
               return super.apply(index, logMillis, wallMillis + replica, request);
             }
           };
@@ -181,7 +188,8 @@ class SabotageTest {
         () ->
             new Saboteur() {
               @Override
-              public Applied apply(long index, long logMillis, long wallMillis, Request request) {
+              public ApplyResult apply(
+                  long index, long logMillis, long wallMillis, Request request) {
                 return super.apply(
                     index, logMillis, wallMillis, withLease(request, Lease.WITHOUT_BUYER));
               }
@@ -195,11 +203,12 @@ class SabotageTest {
         () ->
             new Saboteur() {
               @Override
-              public Applied apply(long index, long logMillis, long wallMillis, Request request) {
+              public ApplyResult apply(
+                  long index, long logMillis, long wallMillis, Request request) {
                 if (request.command() instanceof RecordPayment payment
                     && isExpired(view().order(payment.event(), payment.order()))) {
                   super.apply(index, logMillis, wallMillis, Request.unkeyed(new Command.Tick()));
-                  return new Applied(
+                  return new ApplyResult(
                       new PaymentRecorded(payment.order(), OrderState.REFUND_DUE),
                       false,
                       List.of());
@@ -256,7 +265,7 @@ class SabotageTest {
   /** Lets everybody hold what is set aside for a channel. */
   private static final class IgnoringChannels extends Saboteur {
     @Override
-    public Applied apply(long index, long logMillis, long wallMillis, Request request) {
+    public ApplyResult apply(long index, long logMillis, long wallMillis, Request request) {
       if (request.command() instanceof HoldObjects hold) {
         ChannelAccess every = new ChannelAccess(true, List.of(), hold.access().caller());
         Command open = new HoldObjects(hold.lease(), hold.selections(), every);

@@ -1,7 +1,7 @@
 package io.seatkeeper.simulation.trial;
 
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.state.ShardView;
 import java.util.function.Supplier;
 
@@ -10,7 +10,7 @@ class Saboteur implements Subject {
   private final Subject honest = new EngineSubject();
 
   @Override
-  public Applied apply(long index, long logMillis, long wallMillis, Request request) {
+  public ApplyResult apply(long index, long logMillis, long wallMillis, Request request) {
     return honest.apply(index, logMillis, wallMillis, request);
   }
 

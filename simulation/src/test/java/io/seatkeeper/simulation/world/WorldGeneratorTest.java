@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.core.chart.ObjectKind;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.command.Command;
-import io.seatkeeper.core.outcome.Applied;
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.Refused;
@@ -33,7 +33,7 @@ class WorldGeneratorTest {
   private static final int SEEDS = 100;
   private static final int COMMANDS = 2000;
 
-  private static final List<Applied> ANSWERS = new ArrayList<>();
+  private static final List<ApplyResult> ANSWERS = new ArrayList<>();
   private static final Set<Class<?>> ACCEPTED = new HashSet<>();
   private static final Map<Class<?>, Map<Rejection, Integer>> REFUSED = new HashMap<>();
   private static final Set<Venue> VENUES = new LinkedHashSet<>();
@@ -49,7 +49,7 @@ class WorldGeneratorTest {
       for (int command = 0; command < COMMANDS; command++) {
         Step step = world.next();
         timesFallen += step.logMillis() < shard.logMillis() ? 1 : 0;
-        Applied answer =
+        ApplyResult answer =
             shard.apply(step.index(), step.logMillis(), step.wallMillis(), step.request());
         ANSWERS.add(answer);
         note(step.request().command().getClass(), answer.outcome());
@@ -97,7 +97,7 @@ class WorldGeneratorTest {
   @Test
   void shouldMeetEveryRejection() {
     EnumSet<Rejection> met = EnumSet.noneOf(Rejection.class);
-    for (Applied answer : ANSWERS) {
+    for (ApplyResult answer : ANSWERS) {
       if (answer.outcome() instanceof Refused refused) {
         met.add(refused.rejection());
       }
@@ -124,7 +124,7 @@ class WorldGeneratorTest {
   void shouldMeetEveryOutcomeFreshAndRepeated() {
     Set<Class<?>> fresh = new LinkedHashSet<>();
     Set<Class<?>> repeated = new LinkedHashSet<>();
-    for (Applied answer : ANSWERS) {
+    for (ApplyResult answer : ANSWERS) {
       (answer.repeated() ? repeated : fresh).add(answer.outcome().getClass());
     }
 
@@ -176,7 +176,7 @@ class WorldGeneratorTest {
   @Test
   void shouldMakeEveryKindOfChange() {
     EnumSet<Change.Reason> reasons = EnumSet.noneOf(Change.Reason.class);
-    for (Applied answer : ANSWERS) {
+    for (ApplyResult answer : ANSWERS) {
       for (Change change : answer.changes()) {
         if (change instanceof Change.ObjectChanged changed) {
           reasons.add(changed.reason());

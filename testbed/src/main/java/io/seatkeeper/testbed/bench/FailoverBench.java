@@ -1,8 +1,8 @@
 package io.seatkeeper.testbed.bench;
 
-import io.seatkeeper.server.charts.PlainHouse;
+import io.seatkeeper.server.charts.BenchmarkVenue;
 import io.seatkeeper.server.cli.NodeReadiness;
-import io.seatkeeper.server.cli.Supervisor;
+import io.seatkeeper.server.cli.ProcessSupervisor;
 import io.seatkeeper.testbed.cluster.ClusterView;
 import io.seatkeeper.testbed.cluster.LocalCluster;
 import io.seatkeeper.testbed.lab.PausedProcess;
@@ -62,7 +62,7 @@ final class FailoverBench {
     FailoverBench bench = new FailoverBench(cluster, progress);
     String key = cluster.secretKey();
     try (EventSetup setup = new EventSetup(cluster.urls(), key)) {
-      setup.importDrawing(NAME, PlainHouse.small());
+      setup.importDrawing(NAME, BenchmarkVenue.small());
       setup.createEvent(NAME, NAME, NAME);
       setup.awaitEverywhere(NAME);
     }
@@ -92,7 +92,7 @@ final class FailoverBench {
   private double kill(SteadyHolds holds, int run, int runs)
       throws OnSaleException, IOException, InterruptedException {
     String leader = leader();
-    Supervisor supervisor = cluster.supervisor(leader);
+    ProcessSupervisor supervisor = cluster.supervisor(leader);
     holds.mark();
     supervisor.killAndHold();
     double gapMillis = gap(holds);

@@ -2,7 +2,7 @@ package io.seatkeeper.testbed.bench;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.seatkeeper.server.charts.Arena;
+import io.seatkeeper.server.charts.DemoArena;
 import io.seatkeeper.server.cli.NodeProcess;
 import io.seatkeeper.testbed.cluster.KeysFile;
 import io.seatkeeper.testbed.cluster.OrderlyEnd;
@@ -48,7 +48,7 @@ record LineNode(NodeProcess process) implements OrderlyEnd.Part {
                 "--keys-file", folder.resolve("keys").toString()));
     try (EventSetup setup =
         new EventSetup(node.url(), KeysFile.secretKey(folder.resolve("keys")))) {
-      setup.importDrawing(EVENT, Arena.drawing());
+      setup.importDrawing(EVENT, DemoArena.drawing());
       setup.createEvent(EVENT, EVENT, "Line", true);
       setup.openWaitingRoom(EVENT, DOORS.multipliedBy(2), Duration.ofMinutes(2), INSIDE);
       setup.announce(EVENT, Instant.now().plus(DOORS));

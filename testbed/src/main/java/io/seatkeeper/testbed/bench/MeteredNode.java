@@ -2,7 +2,7 @@ package io.seatkeeper.testbed.bench;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.seatkeeper.server.charts.Arena;
+import io.seatkeeper.server.charts.DemoArena;
 import io.seatkeeper.server.cli.NodeProcess;
 import io.seatkeeper.testbed.cluster.KeysFile;
 import io.seatkeeper.testbed.cluster.OrderlyEnd;
@@ -77,7 +77,7 @@ final class MeteredNode implements MetricsBench.Subject, OrderlyEnd.Part {
     try {
       String key = KeysFile.secretKey(folder.resolve("keys"));
       try (EventSetup setup = new EventSetup(node.url(), key)) {
-        setup.importDrawing(EVENT, Arena.drawing());
+        setup.importDrawing(EVENT, DemoArena.drawing());
         setup.createEvent(EVENT, EVENT, "What meters cost");
       }
       return new MeteredNode(node, key, load);

@@ -1,6 +1,6 @@
 package io.seatkeeper.testbed.bench;
 
-import io.seatkeeper.server.charts.Arena;
+import io.seatkeeper.server.charts.DemoArena;
 import io.seatkeeper.server.cli.CommandException;
 import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.FreePort;
@@ -113,6 +113,6 @@ public final class NodesCommand implements Callable<Integer> {
   }
 
   private byte[] drawing() throws IOException {
-    return chart == null ? Arena.drawing() : Files.readAllBytes(chart);
+    return chart == null ? DemoArena.drawing() : Files.readAllBytes(chart);
   }
 }

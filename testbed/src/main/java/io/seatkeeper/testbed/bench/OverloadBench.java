@@ -1,6 +1,6 @@
 package io.seatkeeper.testbed.bench;
 
-import io.seatkeeper.server.charts.PlainHouse;
+import io.seatkeeper.server.charts.BenchmarkVenue;
 import io.seatkeeper.server.cli.NodeProcess;
 import io.seatkeeper.testbed.cluster.KeysFile;
 import io.seatkeeper.testbed.cluster.OrderlyEnd;
@@ -89,7 +89,7 @@ final class OverloadBench {
       throws OnSaleException, IOException, InterruptedException {
     String key = KeysFile.secretKey(folder.resolve("keys"));
     try (EventSetup setup = new EventSetup(node.url(), key)) {
-      setup.importDrawing(CHART, PlainHouse.drawing("House", PLACES));
+      setup.importDrawing(CHART, BenchmarkVenue.drawing("House", PLACES));
     }
     try (OpenSale sale = OpenSale.open(node.url(), CHART, key, options.connections())) {
       progress.accept("Warming up for " + options.warmSeconds() + " s ...");

@@ -2,7 +2,7 @@ package io.seatkeeper.testbed.bench;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.seatkeeper.server.charts.Arena;
+import io.seatkeeper.server.charts.DemoArena;
 import io.seatkeeper.server.cli.FreePort;
 import io.seatkeeper.server.cli.LocalNode;
 import io.seatkeeper.server.cli.NodeProcess;
@@ -97,7 +97,7 @@ final class WatchersBench {
         NodeProcess gateway = start(log, GATEWAY_OPTIONS, List.of("--config", config.toString()))) {
       String key = KeysFile.secretKey(keys);
       try (EventSetup setup = new EventSetup(gateway.url(), key)) {
-        setup.importDrawing(EVENT, Arena.drawing());
+        setup.importDrawing(EVENT, DemoArena.drawing());
         setup.createEvent(EVENT, EVENT, "Watched");
       }
       return watch(gateway, key, log);

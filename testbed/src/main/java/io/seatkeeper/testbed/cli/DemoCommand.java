@@ -1,6 +1,6 @@
 package io.seatkeeper.testbed.cli;
 
-import io.seatkeeper.server.charts.Arena;
+import io.seatkeeper.server.charts.DemoArena;
 import io.seatkeeper.server.cli.CommandException;
 import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.FreePort;
@@ -166,7 +166,7 @@ public final class DemoCommand implements Callable<Integer> {
 
   private byte[] drawing() {
     if (chart == null) {
-      return Arena.drawing();
+      return DemoArena.drawing();
     }
     try {
       return Files.readAllBytes(chart);

@@ -4,7 +4,7 @@ import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.server.auth.WorkspaceKeys;
-import io.seatkeeper.server.charts.PlainHouse;
+import io.seatkeeper.server.charts.BenchmarkVenue;
 import io.seatkeeper.server.cli.CommandException;
 import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.FreePort;
@@ -104,7 +104,7 @@ public final class PrepareCommand implements Callable<Integer> {
     }
     List<String> events = List.of(NAME, NAME + "-2");
     try (EventSetup setup = new EventSetup(urls, keys.secretKey())) {
-      setup.importDrawing(NAME, PlainHouse.small());
+      setup.importDrawing(NAME, BenchmarkVenue.small());
       for (String event : events) {
         setup.createEvent(event, NAME, event);
         setup.awaitEverywhere(event);

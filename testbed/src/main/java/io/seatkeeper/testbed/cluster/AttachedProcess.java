@@ -2,7 +2,7 @@ package io.seatkeeper.testbed.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.seatkeeper.server.cli.Supervisor;
+import io.seatkeeper.server.cli.ProcessSupervisor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
  * Somebody else's program that ends with this one, however this one ends: a shell beside it waits
  * for the end of a pipe that this program holds.
  */
-public final class AttachedProcess implements Supervisor.Child, OrderlyEnd.Part {
+public final class AttachedProcess implements ProcessSupervisor.Child, OrderlyEnd.Part {
   private static final long END_SECONDS = 5;
   private static final String SCRIPT =
       """

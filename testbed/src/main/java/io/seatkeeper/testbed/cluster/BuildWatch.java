@@ -3,8 +3,8 @@ package io.seatkeeper.testbed.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.server.cli.LocalNode;
+import io.seatkeeper.server.cli.ProcessSupervisor;
 import io.seatkeeper.server.cli.ProgramBuild;
-import io.seatkeeper.server.cli.Supervisor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Map;
@@ -24,7 +24,7 @@ final class BuildWatch implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(BuildWatch.class);
   private static final long LOOK_MILLIS = 200;
 
-  private final Function<String, @Nullable Supervisor> supervisors;
+  private final Function<String, @Nullable ProcessSupervisor> supervisors;
   private final Map<LocalNode, ProgramBuild> taken = new ConcurrentHashMap<>();
   private final Map<String, LocalNode> watched = new ConcurrentHashMap<>();
   private final CountDownLatch closed = new CountDownLatch(1);
@@ -34,7 +34,7 @@ final class BuildWatch implements AutoCloseable {
    *
    * @param supervisors what keeps a node running; null while nothing does
    */
-  BuildWatch(Function<String, @Nullable Supervisor> supervisors) {
+  BuildWatch(Function<String, @Nullable ProcessSupervisor> supervisors) {
     this.supervisors = supervisors;
     Thread.ofPlatform().name("build watch").daemon().start(this::run);
   }
@@ -65,7 +65,7 @@ final class BuildWatch implements AutoCloseable {
   private void look(LocalNode node) {
     try {
       ProgramBuild runs = taken.get(node);
-      Supervisor supervisor = supervisors.apply(node.name());
+      ProcessSupervisor supervisor = supervisors.apply(node.name());
       ProgramBuild wanted = node.build();
       if (runs != null && supervisor != null && !runs.equals(wanted)) {
         LOGGER.info("{} is to run {}", node.name(), wanted.words());

@@ -2,8 +2,8 @@ package io.seatkeeper.testbed.cluster;
 
 import io.seatkeeper.server.cli.LocalNode;
 import io.seatkeeper.server.cli.NodeProcess;
+import io.seatkeeper.server.cli.ProcessSupervisor;
 import io.seatkeeper.server.cli.ProgramBuild;
-import io.seatkeeper.server.cli.Supervisor;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,7 +29,7 @@ public interface ClusterProgram {
   static ClusterProgram processes(NodeProcess.Surroundings surroundings) {
     return new ClusterProgram() {
       @Override
-      public Supervisor.Child serve(LocalNode node, ProgramBuild build, List<String> options)
+      public ProcessSupervisor.Child serve(LocalNode node, ProgramBuild build, List<String> options)
           throws IOException, InterruptedException {
         return NodeProcess.start(node.log(), surroundings.running(build), options);
       }
@@ -54,7 +54,7 @@ public interface ClusterProgram {
    * @param options of {@code serve}
    * @throws IOException when it does not start; the message holds what it said last
    */
-  Supervisor.Child serve(LocalNode node, ProgramBuild build, List<String> options)
+  ProcessSupervisor.Child serve(LocalNode node, ProgramBuild build, List<String> options)
       throws IOException, InterruptedException;
 
   /**

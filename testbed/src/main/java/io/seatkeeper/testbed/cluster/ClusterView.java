@@ -2,7 +2,7 @@ package io.seatkeeper.testbed.cluster;
 
 import io.seatkeeper.server.cli.NodeReadiness;
 import io.seatkeeper.server.cli.NodeReadiness.ShardHealth;
-import io.seatkeeper.server.cli.Supervisor;
+import io.seatkeeper.server.cli.ProcessSupervisor;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +11,8 @@ import java.util.TreeSet;
 /** A cluster on this machine at one moment: its processes and what its nodes say. */
 public record ClusterView(List<Member> members) {
   /** One node. */
-  public record Member(String name, URI url, Supervisor.Status process, NodeReadiness health) {
+  public record Member(
+      String name, URI url, ProcessSupervisor.Status process, NodeReadiness health) {
     /** Its replica of a shard, when it says that it has one. */
     public Optional<ShardHealth> replica(String shard) {
       return health.shards().stream().filter(each -> each.shard().equals(shard)).findFirst();

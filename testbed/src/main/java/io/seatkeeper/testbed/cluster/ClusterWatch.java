@@ -2,7 +2,7 @@ package io.seatkeeper.testbed.cluster;
 
 import io.seatkeeper.server.cli.LocalNode;
 import io.seatkeeper.server.cli.NodeReadiness;
-import io.seatkeeper.server.cli.Supervisor;
+import io.seatkeeper.server.cli.ProcessSupervisor;
 import java.net.http.HttpClient;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,11 +18,12 @@ final class ClusterWatch implements AutoCloseable {
 
   private final HttpClient client = NodeReadiness.client();
   private final List<LocalNode> nodes;
-  private final Function<String, @Nullable Supervisor> supervisors;
+  private final Function<String, @Nullable ProcessSupervisor> supervisors;
   private final Thread thread;
   private volatile ClusterView view = new ClusterView(List.of());
 
-  private ClusterWatch(List<LocalNode> nodes, Function<String, @Nullable Supervisor> supervisors) {
+  private ClusterWatch(
+      List<LocalNode> nodes, Function<String, @Nullable ProcessSupervisor> supervisors) {
     this.nodes = nodes;
     this.supervisors = supervisors;
     this.thread = Thread.ofPlatform().name("cluster watch").daemon().unstarted(this::watch);
@@ -34,7 +35,7 @@ final class ClusterWatch implements AutoCloseable {
    * @param supervisors what keeps a node running; null while nothing does
    */
   static ClusterWatch start(
-      List<LocalNode> nodes, Function<String, @Nullable Supervisor> supervisors) {
+      List<LocalNode> nodes, Function<String, @Nullable ProcessSupervisor> supervisors) {
     ClusterWatch watch = new ClusterWatch(nodes, supervisors);
     watch.thread.start();
     return watch;
@@ -71,9 +72,9 @@ final class ClusterWatch implements AutoCloseable {
   private ClusterView look() throws InterruptedException {
     List<ClusterView.Member> members = new ArrayList<>();
     for (LocalNode node : nodes) {
-      Supervisor supervisor = supervisors.apply(node.name());
+      ProcessSupervisor supervisor = supervisors.apply(node.name());
       if (supervisor != null) {
-        Supervisor.Status status = supervisor.status();
+        ProcessSupervisor.Status status = supervisor.status();
         NodeReadiness health =
             status.pid() == 0 ? NodeReadiness.AWAY : NodeReadiness.ask(client, node.url());
         members.add(new ClusterView.Member(node.name(), node.url(), status, health));

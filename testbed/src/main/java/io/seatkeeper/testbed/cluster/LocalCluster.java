@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.seatkeeper.server.cli.Backoff;
 import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.LocalNode;
+import io.seatkeeper.server.cli.ProcessSupervisor;
 import io.seatkeeper.server.cli.ProgramBuild;
-import io.seatkeeper.server.cli.Supervisor;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -22,8 +22,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster of real processes on this machine, each under a {@link Supervisor}, with HAProxy in
- * front where it is installed.
+ * A cluster of real processes on this machine, each under a {@link ProcessSupervisor}, with HAProxy
+ * in front where it is installed.
  *
  * <p>Its folder holds all of it: a folder a node, the keys, HAProxy's configuration. What is
  * started on a folder that was used before is the same cluster again.
@@ -40,10 +40,10 @@ public final class LocalCluster implements OrderlyEnd.Part {
   private final ClusterProgram program;
   private final Consumer<String> log;
   private final List<LocalNode> nodes;
-  private final Map<String, Supervisor> supervisors = new LinkedHashMap<>();
+  private final Map<String, ProcessSupervisor> supervisors = new LinkedHashMap<>();
   private final ClusterWatch watch;
   private final BuildWatch builds = new BuildWatch(this::supervisorOrNull);
-  private @Nullable Supervisor balancer;
+  private @Nullable ProcessSupervisor balancer;
   private String alerts = "";
   private boolean closed;
 
@@ -195,7 +195,7 @@ public final class LocalCluster implements OrderlyEnd.Part {
       }
       supervisors.put(
           node.name(),
-          Supervisor.start(
+          ProcessSupervisor.start(
               node.name(),
               () -> program.serve(node, builds.taken(node), serve),
               options.restarts()));
@@ -230,7 +230,7 @@ public final class LocalCluster implements OrderlyEnd.Part {
     synchronized (this) {
       if (!closed) {
         balancer =
-            Supervisor.start(
+            ProcessSupervisor.start(
                 "haproxy", () -> HaproxyProcess.start(haproxy.get(), config, said), Backoff.NODE);
       }
     }
@@ -287,15 +287,15 @@ public final class LocalCluster implements OrderlyEnd.Part {
   }
 
   /** What keeps a node running. */
-  public Supervisor supervisor(String name) {
-    Supervisor supervisor = supervisorOrNull(name);
+  public ProcessSupervisor supervisor(String name) {
+    ProcessSupervisor supervisor = supervisorOrNull(name);
     if (supervisor == null) {
       throw new IllegalArgumentException("there is no node " + name);
     }
     return supervisor;
   }
 
-  private synchronized @Nullable Supervisor supervisorOrNull(String name) {
+  private synchronized @Nullable ProcessSupervisor supervisorOrNull(String name) {
     return supervisors.get(name);
   }
 
@@ -321,7 +321,7 @@ public final class LocalCluster implements OrderlyEnd.Part {
   /** Ends all in order: what is in front first, then the nodes, the last one first. */
   @Override
   public void close() {
-    List<Supervisor> ending = new ArrayList<>();
+    List<ProcessSupervisor> ending = new ArrayList<>();
     synchronized (this) {
       closed = true;
       if (balancer != null) {
@@ -331,6 +331,6 @@ public final class LocalCluster implements OrderlyEnd.Part {
     }
     builds.close();
     watch.close();
-    ending.forEach(Supervisor::close);
+    ending.forEach(ProcessSupervisor::close);
   }
 }

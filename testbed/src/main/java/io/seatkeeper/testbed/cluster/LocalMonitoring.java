@@ -6,7 +6,7 @@ import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.FreePort;
 import io.seatkeeper.server.cli.LocalNode;
 import io.seatkeeper.server.cli.NodeReadiness;
-import io.seatkeeper.server.cli.Supervisor;
+import io.seatkeeper.server.cli.ProcessSupervisor;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -21,8 +21,8 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Prometheus and Alertmanager beside a cluster on this machine, each under a {@link Supervisor},
- * with the alert rules that operators get. Only this machine reaches them.
+ * Prometheus and Alertmanager beside a cluster on this machine, each under a {@link
+ * ProcessSupervisor}, with the alert rules that operators get. Only this machine reaches them.
  */
 public final class LocalMonitoring implements OrderlyEnd.Part {
   private static final String HOST = "127.0.0.1";
@@ -35,7 +35,7 @@ public final class LocalMonitoring implements OrderlyEnd.Part {
   private final Path folder;
   private final int prometheusPort = FreePort.preferring(USUAL_PROMETHEUS);
   private final int alertmanagerPort = FreePort.preferring(USUAL_ALERTMANAGER);
-  private final List<Supervisor> supervisors = new ArrayList<>();
+  private final List<ProcessSupervisor> supervisors = new ArrayList<>();
   private boolean closed;
 
   /** Where both are installed. */
@@ -130,10 +130,10 @@ public final class LocalMonitoring implements OrderlyEnd.Part {
     command.addAll(List.of(options));
     Path log = folder.resolve(name + ".log");
     supervisors.add(
-        Supervisor.start(name, () -> AttachedProcess.start(command, log), Backoff.NODE));
+        ProcessSupervisor.start(name, () -> AttachedProcess.start(command, log), Backoff.NODE));
   }
 
-  private static void awaitReady(String name, URI url, Supervisor supervisor)
+  private static void awaitReady(String name, URI url, ProcessSupervisor supervisor)
       throws IOException, InterruptedException {
     HttpRequest request =
         HttpRequest.newBuilder(url.resolve("/-/ready")).timeout(Duration.ofSeconds(1)).build();
@@ -160,11 +160,11 @@ public final class LocalMonitoring implements OrderlyEnd.Part {
 
   @Override
   public void close() {
-    List<Supervisor> ending;
+    List<ProcessSupervisor> ending;
     synchronized (this) {
       closed = true;
       ending = List.copyOf(supervisors).reversed();
     }
-    ending.forEach(Supervisor::close);
+    ending.forEach(ProcessSupervisor::close);
   }
 }

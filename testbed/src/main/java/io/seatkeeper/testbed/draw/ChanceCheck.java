@@ -1,6 +1,6 @@
 package io.seatkeeper.testbed.draw;
 
-import io.seatkeeper.server.room.Beacon;
+import io.seatkeeper.server.waitingroom.DrandBeacon;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -41,7 +41,7 @@ record ChanceCheck(long leastSteps, List<String> beaconKeys) {
   }
 
   private void check(PublicDraw.Mixed mixed, PublicDraw.Draw draw, DrawVerdict verdict) {
-    Beacon beacon = mixed.beacon();
+    DrandBeacon beacon = mixed.beacon();
     long round = beacon.roundAfter(draw.closedAtMillis());
     if (mixed.value().length() == 0) {
       verdict.weak(
@@ -72,8 +72,8 @@ record ChanceCheck(long leastSteps, List<String> beaconKeys) {
   }
 
   /** With other times than its own, a known beacon's round could be an old one. */
-  private boolean isKnown(Beacon beacon) {
-    Beacon usual = Beacon.QUICKNET;
+  private boolean isKnown(DrandBeacon beacon) {
+    DrandBeacon usual = DrandBeacon.QUICKNET;
     return beacon.publicKey().equalsIgnoreCase(usual.publicKey())
         ? beacon.genesisSeconds() == usual.genesisSeconds()
             && beacon.periodSeconds() == usual.periodSeconds()

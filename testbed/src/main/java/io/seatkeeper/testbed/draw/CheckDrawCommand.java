@@ -3,7 +3,7 @@ package io.seatkeeper.testbed.draw;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.core.room.DrawHashes;
+import io.seatkeeper.core.waitingroom.DrawHashes;
 import io.seatkeeper.server.cli.CommandException;
 import io.seatkeeper.server.cli.ExitCode;
 import io.vertx.core.json.DecodeException;

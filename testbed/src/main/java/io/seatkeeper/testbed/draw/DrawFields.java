@@ -2,8 +2,8 @@ package io.seatkeeper.testbed.draw;
 
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.engine.Limits;
-import io.seatkeeper.core.room.DrawHashes;
-import io.seatkeeper.core.state.SlipBatch;
+import io.seatkeeper.core.state.JoinBatch;
+import io.seatkeeper.core.waitingroom.DrawHashes;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Base64;
@@ -16,11 +16,11 @@ final class DrawFields {
 
   private DrawFields() {}
 
-  static List<SlipBatch> batches(JsonObject from, String field) {
+  static List<JoinBatch> batches(JsonObject from, String field) {
     return items(from, field).stream()
         .map(
             batch ->
-                new SlipBatch(
+                new JoinBatch(
                     hash(batch, "root"), (int) number(batch, "people", Limits.SLIPS_PER_BATCH)))
         .toList();
   }

@@ -1,7 +1,7 @@
 package io.seatkeeper.testbed.draw;
 
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.server.json.ByteText;
+import io.seatkeeper.server.json.Base64Url;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.HashSet;
@@ -97,7 +97,7 @@ final class DrawWatch {
   private void noteClose(PublicDraw.Draw draw) {
     closes.add(
         new JsonObject()
-            .put("line", ByteText.of(draw.line()))
+            .put("line", Base64Url.of(draw.line()))
             .put("seenAtMillis", System.currentTimeMillis())
             .put("watched", sawOpen)
             .put("beaconKey", draw.mixed() == null ? null : draw.mixed().beacon().publicKey())

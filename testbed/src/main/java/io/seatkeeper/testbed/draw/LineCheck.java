@@ -1,9 +1,9 @@
 package io.seatkeeper.testbed.draw;
 
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.core.room.DrawHashes;
-import io.seatkeeper.core.room.SeedChain;
-import io.seatkeeper.core.state.SlipBatch;
+import io.seatkeeper.core.state.JoinBatch;
+import io.seatkeeper.core.waitingroom.DrawHashes;
+import io.seatkeeper.core.waitingroom.DrawSeedChain;
 import java.util.Locale;
 import java.util.SortedSet;
 import java.util.function.Consumer;
@@ -40,7 +40,7 @@ final class LineCheck {
     byte[] line = hashes.line(shown.event(), shown.puzzle().toArray());
     long added = 0;
     boolean wasRight = isLine(line);
-    for (SlipBatch batch : shown.batches().subList(0, draw.batches())) {
+    for (JoinBatch batch : shown.batches().subList(0, draw.batches())) {
       line = hashes.line(line, batch.root().toArray(), batch.people());
       added = wasRight ? added + batch.people() : 0;
       wasRight |= isLine(line);
@@ -68,7 +68,7 @@ final class LineCheck {
 
   private void checkPeople() {
     long people = 0;
-    for (SlipBatch batch : shown.batches().subList(draw.firstBatch(), draw.batches())) {
+    for (JoinBatch batch : shown.batches().subList(draw.firstBatch(), draw.batches())) {
       people += batch.people();
     }
     if (people != draw.people()) {
@@ -101,7 +101,7 @@ final class LineCheck {
                   + " %.1f s: %s",
               shown.chainSteps(),
               found.seconds(),
-              Bytes.copyOf(SeedChain.seed(milestones.toArray()))));
+              Bytes.copyOf(DrawSeedChain.seed(milestones.toArray()))));
     } else {
       verdict.wrong("seed", wrongSeed(found.wrong()));
     }
@@ -112,7 +112,7 @@ final class LineCheck {
     return parts.size() == 1 && parts.getFirst() == 0
         ? "The seed is of another line: it was not made from this line's hash."
         : "The seed was not worked out from the line's hash: these of its "
-            + SeedChain.MILESTONES
+            + DrawSeedChain.MILESTONES
             + " parts are wrong: "
             + String.join(", ", parts.stream().map(part -> String.valueOf(part + 1)).toList());
   }

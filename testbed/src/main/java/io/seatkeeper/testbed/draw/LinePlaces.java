@@ -1,9 +1,9 @@
 package io.seatkeeper.testbed.draw;
 
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.core.room.DrawHashes;
-import io.seatkeeper.core.room.SeedChain;
-import io.seatkeeper.core.state.SlipBatch;
+import io.seatkeeper.core.state.JoinBatch;
+import io.seatkeeper.core.waitingroom.DrawHashes;
+import io.seatkeeper.core.waitingroom.DrawSeedChain;
 
 /** Where people stand in a line, worked out from their slips. */
 final class LinePlaces {
@@ -35,7 +35,7 @@ final class LinePlaces {
     if (place.batch() < 0 || place.batch() >= draw.batches().size()) {
       return NOWHERE;
     }
-    SlipBatch batch = draw.batches().get(place.batch());
+    JoinBatch batch = draw.batches().get(place.batch());
     if (place.leaf() < 0 || place.leaf() >= batch.people()) {
       return NOWHERE;
     }
@@ -51,7 +51,7 @@ final class LinePlaces {
     byte[] seed =
         its.milestones().length() == 0
             ? new byte[DrawHashes.BYTES]
-            : SeedChain.seed(its.milestones().toArray());
+            : DrawSeedChain.seed(its.milestones().toArray());
     return before[its.firstBatch()] + hashes.position(seed, slip, its.people());
   }
 }

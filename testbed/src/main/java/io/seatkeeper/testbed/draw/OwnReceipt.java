@@ -1,9 +1,9 @@
 package io.seatkeeper.testbed.draw;
 
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.core.room.DrawHashes;
-import io.seatkeeper.core.state.SlipBatch;
-import io.seatkeeper.server.room.BatchReceipt;
+import io.seatkeeper.core.state.JoinBatch;
+import io.seatkeeper.core.waitingroom.DrawHashes;
+import io.seatkeeper.server.waitingroom.JoinBatchReceipt;
 import java.time.Instant;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -34,14 +34,14 @@ record OwnReceipt(int people, long atMillis, boolean late, Bytes signature) {
   void check(PublicDraw shown, PublicDraw.Place place, DrawVerdict verdict) {
     byte[] root =
         new DrawHashes().root(place.slip().toArray(), place.leaf(), people, place.path().toArray());
-    SlipBatch batch = new SlipBatch(root == null ? Bytes.EMPTY : Bytes.copyOf(root), people);
-    BatchReceipt receipt =
-        new BatchReceipt(
+    JoinBatch batch = new JoinBatch(root == null ? Bytes.EMPTY : Bytes.copyOf(root), people);
+    JoinBatchReceipt receipt =
+        new JoinBatchReceipt(
             shown.event(),
             shown.puzzle(),
             place.batch(),
             atMillis,
-            BatchReceipt.Kind.of(late),
+            JoinBatchReceipt.Kind.of(late),
             List.of(batch));
     String signed = "The node has signed that you joined at " + Instant.ofEpochMilli(atMillis);
     if (!shown.hasSigned(receipt, signature)) {

@@ -10,11 +10,11 @@ import static io.seatkeeper.testbed.draw.DrawFields.text;
 
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.engine.Limits;
-import io.seatkeeper.core.room.DrawHashes;
-import io.seatkeeper.core.room.SeedChain;
-import io.seatkeeper.core.state.SlipBatch;
-import io.seatkeeper.server.room.BatchReceipt;
-import io.seatkeeper.server.room.Beacon;
+import io.seatkeeper.core.state.JoinBatch;
+import io.seatkeeper.core.waitingroom.DrawHashes;
+import io.seatkeeper.core.waitingroom.DrawSeedChain;
+import io.seatkeeper.server.waitingroom.DrandBeacon;
+import io.seatkeeper.server.waitingroom.JoinBatchReceipt;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.security.GeneralSecurityException;
@@ -40,7 +40,7 @@ record PublicDraw(
     List<Draw> draws,
     boolean open,
     long called,
-    List<SlipBatch> batches,
+    List<JoinBatch> batches,
     List<Entry> entries) {
 
   private static final long LAST_GENESIS_SECONDS = 10_000_000_000L;
@@ -73,7 +73,8 @@ record PublicDraw(
 
     /** Where the way to the seed begins. */
     byte[] start() {
-      return SeedChain.start(line.toArray(), mixed == null ? new byte[0] : mixed.value().toArray());
+      return DrawSeedChain.start(
+          line.toArray(), mixed == null ? new byte[0] : mixed.value().toArray());
     }
   }
 
@@ -82,7 +83,7 @@ record PublicDraw(
    *
    * @param value empty where it has not
    */
-  record Mixed(Beacon beacon, long round, Bytes value) {}
+  record Mixed(DrandBeacon beacon, long round, Bytes value) {}
 
   /** Somebody who was let in. */
   sealed interface Entry {}
@@ -109,7 +110,7 @@ record PublicDraw(
   }
 
   /** Whether the published key has signed a receipt. */
-  boolean hasSigned(BatchReceipt receipt, Bytes signature) {
+  boolean hasSigned(JoinBatchReceipt receipt, Bytes signature) {
     try {
       return receipt.isSigned(
           KeyFactory.getInstance("EC").generatePublic(new X509EncodedKeySpec(key.toArray())),
@@ -167,7 +168,7 @@ record PublicDraw(
         hash(draw, "line"),
         draw.getValue("milestones") == null
             ? Bytes.EMPTY
-            : HashText.bytes(text(draw, "milestones"), SeedChain.MILESTONES * DrawHashes.BYTES),
+            : HashText.bytes(text(draw, "milestones"), DrawSeedChain.MILESTONES * DrawHashes.BYTES),
         draw.getValue("closedAtMillis") == null ? 0 : millis(draw, "closedAtMillis"),
         draw.getValue("mixed") == null ? null : mixed(object(draw, "mixed")));
   }
@@ -175,7 +176,7 @@ record PublicDraw(
   private static Mixed mixed(JsonObject mixed) {
     JsonObject beacon = object(mixed, "beacon");
     return new Mixed(
-        new Beacon(
+        new DrandBeacon(
             text(beacon, "url"),
             text(beacon, "publicKey"),
             number(beacon, "genesisSeconds", LAST_GENESIS_SECONDS),

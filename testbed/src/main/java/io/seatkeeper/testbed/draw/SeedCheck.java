@@ -1,6 +1,6 @@
 package io.seatkeeper.testbed.draw;
 
-import io.seatkeeper.core.room.SeedChain;
+import io.seatkeeper.core.waitingroom.DrawSeedChain;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.SortedSet;
@@ -45,11 +45,11 @@ final class SeedCheck {
             Thread.ofPlatform().name("seed-", 0).daemon().factory());
     try {
       CompletionService<Part> parts = new ExecutorCompletionService<>(cores);
-      for (int number = 0; number < SeedChain.MILESTONES; number++) {
+      for (int number = 0; number < DrawSeedChain.MILESTONES; number++) {
         int part = number;
         parts.submit(() -> check(line, steps, milestones, part));
       }
-      for (int done = 1; done <= SeedChain.MILESTONES; done++) {
+      for (int done = 1; done <= DrawSeedChain.MILESTONES; done++) {
         Part part = parts.take().get();
         nanos += part.nanos();
         if (!part.right()) {
@@ -57,7 +57,8 @@ final class SeedCheck {
         }
         if (System.nanoTime() - toldNanos > TELL_NANOS) {
           toldNanos = System.nanoTime();
-          progress.accept(done + " of " + SeedChain.MILESTONES + " parts of the seed checked ...");
+          progress.accept(
+              done + " of " + DrawSeedChain.MILESTONES + " parts of the seed checked ...");
         }
       }
     } catch (ExecutionException e) {
@@ -71,7 +72,7 @@ final class SeedCheck {
   private static Part check(byte[] line, long steps, byte[] milestones, int number) {
     ThreadMXBean threads = ManagementFactory.getThreadMXBean();
     long startNanos = threads.getCurrentThreadCpuTime();
-    boolean right = SeedChain.isRight(line, steps, milestones, number);
+    boolean right = DrawSeedChain.isRight(line, steps, milestones, number);
     return new Part(number, right, threads.getCurrentThreadCpuTime() - startNanos);
   }
 }

@@ -7,8 +7,8 @@ import static io.seatkeeper.testbed.draw.DrawFields.millis;
 import static io.seatkeeper.testbed.draw.DrawFields.number;
 
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.core.state.SlipBatch;
-import io.seatkeeper.server.room.BatchReceipt;
+import io.seatkeeper.core.state.JoinBatch;
+import io.seatkeeper.server.waitingroom.JoinBatchReceipt;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.List;
@@ -48,11 +48,16 @@ final class WitnessCheck {
     long people = 0;
     for (JsonObject page : items(seen, "pages")) {
       int first = (int) number(page, "first", Integer.MAX_VALUE / 2);
-      List<SlipBatch> batches = DrawFields.batches(page, "items");
+      List<JoinBatch> batches = DrawFields.batches(page, "items");
       long atMillis = millis(page, "atMillis");
-      BatchReceipt receipt =
-          new BatchReceipt(
-              shown.event(), shown.puzzle(), first, atMillis, BatchReceipt.Kind.LISTED, batches);
+      JoinBatchReceipt receipt =
+          new JoinBatchReceipt(
+              shown.event(),
+              shown.puzzle(),
+              first,
+              atMillis,
+              JoinBatchReceipt.Kind.LISTED,
+              batches);
       if (!shown.hasSigned(receipt, bytes(page, "signature"))) {
         verdict.wrong(
             "witness",
@@ -70,7 +75,7 @@ final class WitnessCheck {
                 + " on. The witness's page proves it to everybody.");
         return;
       }
-      people += batches.stream().mapToLong(SlipBatch::people).sum();
+      people += batches.stream().mapToLong(JoinBatch::people).sum();
     }
     verdict.right(
         "witness",

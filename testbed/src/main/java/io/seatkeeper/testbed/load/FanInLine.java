@@ -1,7 +1,7 @@
 package io.seatkeeper.testbed.load;
 
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.core.room.DrawHashes;
+import io.seatkeeper.core.waitingroom.DrawHashes;
 import io.vertx.core.json.JsonObject;
 import java.util.Base64;
 import java.util.SplittableRandom;

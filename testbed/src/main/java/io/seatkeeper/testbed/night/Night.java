@@ -4,12 +4,12 @@ import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.RoomCommand.MoveDoor;
 import io.seatkeeper.core.command.RoomCommand.RecordSeed;
-import io.seatkeeper.core.room.DrawHashes;
-import io.seatkeeper.core.room.SeedChain;
-import io.seatkeeper.core.state.RoomDraw;
-import io.seatkeeper.core.state.RoomEntry;
-import io.seatkeeper.core.state.RoomView;
-import io.seatkeeper.server.room.Doors;
+import io.seatkeeper.core.state.AdmittedVisitor;
+import io.seatkeeper.core.state.QueueDraw;
+import io.seatkeeper.core.state.WaitingRoomView;
+import io.seatkeeper.core.waitingroom.DrawHashes;
+import io.seatkeeper.core.waitingroom.DrawSeedChain;
+import io.seatkeeper.server.waitingroom.WaitingRoomAdmitter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -42,7 +42,7 @@ final class Night {
   private final Arrivals arrivals;
   private final PageTraffic traffic = new PageTraffic();
   private final List<String> faults = new ArrayList<>();
-  private Doors doors = new Doors();
+  private WaitingRoomAdmitter doors = new WaitingRoomAdmitter();
   private long awayMillis;
   private long awayUntil;
   private long kills;
@@ -124,7 +124,7 @@ final class Night {
   private void kill(long now) {
     awayUntil = now + 1000;
     service.awayUntil(awayUntil);
-    doors = new Doors();
+    doors = new WaitingRoomAdmitter();
     kills++;
   }
 
@@ -157,14 +157,15 @@ final class Night {
   }
 
   private void draw(long now) {
-    RoomDraw draw = house.room().draw();
+    QueueDraw draw = house.room().draw();
     if (draw.closed() && seedAt == Long.MAX_VALUE) {
       seedAt = now + SEED_MILLIS;
     }
     if (draw.closed() && !draw.isDrawn() && now >= seedAt) {
       long steps = house.room().plan().chainSteps();
       byte[] milestones =
-          Objects.requireNonNull(SeedChain.milestones(draw.line().toArray(), steps, () -> true));
+          Objects.requireNonNull(
+              DrawSeedChain.milestones(draw.line().toArray(), steps, () -> true));
       house.apply(new RecordSeed(house.event(), draw.line(), Bytes.copyOf(milestones)));
       line.drawn(house.room().draw());
     }
@@ -180,24 +181,24 @@ final class Night {
 
   /** Everybody who came in stood where the draw says, and was called. */
   private void check() {
-    RoomView room = house.room();
+    WaitingRoomView room = house.room();
     DrawHashes hashes = new DrawHashes();
-    byte[] seed = SeedChain.seed(room.draw().milestones().toArray());
+    byte[] seed = DrawSeedChain.seed(room.draw().milestones().toArray());
     for (int number = 0; number < room.entries(); number++) {
-      RoomEntry entry = room.entry(number);
-      boolean late = entry.proof().batch() >= room.draw().batches();
+      AdmittedVisitor visitor = room.entry(number);
+      boolean late = visitor.proof().batch() >= room.draw().batches();
       long place =
           late
-              ? room.peopleBefore(entry.proof().batch()) + entry.proof().leaf()
-              : hashes.position(seed, entry.slip().toArray(), room.draw().people());
-      if (place != entry.position() || place >= room.called()) {
+              ? room.peopleBefore(visitor.proof().batch()) + visitor.proof().leaf()
+              : hashes.position(seed, visitor.slip().toArray(), room.draw().people());
+      if (place != visitor.position() || place >= room.called()) {
         faults.add("somebody came in from place " + place + " of " + room.called() + " called");
       }
     }
   }
 
   private String told(long now) {
-    RoomView room = house.room();
+    WaitingRoomView room = house.room();
     return String.format(
         Locale.ROOT,
         "%+4d min: %,d joined, %,d called, %,d came in, %,d seats sold",

@@ -12,14 +12,14 @@ import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.EventSettings;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RoomCommand.SetRoom;
-import io.seatkeeper.core.command.RoomPlan;
 import io.seatkeeper.core.command.SaleSchedule;
+import io.seatkeeper.core.command.WaitingRoomSettings;
 import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.EventCreated;
 import io.seatkeeper.core.state.EventView;
-import io.seatkeeper.core.state.RoomView;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.WaitingRoomView;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -75,7 +75,7 @@ final class NightHouse {
     apply(
         new SetRoom(
             event,
-            new RoomPlan(
+            new WaitingRoomSettings(
                 true,
                 OPENS_BEFORE_MILLIS,
                 DRAW_BEFORE_MILLIS,
@@ -144,7 +144,7 @@ final class NightHouse {
     return Objects.requireNonNull(engine.view().event(event));
   }
 
-  RoomView room() {
+  WaitingRoomView room() {
     return Objects.requireNonNull(show().room());
   }
 }

@@ -1,12 +1,12 @@
 package io.seatkeeper.testbed.night;
 
 import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.MerkleProof;
 import io.seatkeeper.core.command.RoomCommand.LogSlips;
-import io.seatkeeper.core.command.SlipProof;
-import io.seatkeeper.core.room.DrawHashes;
-import io.seatkeeper.core.room.SeedChain;
-import io.seatkeeper.core.room.SlipTree;
-import io.seatkeeper.core.state.RoomDraw;
+import io.seatkeeper.core.state.QueueDraw;
+import io.seatkeeper.core.waitingroom.DrawHashes;
+import io.seatkeeper.core.waitingroom.DrawSeedChain;
+import io.seatkeeper.core.waitingroom.MerkleTree;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -44,7 +44,7 @@ final class PeopleInLine {
     firsts.addLong(people);
     List<byte[]> slips = slips(people, more);
     people += more;
-    return new LogSlips(event, Bytes.copyOf(new SlipTree(hashes, slips).root()), more);
+    return new LogSlips(event, Bytes.copyOf(new MerkleTree(hashes, slips).root()), more);
   }
 
   private List<byte[]> slips(int from, int count) {
@@ -65,8 +65,8 @@ final class PeopleInLine {
   }
 
   /** Everybody works out where the draw has put them. */
-  void drawn(RoomDraw draw) {
-    byte[] chosen = SeedChain.seed(draw.milestones().toArray());
+  void drawn(QueueDraw draw) {
+    byte[] chosen = DrawSeedChain.seed(draw.milestones().toArray());
     long[] places = new long[(int) draw.people()];
     int parts = 64;
     IntStream.range(0, parts)
@@ -103,12 +103,12 @@ final class PeopleInLine {
   }
 
   /** What somebody was answered who joined. */
-  SlipProof proof(int person) {
+  MerkleProof proof(int person) {
     int batch = batchOf(person);
     int first = (int) firsts.getLong(batch);
     int until = batch + 1 < firsts.size() ? (int) firsts.getLong(batch + 1) : people;
-    SlipTree tree = new SlipTree(hashes, slips(first, until - first));
-    return new SlipProof(batch, person - first, Bytes.copyOf(tree.path(person - first)));
+    MerkleTree tree = new MerkleTree(hashes, slips(first, until - first));
+    return new MerkleProof(batch, person - first, Bytes.copyOf(tree.path(person - first)));
   }
 
   private int batchOf(int person) {

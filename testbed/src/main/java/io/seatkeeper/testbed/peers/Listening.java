@@ -1,6 +1,6 @@
 package io.seatkeeper.testbed.peers;
 
-import io.seatkeeper.server.cli.Supervisor;
+import io.seatkeeper.server.cli.ProcessSupervisor;
 import io.seatkeeper.testbed.load.OpenConnections.Greeting;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -22,7 +22,7 @@ final class Listening {
    * @throws IOException when it ends or is not ready in time; it is ended
    */
   static void await(
-      String name, Supervisor.Child server, InetSocketAddress address, Greeting greeting)
+      String name, ProcessSupervisor.Child server, InetSocketAddress address, Greeting greeting)
       throws IOException, InterruptedException {
     long startNanos = System.nanoTime();
     while (true) {

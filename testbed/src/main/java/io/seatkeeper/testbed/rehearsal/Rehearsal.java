@@ -1,6 +1,6 @@
 package io.seatkeeper.testbed.rehearsal;
 
-import io.seatkeeper.server.charts.PlainHouse;
+import io.seatkeeper.server.charts.BenchmarkVenue;
 import io.seatkeeper.testbed.load.CardCount;
 import io.seatkeeper.testbed.load.EventSetup;
 import io.seatkeeper.testbed.load.LoadReport;
@@ -135,7 +135,7 @@ public final class Rehearsal {
     long lasts = options.seconds() + SLACK_SECONDS;
     int places = (int) Math.min(MOST_PLACES, PLACES_A_SECOND * lasts);
     try (EventSetup setup = new EventSetup(stage.urls(), key)) {
-      setup.importDrawing(EVENT, PlainHouse.drawing("Rehearsal", places));
+      setup.importDrawing(EVENT, BenchmarkVenue.drawing("Rehearsal", places));
       setup.createEvent(EVENT, EVENT, "Rehearsal");
       setup.awaitEverywhere(EVENT);
       if (options.waitingRoom()) {

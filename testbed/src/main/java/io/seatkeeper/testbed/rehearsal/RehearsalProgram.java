@@ -2,8 +2,8 @@ package io.seatkeeper.testbed.rehearsal;
 
 import io.seatkeeper.server.cli.LocalNode;
 import io.seatkeeper.server.cli.NodeProcess;
+import io.seatkeeper.server.cli.ProcessSupervisor;
 import io.seatkeeper.server.cli.ProgramBuild;
-import io.seatkeeper.server.cli.Supervisor;
 import io.seatkeeper.testbed.cluster.AdminCall;
 import io.seatkeeper.testbed.cluster.ClusterProgram;
 import java.io.IOException;
@@ -38,7 +38,7 @@ record RehearsalProgram(Labs labs, List<Path> classes, String more) implements C
   }
 
   @Override
-  public Supervisor.Child serve(LocalNode node, ProgramBuild build, List<String> options)
+  public ProcessSupervisor.Child serve(LocalNode node, ProgramBuild build, List<String> options)
       throws IOException, InterruptedException {
     Map<String, String> environment = new HashMap<>(SHARED_MACHINE.environment());
     environment.putAll(labs.environment(node.name()));

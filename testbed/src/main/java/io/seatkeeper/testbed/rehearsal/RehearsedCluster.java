@@ -1,7 +1,7 @@
 package io.seatkeeper.testbed.rehearsal;
 
 import io.seatkeeper.replication.cluster.ClusterSetup;
-import io.seatkeeper.replication.cluster.Hello;
+import io.seatkeeper.replication.cluster.PeerStatus;
 import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
 import io.seatkeeper.server.cli.Configuration;
@@ -157,19 +157,22 @@ final class RehearsedCluster implements Stage, OrderlyEnd.Part {
   }
 
   private boolean inPlace() {
-    List<Hello> hellos = hellos();
+    List<PeerStatus> hellos = hellos();
     return hellos.size() == nodes.size()
-        && hellos.stream().allMatch(hello -> inPlace(hello, hellos));
+        && hellos.stream().allMatch(status -> inPlace(status, hellos));
   }
 
   /** Whether a node is in every log, has as many voters there as there should be, and a leader. */
-  private boolean inPlace(Hello node, List<Hello> all) {
-    Set<String> ids = all.stream().map(Hello::node).collect(Collectors.toSet());
+  private boolean inPlace(PeerStatus node, List<PeerStatus> all) {
+    Set<String> ids = all.stream().map(PeerStatus::node).collect(Collectors.toSet());
     return node.groups().stream()
         .allMatch(
             log -> {
               List<String> voters =
-                  log.peers().stream().filter(Hello.Peer::voter).map(Hello.Peer::id).toList();
+                  log.peers().stream()
+                      .filter(PeerStatus.Peer::voter)
+                      .map(PeerStatus.Peer::id)
+                      .toList();
               return voters.size() == Math.min(MOST_VOTERS, nodes.size())
                   && ids.containsAll(voters)
                   && log.peers().stream().anyMatch(peer -> peer.id().equals(node.node()))
@@ -177,12 +180,12 @@ final class RehearsedCluster implements Stage, OrderlyEnd.Part {
             });
   }
 
-  private static boolean leads(Hello node, String group) {
+  private static boolean leads(PeerStatus node, String group) {
     return node.groups().stream().anyMatch(log -> log.group().equals(group) && log.leads());
   }
 
   /** Those that answer. */
-  private List<Hello> hellos() {
+  private List<PeerStatus> hellos() {
     try {
       return operator.hellos();
     } catch (PeerUnreachableException | PeerRefusedException _) {
@@ -194,7 +197,7 @@ final class RehearsedCluster implements Stage, OrderlyEnd.Part {
   public String awaitAgreement(long millis) throws InterruptedException {
     long startNanos = System.nanoTime();
     while (true) {
-      List<Hello> hellos = hellos();
+      List<PeerStatus> hellos = hellos();
       String differences = differences(hellos);
       if (differences.isEmpty()
           || System.nanoTime() - startNanos > TimeUnit.MILLISECONDS.toNanos(millis)) {
@@ -205,7 +208,7 @@ final class RehearsedCluster implements Stage, OrderlyEnd.Part {
   }
 
   /** In words how the nodes' logs differ; empty when all are at one index with one hash. */
-  private String differences(List<Hello> hellos) {
+  private String differences(List<PeerStatus> hellos) {
     if (hellos.size() != nodes.size()) {
       return "Only " + hellos.size() + " of " + nodes.size() + " nodes answer. " + words();
     }
@@ -215,15 +218,15 @@ final class RehearsedCluster implements Stage, OrderlyEnd.Part {
         .collect(Collectors.joining(" "));
   }
 
-  private static String differences(String group, List<Hello> hellos) {
+  private static String differences(String group, List<PeerStatus> hellos) {
     Set<String> states = new TreeSet<>();
     List<String> words = new ArrayList<>();
-    for (Hello hello : hellos) {
-      for (Hello.Log log : hello.groups()) {
+    for (PeerStatus status : hellos) {
+      for (PeerStatus.Log log : status.groups()) {
         if (log.group().equals(group)) {
           String state = "%016x at entry %d".formatted(log.stateHash(), log.appliedIndex());
           states.add(state);
-          words.add(hello.name() + " has " + state);
+          words.add(status.name() + " has " + state);
         }
       }
     }
@@ -254,13 +257,13 @@ final class RehearsedCluster implements Stage, OrderlyEnd.Part {
         ill.add(member.name() + " is not ready (" + why(member) + ")");
       }
     }
-    List<Hello> hellos = hellos();
+    List<PeerStatus> hellos = hellos();
     hellos.stream()
-        .filter(hello -> !inPlace(hello, hellos))
+        .filter(status -> !inPlace(status, hellos))
         .forEach(
-            hello ->
+            status ->
                 ill.add(
-                    hello.name()
+                    status.name()
                         + " does not see as many voters that live, and one leader, as there"
                         + " should be"));
     return ill.isEmpty() ? "" : String.join("; ", ill) + ".";

@@ -2,7 +2,7 @@ package io.seatkeeper.testbed.rehearsal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.seatkeeper.server.charts.PlainHouse;
+import io.seatkeeper.server.charts.BenchmarkVenue;
 import io.seatkeeper.testbed.cluster.OrderlyEnd;
 import io.seatkeeper.testbed.load.CardBuyers;
 import io.seatkeeper.testbed.load.CardCount;
@@ -83,7 +83,7 @@ public final class RehearsedPayments implements OrderlyEnd.Part {
   /** Puts an event with prices on sale, and lets people buy. */
   void begin(Stage stage) throws OnSaleException, IOException, InterruptedException {
     try (EventSetup setup = new EventSetup(stage.urls(), stage.secretKey())) {
-      setup.importDrawing(EVENT, PlainHouse.drawing("Paid", PLACES));
+      setup.importDrawing(EVENT, BenchmarkVenue.drawing("Paid", PLACES));
       setup.createEvent(EVENT, EVENT, "Paid");
       setup.limitHolds(EVENT, ORDER);
       setup.setPrices(EVENT);

@@ -1,10 +1,10 @@
 package io.seatkeeper.testbed.rehearsal;
 
 import io.seatkeeper.replication.cluster.ClusterSetup;
+import io.seatkeeper.server.cli.ClusterUpgradeTarget;
 import io.seatkeeper.server.cli.Configuration;
 import io.seatkeeper.server.cli.FolderFleet;
 import io.seatkeeper.server.cli.LocalNode;
-import io.seatkeeper.server.cli.OperatedCluster;
 import io.seatkeeper.server.cli.ProgramBuild;
 import io.seatkeeper.server.upgrade.RollingUpgrade;
 import io.seatkeeper.server.upgrade.UpgradeReport;
@@ -57,7 +57,7 @@ final class RehearsedUpgrade implements Rehearsal.Undertaking {
         new ClusterSetup(Configuration.read(nodes.getFirst().config()).node())) {
       UpgradeReport result =
           RollingUpgrade.run(
-              new OperatedCluster(operator, urls, new FolderFleet(nodes)),
+              new ClusterUpgradeTarget(operator, urls, new FolderFleet(nodes)),
               new RollingUpgrade.Options(target.classPath(), READY_MILLIS, WATCH_MILLIS),
               line -> System.out.println("        " + line));
       report = result;

@@ -53,7 +53,7 @@ class PaymentRushTest {
   private static final StripeKeys KEYS = new StripeKeys("sk_test_a", "pk_test_b");
 
   private final OrderHouse house = new OrderHouse();
-  private final List<Payments> nodes = new ArrayList<>();
+  private final List<PaymentProcessor> nodes = new ArrayList<>();
   private final AtomicInteger told = new AtomicInteger();
   private StandInStripe stripe;
   private Thread time;
@@ -73,7 +73,8 @@ class PaymentRushTest {
       Providers providers =
           new Providers(
               new StripeProvider(settings, new Scheduler(TimeSource.SYSTEM), CLOCK), null);
-      nodes.add(new Payments(house, PaymentSettings.with(providers), TimeSource.SYSTEM, CLOCK));
+      nodes.add(
+          new PaymentProcessor(house, PaymentSettings.with(providers), TimeSource.SYSTEM, CLOCK));
     }
     warmUp();
     time = Thread.ofPlatform().daemon().start(this::passTime);
@@ -83,7 +84,7 @@ class PaymentRushTest {
   void stop() throws InterruptedException {
     time.interrupt();
     time.join();
-    nodes.forEach(Payments::close);
+    nodes.forEach(PaymentProcessor::close);
     stripe.close();
   }
 
@@ -162,7 +163,7 @@ class PaymentRushTest {
     long startMillis = millis();
     OrderState state = house.order(order).state();
     while (state == OrderState.OPEN) {
-      Payments node = nodes.get(random.nextInt(nodes.size()));
+      PaymentProcessor node = nodes.get(random.nextInt(nodes.size()));
       try {
         Future<Standing> flight = node.pay(order, card);
         if (!node.isWaiting(order)) {
@@ -174,7 +175,7 @@ class PaymentRushTest {
         told.incrementAndGet();
       }
       state = house.order(order).state();
-      LineAhead line = node.ahead(order);
+      PaymentQueuePosition line = node.ahead(order);
       long pauseMillis = line == null ? 1_000 : Math.clamp(line.waitMillis() / 3, 1_000, 10_000);
       CLOCK.pause(state == OrderState.OPEN ? TimeUnit.MILLISECONDS.toNanos(pauseMillis) : 0);
     }

@@ -58,8 +58,8 @@ class StripeEventsTest {
   /** A node that knows nothing of what others did, and looks for nothing but events. */
   private final class Node implements AutoCloseable {
     private final PaymentProvider provider;
-    private final Payments payments;
-    private final LateNews news;
+    private final PaymentProcessor payments;
+    private final ProviderEventHandler handler;
 
     private Node(Duration eventsEvery) {
       PaymentSettings settings =
@@ -70,9 +70,9 @@ class StripeEventsTest {
                   .readingEvents(eventsEvery),
               new Scheduler(TimeSource.SYSTEM));
       provider = Objects.requireNonNull(settings.providers().test());
-      payments = new Payments(house, settings, TimeSource.SYSTEM);
-      news =
-          new LateNews(
+      payments = new PaymentProcessor(house, settings, TimeSource.SYSTEM);
+      handler =
+          new ProviderEventHandler(
               house,
               settings,
               payments::lookAfter,
@@ -92,7 +92,7 @@ class StripeEventsTest {
 
     @Override
     public void close() {
-      news.close();
+      handler.close();
       payments.close();
     }
   }
@@ -280,7 +280,7 @@ class StripeEventsTest {
     long after = house.order(order).payByLogMillis();
     node.pay(order, StandInCard.GOOD);
 
-    assertThat(after).isEqualTo(before - OrderHouse.PAY_MILLIS + MoreTime.MOST_MILLIS);
+    assertThat(after).isEqualTo(before - OrderHouse.PAY_MILLIS + ApprovalExtension.MOST_MILLIS);
     assertThat(house.order(order).payByLogMillis()).isEqualTo(after);
   }
 

@@ -53,8 +53,8 @@ class StripeWalkTest {
   private final List<OrderName> returned = new ArrayList<>();
   private StandInStripe stripe;
   private volatile PaymentProvider provider;
-  private Payments node;
-  private LateNews news;
+  private PaymentProcessor node;
+  private ProviderEventHandler handler;
   private String approval = "";
 
   @BeforeEach
@@ -80,12 +80,13 @@ class StripeWalkTest {
             .readingEvents(Duration.ofMillis(50));
     PaymentSettings payments = StripeProvider.settings(settings, new Scheduler(TimeSource.SYSTEM));
     provider = Objects.requireNonNull(payments.providers().test());
-    node = new Payments(house, payments, TimeSource.SYSTEM);
-    news = new LateNews(house, payments, node::lookAfter, (_, _) -> {}, TimeSource.SYSTEM);
+    node = new PaymentProcessor(house, payments, TimeSource.SYSTEM);
+    handler =
+        new ProviderEventHandler(house, payments, node::lookAfter, (_, _) -> {}, TimeSource.SYSTEM);
   }
 
   private void end() {
-    news.close();
+    handler.close();
     node.close();
   }
 

@@ -3,7 +3,7 @@ package io.seatkeeper.testbed.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.cli.NodeReadiness;
-import io.seatkeeper.server.cli.Supervisor;
+import io.seatkeeper.server.cli.ProcessSupervisor;
 import io.seatkeeper.testbed.cluster.ClusterView.Member;
 import java.net.URI;
 import java.util.List;
@@ -15,9 +15,9 @@ class ClusterViewTest {
   private static final ClusterView VIEW =
       new ClusterView(
           List.of(
-              member("n1", Supervisor.State.RUNNING, health(true, true, 100, false, 50)),
-              member("n2", Supervisor.State.RUNNING, health(false, true, 90, true, 51)),
-              member("n3", Supervisor.State.STARTING, NodeReadiness.AWAY)));
+              member("n1", ProcessSupervisor.State.RUNNING, health(true, true, 100, false, 50)),
+              member("n2", ProcessSupervisor.State.RUNNING, health(false, true, 90, true, 51)),
+              member("n3", ProcessSupervisor.State.STARTING, NodeReadiness.AWAY)));
 
   @Test
   void shouldReadWhatANodeSaysOfItself() {
@@ -69,13 +69,13 @@ class ClusterViewTest {
         .isEqualTo("n1 ready, n2 not ready, n3 starting; main led by n1, s1 led by n2");
   }
 
-  private static Member member(String name, Supervisor.State state, NodeReadiness health) {
+  private static Member member(String name, ProcessSupervisor.State state, NodeReadiness health) {
     int number = Integer.parseInt(name.substring(1));
-    long pid = state == Supervisor.State.RUNNING ? 10 + number : 0;
+    long pid = state == ProcessSupervisor.State.RUNNING ? 10 + number : 0;
     return new Member(
         name,
         URI.create("http://127.0.0.1:" + (8080 + number)),
-        new Supervisor.Status(state, pid, 2, 1, ""),
+        new ProcessSupervisor.Status(state, pid, 2, 1, ""),
         health);
   }
 

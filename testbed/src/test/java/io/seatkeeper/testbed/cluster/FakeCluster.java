@@ -6,8 +6,8 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.LocalNode;
+import io.seatkeeper.server.cli.ProcessSupervisor;
 import io.seatkeeper.server.cli.ProgramBuild;
-import io.seatkeeper.server.cli.Supervisor;
 import io.seatkeeper.server.cli.YamlSection;
 import io.seatkeeper.testbed.load.FakeNode;
 import io.vertx.core.json.JsonArray;
@@ -86,7 +86,7 @@ public final class FakeCluster implements ClusterProgram, AutoCloseable {
   }
 
   @Override
-  public Supervisor.Child serve(LocalNode node, ProgramBuild build, List<String> options)
+  public ProcessSupervisor.Child serve(LocalNode node, ProgramBuild build, List<String> options)
       throws IOException {
     String name = name(options);
     calls.add("serve " + name + (build.classPath().isEmpty() ? "" : " with " + build.classPath()));
@@ -122,7 +122,7 @@ public final class FakeCluster implements ClusterProgram, AutoCloseable {
   }
 
   /** One node. */
-  private final class Door implements Supervisor.Child {
+  private final class Door implements ProcessSupervisor.Child {
     private final String name;
     private final long pid;
     private final HttpServer server;

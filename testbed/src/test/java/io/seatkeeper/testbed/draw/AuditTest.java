@@ -3,11 +3,11 @@ package io.seatkeeper.testbed.draw;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.core.room.DrawHashes;
-import io.seatkeeper.core.room.SeedChain;
-import io.seatkeeper.core.state.SlipBatch;
-import io.seatkeeper.server.json.ByteText;
-import io.seatkeeper.server.room.TestBeacon;
+import io.seatkeeper.core.state.JoinBatch;
+import io.seatkeeper.core.waitingroom.DrawHashes;
+import io.seatkeeper.core.waitingroom.DrawSeedChain;
+import io.seatkeeper.server.json.Base64Url;
+import io.seatkeeper.server.waitingroom.TestBeacon;
 import io.seatkeeper.testsupport.RequiredProgram;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonArray;
@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("long")
 class AuditTest {
 
-  private static final String OTHER = ByteText.of(new byte[DrawHashes.BYTES]);
+  private static final String OTHER = Base64Url.of(new byte[DrawHashes.BYTES]);
   private static final Path SCRIPT = Path.of("src", "test", "resources", "auditor.mjs");
 
   @TempDir static Path folder;
@@ -219,15 +219,15 @@ class AuditTest {
   }
 
   private static void say(JsonObject mixed, int roundsLater) {
-    mixed.put("value", ByteText.of(TestBeacon.valueOf(mixed.getLong("round") + roundsLater)));
+    mixed.put("value", Base64Url.of(TestBeacon.valueOf(mixed.getLong("round") + roundsLater)));
   }
 
   private static void seed(JsonObject draw, byte[] start) {
     draw.put(
         "milestones",
-        ByteText.of(
+        Base64Url.of(
             Objects.requireNonNull(
-                SeedChain.milestones(start, draw.getLong("chainSteps"), () -> true))));
+                DrawSeedChain.milestones(start, draw.getLong("chainSteps"), () -> true))));
   }
 
   /** Changes the draw, and works hash and seed out again, before anybody is let in. */
@@ -236,11 +236,11 @@ class AuditTest {
     change.accept(draw);
     DrawHashes hashes = new DrawHashes();
     byte[] line = hashes.line(DrawnEvent.EVENT, DrawFields.bytes(draw, "puzzle").toArray());
-    for (SlipBatch batch :
+    for (JoinBatch batch :
         DrawFields.batches(data, "batches").subList(0, draw.getInteger("drawnBatches"))) {
       line = hashes.line(line, batch.root().toArray(), batch.people());
     }
-    seed(draw, PublicDraw.draws(draw.put("line", ByteText.of(line))).getFirst().start());
+    seed(draw, PublicDraw.draws(draw.put("line", Base64Url.of(line))).getFirst().start());
   }
 
   private record Said(int code, String text) {}

@@ -3,8 +3,8 @@ package io.seatkeeper.testbed.draw;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.core.room.DrawHashes;
-import io.seatkeeper.core.room.SeedChain;
+import io.seatkeeper.core.waitingroom.DrawHashes;
+import io.seatkeeper.core.waitingroom.DrawSeedChain;
 import io.seatkeeper.server.cli.CommandException;
 import io.seatkeeper.server.cli.ExitCode;
 import io.vertx.core.json.JsonArray;
@@ -142,7 +142,8 @@ class CheckDrawTest {
 
   @Test
   void shouldFindTheSeedOfAnotherLine() throws IOException {
-    byte[] milestones = SeedChain.milestones(ANOTHER, shown().getLong("chainSteps"), () -> true);
+    byte[] milestones =
+        DrawSeedChain.milestones(ANOTHER, shown().getLong("chainSteps"), () -> true);
     shown().put("milestones", TEXT.encodeToString(milestones));
 
     shouldBeFound("The seed is of another line");

@@ -2,7 +2,7 @@ package io.seatkeeper.testbed.draw;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.seatkeeper.core.room.DrawHashes;
+import io.seatkeeper.core.waitingroom.DrawHashes;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.testsupport.Until;

@@ -3,7 +3,7 @@ package io.seatkeeper.testbed.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.cluster.ClusterSetup;
-import io.seatkeeper.replication.cluster.Hello;
+import io.seatkeeper.replication.cluster.PeerStatus;
 import io.seatkeeper.server.http.TestHouse;
 import io.seatkeeper.testsupport.Until;
 import java.nio.file.Path;
@@ -58,7 +58,7 @@ class LeaderChangeSaleTest {
   private static boolean leads(ClusterSetup operator, String node) {
     return operator.hellos().stream()
         .filter(hello -> hello.name().equals(node))
-        .map(Hello::groups)
+        .map(PeerStatus::groups)
         .flatMap(List::stream)
         .anyMatch(log -> log.group().equals(SHARD) && log.role().equals("leader"));
   }

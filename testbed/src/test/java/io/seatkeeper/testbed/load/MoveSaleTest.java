@@ -3,7 +3,7 @@ package io.seatkeeper.testbed.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.cluster.ClusterSetup;
-import io.seatkeeper.server.charts.PlainHouse;
+import io.seatkeeper.server.charts.BenchmarkVenue;
 import io.seatkeeper.testbed.cli.ReportText;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,7 +27,7 @@ class MoveSaleTest {
   void shouldSellEverySeatOnceWhileTheEventMoves() throws Exception {
     try (ThreeNodes nodes = ThreeNodes.start(directory, 2);
         ClusterSetup operator = nodes.operator()) {
-      nodes.putOnSale(EVENT, PlainHouse.small());
+      nodes.putOnSale(EVENT, BenchmarkVenue.small());
       OnSaleOptions options =
           new OnSaleOptions(
               nodes.urls(), EVENT, nodes.secretKey(), 60, 60, PACE_SECONDS, 16, 1, null);

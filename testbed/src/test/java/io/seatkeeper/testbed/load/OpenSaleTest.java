@@ -3,7 +3,7 @@ package io.seatkeeper.testbed.load;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.seatkeeper.server.charts.PlainHouse;
+import io.seatkeeper.server.charts.BenchmarkVenue;
 import io.seatkeeper.server.exchange.HttpBounds;
 import io.seatkeeper.server.http.TestServer;
 import io.vertx.core.json.JsonArray;
@@ -138,7 +138,7 @@ class OpenSaleTest {
   private static OpenSale open(TestServer node, int connections) throws Exception {
     URI url = URI.create("http://127.0.0.1:" + node.port());
     try (EventSetup setup = new EventSetup(url, node.secretKey())) {
-      setup.importDrawing(HOUSE, PlainHouse.small());
+      setup.importDrawing(HOUSE, BenchmarkVenue.small());
     }
     return OpenSale.open(url, HOUSE, node.secretKey(), connections);
   }

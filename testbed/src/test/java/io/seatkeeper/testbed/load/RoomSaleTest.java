@@ -2,7 +2,7 @@ package io.seatkeeper.testbed.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.server.charts.PlainHouse;
+import io.seatkeeper.server.charts.BenchmarkVenue;
 import io.seatkeeper.server.http.SeatkeeperServer;
 import io.seatkeeper.server.http.ServerConfig;
 import io.seatkeeper.testbed.history.HistoryCheck;
@@ -35,7 +35,7 @@ class RoomSaleTest {
       URI url = URI.create("http://localhost:" + server.port());
       String key = Objects.requireNonNull(server.freshKeys()).secretKey();
       try (EventSetup setup = new EventSetup(url, key)) {
-        setup.importDrawing(EVENT, PlainHouse.small());
+        setup.importDrawing(EVENT, BenchmarkVenue.small());
         setup.createEvent(EVENT, EVENT, EVENT, true);
         Duration minute = Duration.ofMinutes(1);
         setup.openWaitingRoom(EVENT, minute, Duration.ofSeconds(1), Duration.ofSeconds(10));

@@ -3,7 +3,7 @@ package io.seatkeeper.testbed.load;
 import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.cluster.ClusterSetup;
-import io.seatkeeper.replication.cluster.Hello;
+import io.seatkeeper.replication.cluster.PeerStatus;
 import io.seatkeeper.server.http.SeatkeeperServer;
 import io.seatkeeper.server.http.ServerConfig;
 import io.seatkeeper.server.http.TestServer;
@@ -68,7 +68,7 @@ final class ThreeNodes implements AutoCloseable {
       Until.holds(
           "every node votes in every log",
           () -> {
-            List<Hello> nodes = operator.hellos();
+            List<PeerStatus> nodes = operator.hellos();
             return nodes.size() == NODES
                 && nodes.stream()
                     .flatMap(node -> node.groups().stream())

@@ -2,39 +2,39 @@ package io.seatkeeper.server.api.buyers;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 
-import io.seatkeeper.server.api.ask.EventDirectory;
-import io.seatkeeper.server.api.ask.KnownEvent;
-import io.seatkeeper.server.api.ask.Scope;
-import io.seatkeeper.server.api.mails.MailDesk;
-import io.seatkeeper.server.api.orders.BuyerTimes;
-import io.seatkeeper.server.api.orders.OrderBook;
-import io.seatkeeper.server.api.orders.OrderBook.Found;
+import io.seatkeeper.server.api.context.EventDirectory;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.mails.NotificationService;
+import io.seatkeeper.server.api.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.orders.OrderEndpoints;
+import io.seatkeeper.server.api.orders.OrderService;
+import io.seatkeeper.server.api.orders.OrderService.Found;
 import io.seatkeeper.server.auth.Credential;
-import io.seatkeeper.server.exchange.Access;
-import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
-import io.seatkeeper.server.people.Buyer;
-import io.seatkeeper.server.people.BuyerMail;
-import io.seatkeeper.server.people.MailAddress;
-import io.seatkeeper.server.people.PeopleBook;
-import io.seatkeeper.server.people.PeopleBook.Kept;
-import io.seatkeeper.server.people.PeopleRequests.Forgotten;
-import io.seatkeeper.server.people.PeopleRequests.FoundBuyers;
-import io.seatkeeper.server.people.PeopleRequests.KeepingRule;
-import io.seatkeeper.server.people.PeopleRequests.KeptBuyer;
-import io.seatkeeper.server.people.PeopleRequests.NewBuyer;
-import io.seatkeeper.server.people.PeopleRequests.Person;
-import io.seatkeeper.server.people.PeopleRequests.Search;
-import io.seatkeeper.server.people.RecipientBook;
+import io.seatkeeper.server.personaldata.Buyer;
+import io.seatkeeper.server.personaldata.BuyerMail;
+import io.seatkeeper.server.personaldata.MailAddress;
+import io.seatkeeper.server.personaldata.PersonalDataRequests.Forgotten;
+import io.seatkeeper.server.personaldata.PersonalDataRequests.FoundBuyers;
+import io.seatkeeper.server.personaldata.PersonalDataRequests.KeepingRule;
+import io.seatkeeper.server.personaldata.PersonalDataRequests.KeptBuyer;
+import io.seatkeeper.server.personaldata.PersonalDataRequests.NewBuyer;
+import io.seatkeeper.server.personaldata.PersonalDataRequests.Person;
+import io.seatkeeper.server.personaldata.PersonalDataRequests.Search;
+import io.seatkeeper.server.personaldata.PersonalDataStore;
+import io.seatkeeper.server.personaldata.PersonalDataStore.Kept;
+import io.seatkeeper.server.personaldata.ReceiptRecipientStore;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
-import io.seatkeeper.server.text.TypedText;
+import io.seatkeeper.server.text.NormalizedText;
 import io.vertx.core.http.HttpMethod;
 import java.time.Instant;
 import java.util.List;
@@ -51,48 +51,53 @@ public final class BuyerEndpoints {
   private static final JsonBody<Person> PERSON = JsonBody.of(Person.class);
   private static final JsonBody<KeepingRule> KEEPING = JsonBody.of(KeepingRule.class);
 
-  private final OrderBook orders;
-  private final PeopleBook people;
-  private final RecipientBook recipients;
-  private final BuyerTimes times;
-  private final MailDesk desk;
+  private final OrderService orders;
+  private final PersonalDataStore people;
+  private final ReceiptRecipientStore recipients;
+  private final BuyerRetentionPolicy policy;
+  private final NotificationService service;
 
-  public BuyerEndpoints(OrderBook orders, PeopleBook people, BuyerTimes times, MailDesk desk) {
+  public BuyerEndpoints(
+      OrderService orders,
+      PersonalDataStore people,
+      BuyerRetentionPolicy policy,
+      NotificationService service) {
     this.orders = orders;
     this.people = people;
-    this.recipients = new RecipientBook(people);
-    this.times = times;
-    this.desk = desk;
+    this.recipients = new ReceiptRecipientStore(people);
+    this.policy = policy;
+    this.service = service;
   }
 
   public List<Route> routes() {
     return List.of(
-        Route.get(BUYER, Access.OPTIONAL, Endpoint.blocking(this::read))
+        Route.get(BUYER, RouteAccess.OPTIONAL, Endpoint.blocking(this::read))
             .allowing(BOX_OFFICE)
             .taking("key"),
-        Route.put(BUYER, Access.PUBLIC, Endpoint.blocking(this::set))
+        Route.put(BUYER, RouteAccess.PUBLIC, Endpoint.blocking(this::set))
             .replaying(Route.Replay.CURRENT_STATE)
             .allowing(BOX_OFFICE),
-        Route.delete(BUYER, Access.SECRET, Endpoint.blocking(this::forget)).allowing(BOX_OFFICE),
-        Route.ask("/v1/people/search", Access.SECRET, Endpoint.blocking(this::search))
+        Route.delete(BUYER, RouteAccess.SECRET, Endpoint.blocking(this::forget))
+            .allowing(BOX_OFFICE),
+        Route.ask("/v1/people/search", RouteAccess.SECRET, Endpoint.blocking(this::search))
             .allowing(BOX_OFFICE),
         Route.change(
             HttpMethod.POST,
             "/v1/people/removal",
-            Access.SECRET,
+            RouteAccess.SECRET,
             Endpoint.blocking(this::forgetPerson)),
-        Route.get(RULE, Access.SECRET, Endpoint.blocking(this::rule)).allowing(BOX_OFFICE),
-        Route.put(RULE, Access.SECRET, Endpoint.blocking(this::setRule)));
+        Route.get(RULE, RouteAccess.SECRET, Endpoint.blocking(this::rule)).allowing(BOX_OFFICE),
+        Route.put(RULE, RouteAccess.SECRET, Endpoint.blocking(this::setRule)));
   }
 
-  private Answer read(Exchange exchange) {
+  private ApiResponse read(Exchange exchange) {
     String order = OrderEndpoints.reference(exchange);
     return shown(exchange, place(exchange, order, exchange.query("key")), order);
   }
 
   /** Where the buyer of an order is kept. */
   private record Place(String workspace, String group, String event) {
-    static Place of(KnownEvent event) {
+    static Place of(EventMetadata event) {
       return new Place(event.workspace(), event.group(), event.key());
     }
   }
@@ -105,7 +110,7 @@ public final class BuyerEndpoints {
     String name = exchange.param("event");
     Credential credential = exchange.credentialOrNull();
     try {
-      KnownEvent event = orders.event(exchange, order);
+      EventMetadata event = orders.event(exchange, order);
       orders.permit(event, order, exchange, key);
       return Place.of(event);
     } catch (ProblemException e) {
@@ -126,13 +131,13 @@ public final class BuyerEndpoints {
         || recipients.of(place.workspace, place.group, order) != null;
   }
 
-  private Answer set(Exchange exchange) throws InterruptedException {
+  private ApiResponse set(Exchange exchange) throws InterruptedException {
     NewBuyer body = exchange.body(NEW);
     String order = OrderEndpoints.reference(exchange);
-    KnownEvent event = orders.event(exchange, order);
+    EventMetadata event = orders.event(exchange, order);
     orders.permit(event, order, exchange.credential(), body.key());
     Found found = orders.find(event, order);
-    String name = TypedText.clean(text(body.name()));
+    String name = NormalizedText.clean(text(body.name()));
     String mail = MailAddress.typed(text(body.mail()));
     if (!mail.isEmpty() && !MailAddress.isOne(mail)) {
       throw Problem.of(
@@ -140,7 +145,7 @@ public final class BuyerEndpoints {
           .at("/mail")
           .thrown();
     }
-    if (TypedText.hasControls(name)) {
+    if (NormalizedText.hasControls(name)) {
       throw Problem.of(ProblemCode.VALUE_INVALID, "Give the name in one line, without controls.")
           .at("/name")
           .thrown();
@@ -155,7 +160,7 @@ public final class BuyerEndpoints {
         event.workspace(),
         event.group(),
         before == null ? 0 : before.revision(),
-        times.endWallMillis(event.workspace(), event.key(), bought),
+        policy.endWallMillis(event.workspace(), event.key(), bought),
         new Buyer(
             event.key(),
             order,
@@ -168,7 +173,7 @@ public final class BuyerEndpoints {
             before == null ? null : before.buyer().told()));
     recipients.follow(event.workspace(), event.group(), order, mail);
     // The order may have been paid since it was read.
-    desk.look(orders.find(event, order));
+    service.look(orders.find(event, order));
     return shown(exchange, Place.of(event), order);
   }
 
@@ -188,14 +193,14 @@ public final class BuyerEndpoints {
     return Objects.requireNonNullElse(said, "").strip();
   }
 
-  private Answer forget(Exchange exchange) throws InterruptedException {
+  private ApiResponse forget(Exchange exchange) throws InterruptedException {
     String order = OrderEndpoints.reference(exchange);
     Place place = place(exchange, order, null);
     if (!isKept(place, order)) {
-      orders.find(Scope.of(place.workspace), place.event, order);
+      orders.find(WorkspaceScope.of(place.workspace), place.event, order);
     }
     forget(place, order);
-    return Answer.empty(204);
+    return ApiResponse.empty(204);
   }
 
   private void forget(Place place, String order) throws InterruptedException {
@@ -203,41 +208,41 @@ public final class BuyerEndpoints {
     recipients.forget(place.workspace, place.group, order);
   }
 
-  private Answer search(Exchange exchange) {
+  private ApiResponse search(Exchange exchange) {
     String text = exchange.body(SEARCH).text();
     List<KeptBuyer> items =
         people.find(exchange.credential().workspace(), text, MOST_FOUND).stream()
             .map(kept -> document(kept, true))
             .toList();
-    return Answer.json(200, Json.type(FoundBuyers.class), new FoundBuyers(items));
+    return ApiResponse.json(200, Json.type(FoundBuyers.class), new FoundBuyers(items));
   }
 
-  private Answer forgetPerson(Exchange exchange) throws InterruptedException {
+  private ApiResponse forgetPerson(Exchange exchange) throws InterruptedException {
     String mail = exchange.body(PERSON).mail();
     int records = people.forgetAll(exchange.credential().workspace(), mail);
-    return Answer.json(200, Json.type(Forgotten.class), new Forgotten(records));
+    return ApiResponse.json(200, Json.type(Forgotten.class), new Forgotten(records));
   }
 
-  private Answer rule(Exchange exchange) {
-    return Answer.json(
-        200, Json.type(KeepingRule.class), times.rule(exchange.credential().workspace()));
+  private ApiResponse rule(Exchange exchange) {
+    return ApiResponse.json(
+        200, Json.type(KeepingRule.class), policy.rule(exchange.credential().workspace()));
   }
 
-  private Answer setRule(Exchange exchange) throws InterruptedException {
+  private ApiResponse setRule(Exchange exchange) throws InterruptedException {
     KeepingRule rule = exchange.body(KEEPING);
-    times.setRule(exchange.credential().workspace(), rule);
-    return Answer.json(200, Json.type(KeepingRule.class), rule);
+    policy.setRule(exchange.credential().workspace(), rule);
+    return ApiResponse.json(200, Json.type(KeepingRule.class), rule);
   }
 
-  private Answer shown(Exchange exchange, Place place, String order) {
+  private ApiResponse shown(Exchange exchange, Place place, String order) {
     Credential credential = exchange.credentialOrNull();
-    boolean shop = credential != null && credential.secret() && desk.sends();
+    boolean shop = credential != null && credential.secret() && service.sends();
     Kept kept = people.buyer(place.workspace, place.group, order);
     KeptBuyer document =
         kept == null
             ? new KeptBuyer(place.event, order, "", "", "", null, null)
             : document(kept, shop);
-    return Answer.json(200, Json.type(KeptBuyer.class), document);
+    return ApiResponse.json(200, Json.type(KeptBuyer.class), document);
   }
 
   private static KeptBuyer document(Kept kept, boolean shop) {

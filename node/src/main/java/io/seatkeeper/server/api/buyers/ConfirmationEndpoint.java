@@ -1,19 +1,19 @@
 package io.seatkeeper.server.api.buyers;
 
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.server.api.ask.KnownEvent;
-import io.seatkeeper.server.api.mails.MailDesk;
-import io.seatkeeper.server.api.orders.OrderBook;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.mails.NotificationService;
 import io.seatkeeper.server.api.orders.OrderEndpoints;
-import io.seatkeeper.server.exchange.Access;
-import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.api.orders.OrderService;
+import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.JsonBody;
-import io.seatkeeper.server.people.MailRequests.Confirmation;
-import io.seatkeeper.server.people.PeopleBook;
-import io.seatkeeper.server.people.PeopleBook.Kept;
+import io.seatkeeper.server.personaldata.MailRequests.Confirmation;
+import io.seatkeeper.server.personaldata.PersonalDataStore;
+import io.seatkeeper.server.personaldata.PersonalDataStore.Kept;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
@@ -25,42 +25,45 @@ import io.seatkeeper.server.problem.ProblemException;
 public final class ConfirmationEndpoint {
   private static final JsonBody<Confirmation> CONFIRMATION = JsonBody.of(Confirmation.class);
 
-  private final OrderBook orders;
-  private final PeopleBook people;
-  private final MailDesk desk;
+  private final OrderService orders;
+  private final PersonalDataStore people;
+  private final NotificationService service;
 
-  public ConfirmationEndpoint(OrderBook orders, PeopleBook people, MailDesk desk) {
+  public ConfirmationEndpoint(
+      OrderService orders, PersonalDataStore people, NotificationService service) {
     this.orders = orders;
     this.people = people;
-    this.desk = desk;
+    this.service = service;
   }
 
   public Route route() {
     return Route.put(
             "/v1/events/{event}/orders/{order}/buyer/confirmation",
-            Access.OPEN,
+            RouteAccess.OPEN,
             Endpoint.blocking(this::confirm))
         .replaying(Route.Replay.BY_ENDPOINT);
   }
 
-  private Answer confirm(Exchange exchange) throws InterruptedException {
+  private ApiResponse confirm(Exchange exchange) throws InterruptedException {
     String code = exchange.body(CONFIRMATION).code();
     String order = OrderEndpoints.reference(exchange);
-    KnownEvent event = orders.event(exchange, order);
+    EventMetadata metadata = orders.event(exchange, order);
     boolean done = false;
     while (!done) {
-      done = isConfirmed(event, order, code);
+      done = isConfirmed(metadata, order, code);
     }
-    desk.look(orders.find(event, order));
-    return Answer.empty(204);
+    service.look(orders.find(metadata, order));
+    return ApiResponse.empty(204);
   }
 
   /** False when the buyer was changed meanwhile, and nothing was done. */
-  private boolean isConfirmed(KnownEvent event, String order, String code)
+  private boolean isConfirmed(EventMetadata metadata, String order, String code)
       throws InterruptedException {
-    Kept kept = people.buyer(event.workspace(), event.group(), order);
+    Kept kept = people.buyer(metadata.workspace(), metadata.group(), order);
     if (kept == null
-        || !orders.keysOf(event).isMailCode(event.group(), order, kept.buyer().mail(), code)) {
+        || !orders
+            .keysOf(metadata)
+            .isMailCode(metadata.group(), order, kept.buyer().mail(), code)) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
               "This link does not belong to the order's mail address. Use the one in the newest"
@@ -73,8 +76,8 @@ public final class ConfirmationEndpoint {
     }
     try {
       people.keep(
-          event.workspace(),
-          event.group(),
+          metadata.workspace(),
+          metadata.group(),
           kept.revision(),
           kept.endsWallMillis(),
           kept.buyer().whoConfirmed());

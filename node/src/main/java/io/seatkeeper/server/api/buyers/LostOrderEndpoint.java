@@ -1,19 +1,19 @@
 package io.seatkeeper.server.api.buyers;
 
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.mails.LostOrders;
-import io.seatkeeper.server.api.mails.MailDesk;
-import io.seatkeeper.server.auth.LoginTries;
-import io.seatkeeper.server.exchange.Access;
-import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.api.mails.NotificationService;
+import io.seatkeeper.server.api.mails.OrderLinkRecovery;
+import io.seatkeeper.server.auth.FailedAttemptLimiter;
+import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.ClientConnection;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.exchange.TrustedProxies;
 import io.seatkeeper.server.json.JsonBody;
-import io.seatkeeper.server.people.MailAddress;
-import io.seatkeeper.server.people.PeopleRequests.Person;
+import io.seatkeeper.server.personaldata.MailAddress;
+import io.seatkeeper.server.personaldata.PersonalDataRequests.Person;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
@@ -26,29 +26,32 @@ public final class LostOrderEndpoint {
   private static final JsonBody<Person> PERSON = JsonBody.of(Person.class);
 
   private final TimeSource time;
-  private final LostOrders lost;
-  private final MailDesk desk;
+  private final OrderLinkRecovery lost;
+  private final NotificationService service;
   private final TrustedProxies proxies;
-  private final LoginTries tries = new LoginTries(MOST_ASKED);
+  private final FailedAttemptLimiter limiter = new FailedAttemptLimiter(MOST_ASKED);
 
   public LostOrderEndpoint(
-      LostOrders lost, MailDesk desk, TrustedProxies proxies, TimeSource time) {
+      OrderLinkRecovery lost,
+      NotificationService service,
+      TrustedProxies proxies,
+      TimeSource time) {
     this.time = time;
     this.lost = lost;
-    this.desk = desk;
+    this.service = service;
     this.proxies = proxies;
   }
 
   public Route route() {
-    return Route.ask("/v1/mails/orders", Access.OPEN, Endpoint.blocking(this::ask));
+    return Route.ask("/v1/mails/orders", RouteAccess.OPEN, Endpoint.blocking(this::ask));
   }
 
-  private Answer ask(Exchange exchange) {
+  private ApiResponse ask(Exchange exchange) {
     String address = MailAddress.typed(exchange.body(PERSON).mail());
-    desk.requireServer();
+    service.requireServer();
     ClientConnection connection = proxies.connection(exchange.request());
     String caller = connection == null ? "nobody" : Long.toHexString(connection.network());
-    int waitSeconds = tries.waitSeconds(caller, time.nanos());
+    int waitSeconds = limiter.waitSeconds(caller, time.nanos());
     if (waitSeconds > 0) {
       throw Problem.of(
               ProblemCode.TOO_MANY_REQUESTS,
@@ -58,10 +61,10 @@ public final class LostOrderEndpoint {
           .retryAfter(waitSeconds)
           .thrown();
     }
-    tries.wrong(caller, time.nanos());
+    limiter.wrong(caller, time.nanos());
     if (!lost.ask(address)) {
       throw Problems.overloaded(1).thrown();
     }
-    return Answer.empty(204);
+    return ApiResponse.empty(204);
   }
 }

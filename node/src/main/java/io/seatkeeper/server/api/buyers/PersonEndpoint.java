@@ -4,23 +4,23 @@ import io.avaje.json.JsonWriter;
 import io.avaje.jsonb.JsonType;
 import io.seatkeeper.core.state.OrderCorrections.FurtherPayment;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.replication.people.PeopleRecord;
-import io.seatkeeper.server.api.buyers.PersonDocuments.MadePayment;
-import io.seatkeeper.server.api.buyers.PersonDocuments.PersonsOrder;
-import io.seatkeeper.server.api.orders.OrderBook;
-import io.seatkeeper.server.api.orders.OrderBook.Shown;
-import io.seatkeeper.server.api.receipts.ReceiptBook;
-import io.seatkeeper.server.exchange.Access;
-import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.replication.personaldata.PersonalDataRecord;
+import io.seatkeeper.server.api.buyers.PersonExportBodies.MadePayment;
+import io.seatkeeper.server.api.buyers.PersonExportBodies.PersonsOrder;
+import io.seatkeeper.server.api.orders.OrderService;
+import io.seatkeeper.server.api.orders.OrderService.Shown;
+import io.seatkeeper.server.api.receipts.ReceiptService;
+import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.payment.OrderName;
-import io.seatkeeper.server.people.Concerned;
-import io.seatkeeper.server.people.PeopleBook;
-import io.seatkeeper.server.people.PeopleRequests.Person;
+import io.seatkeeper.server.personaldata.DataSubject;
+import io.seatkeeper.server.personaldata.PersonalDataRequests.Person;
+import io.seatkeeper.server.personaldata.PersonalDataStore;
 import io.seatkeeper.server.problem.ProblemException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -36,32 +36,32 @@ public final class PersonEndpoint {
   private static final JsonType<PersonsOrder> ORDER = Json.type(PersonsOrder.class);
   private static final int GONE = 404;
 
-  private final PeopleBook people;
-  private final OrderBook orders;
-  private final ReceiptBook receipts;
-  private final DoorNotes notes;
+  private final PersonalDataStore people;
+  private final OrderService orders;
+  private final ReceiptService receipts;
+  private final OrderCheckIns ins;
 
   public PersonEndpoint(
-      PeopleBook people, OrderBook orders, ReceiptBook receipts, DoorNotes notes) {
+      PersonalDataStore people, OrderService orders, ReceiptService receipts, OrderCheckIns ins) {
     this.people = people;
     this.orders = orders;
     this.receipts = receipts;
-    this.notes = notes;
+    this.ins = ins;
   }
 
   public Route route() {
-    return Route.ask("/v1/people/copy", Access.SECRET, Endpoint.blocking(this::copy));
+    return Route.ask("/v1/people/copy", RouteAccess.SECRET, Endpoint.blocking(this::copy));
   }
 
-  private Answer copy(Exchange exchange) {
+  private ApiResponse copy(Exchange exchange) {
     String mail = exchange.body(PERSON).mail();
-    List<PeopleRecord> records = people.about(exchange.credential().workspace(), mail);
+    List<PersonalDataRecord> records = people.about(exchange.credential().workspace(), mail);
     List<PersonsOrder> theirs =
         named(records).stream()
             .map(name -> order(exchange, name))
             .filter(Objects::nonNull)
             .toList();
-    return Answer.json(
+    return ApiResponse.json(
         200,
         Json.write(
             256,
@@ -80,10 +80,10 @@ public final class PersonEndpoint {
   }
 
   /** The orders that records are about, each once: all records of an order have the same key. */
-  private static Collection<OrderName> named(List<PeopleRecord> records) {
+  private static Collection<OrderName> named(List<PersonalDataRecord> records) {
     Map<String, OrderName> orders = new LinkedHashMap<>();
-    for (PeopleRecord record : records) {
-      Concerned about = PeopleBook.concerned(record);
+    for (PersonalDataRecord record : records) {
+      DataSubject about = PersonalDataStore.concerned(record);
       if (about.event() != null && about.order() != null) {
         orders.putIfAbsent(record.key(), new OrderName(about.event(), about.order()));
       }
@@ -92,7 +92,7 @@ public final class PersonEndpoint {
   }
 
   /** A record as it is kept: whoever asks gets what nobody has left out. */
-  private static void write(PeopleRecord record, JsonWriter writer) {
+  private static void write(PersonalDataRecord record, JsonWriter writer) {
     writer.beginObject();
     writer.name("kind");
     writer.value(record.kind());
@@ -121,7 +121,7 @@ public final class PersonEndpoint {
                 shown.order(), shown.keys(), shown.logMillis(), true, exchange.buyersOrigin()),
         payments(shown.order()),
         receipts.of(shown, exchange.buyersOrigin()),
-        notes.of(shown));
+        ins.of(shown));
   }
 
   private static List<MadePayment> payments(OrderView order) {

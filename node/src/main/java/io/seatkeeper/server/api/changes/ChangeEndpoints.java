@@ -5,14 +5,14 @@ import static io.seatkeeper.core.command.KeyRole.READER;
 
 import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.ask.EventDirectory;
-import io.seatkeeper.server.api.ask.Scope;
-import io.seatkeeper.server.api.changes.ChangeDocuments.ChangePage;
-import io.seatkeeper.server.api.changes.ChangeDocuments.WorkspaceChange;
-import io.seatkeeper.server.exchange.Access;
-import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.api.changes.ChangeBodies.ChangePage;
+import io.seatkeeper.server.api.changes.ChangeBodies.WorkspaceChange;
+import io.seatkeeper.server.api.context.EventDirectory;
+import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
@@ -62,7 +62,7 @@ final class ChangeEndpoints implements AutoCloseable {
     this.events = events;
   }
 
-  private record Asked(Interest interest, Cursor after, int limit) {}
+  private record Asked(ChangeFilter interest, ChangeFeedCursor after, int limit) {}
 
   private record Begun(Asked asked, ChangePage page) {}
 
@@ -75,26 +75,28 @@ final class ChangeEndpoints implements AutoCloseable {
 
   List<Route> routes() {
     return List.of(
-        Route.read("/v1/changes", Access.SECRET, this::list)
+        Route.read("/v1/changes", RouteAccess.SECRET, this::list)
             .allowing(READER, BOX_OFFICE)
             .taking("after", "event", "types", "limit", "wait"),
-        Route.read("/v1/changes/stream", Access.SECRET, this::stream)
+        Route.read("/v1/changes/stream", RouteAccess.SECRET, this::stream)
             .allowing(READER, BOX_OFFICE)
             .taking("after", "event", "types"));
   }
 
   private Asked asked(Exchange exchange, @Nullable String after) {
     String types = exchange.query("types");
-    ChangeTypes wanted =
-        ChangeTypes.of(
+    ChangeTypeFilter wanted =
+        ChangeTypeFilter.of(
             types == null ? List.of() : List.of(types.split(",", -1)),
             sentence -> Problem.of(ProblemCode.QUERY_INVALID, sentence).about("types"));
     String event = exchange.query("event");
     if (event != null) {
-      var _ = events.findKept(Scope.of(exchange), event);
+      var _ = events.findKept(WorkspaceScope.of(exchange), event);
     }
-    Cursor cursor =
-        after == null ? feed.start() : after.equals("now") ? feed.now() : Cursor.of(after);
+    ChangeFeedCursor cursor =
+        after == null
+            ? feed.start()
+            : after.equals("now") ? feed.now() : ChangeFeedCursor.of(after);
     if (!feed.knows(cursor)) {
       throw Problem.of(
               ProblemCode.CURSOR_FOREIGN,
@@ -105,7 +107,7 @@ final class ChangeEndpoints implements AutoCloseable {
     }
     Set<String> keys = event == null ? Set.of() : Set.of(EventDirectory.keyOf(event));
     return new Asked(
-        new Interest(exchange.credential().workspace(), keys, wanted),
+        new ChangeFilter(exchange.credential().workspace(), keys, wanted),
         cursor,
         (int) exchange.query("limit", 1, LARGEST_PAGE, PAGE));
   }
@@ -119,11 +121,11 @@ final class ChangeEndpoints implements AutoCloseable {
         },
         begun -> {
           if (wait.isZero() || isNews(begun.page)) {
-            exchange.answer(Answer.json(200, Json.type(ChangePage.class), begun.page));
+            exchange.answer(ApiResponse.json(200, Json.type(ChangePage.class), begun.page));
           } else {
             aside(
                 exchange,
-                Answer.JSON,
+                ApiResponse.JSON,
                 response -> {
                   ChangePage next = await(begun.asked, begun.page, wait, response);
                   ChangePage page = exchange.isStillAuthenticated() ? next : begun.page;
@@ -149,7 +151,7 @@ final class ChangeEndpoints implements AutoCloseable {
       time.sleep(atOnce ? Duration.ZERO : LOOK_EVERY);
       atOnce = false;
       try {
-        page = feed.read(asked.interest, Cursor.of(page.cursor()), asked.limit);
+        page = feed.read(asked.interest, ChangeFeedCursor.of(page.cursor()), asked.limit);
       } catch (ShardException | ProblemException e) {
         LOG.debug("Changes are read again in a moment: {}", e.getMessage());
       }
@@ -159,7 +161,7 @@ final class ChangeEndpoints implements AutoCloseable {
 
   private void stream(Exchange exchange) {
     if (exchange.request().method().equals(HttpMethod.HEAD)) {
-      exchange.answer(Answer.of(200, EVENT_STREAM, new byte[0]));
+      exchange.answer(ApiResponse.of(200, EVENT_STREAM, new byte[0]));
       return;
     }
     String resumed = exchange.header("last-event-id");

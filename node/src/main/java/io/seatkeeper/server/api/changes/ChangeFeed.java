@@ -6,10 +6,10 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.AuditReader.AuditRecord;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
-import io.seatkeeper.server.api.ask.Sender;
-import io.seatkeeper.server.api.changes.ChangeDocuments.ChangePage;
-import io.seatkeeper.server.api.changes.ChangeDocuments.WorkspaceChange;
-import io.seatkeeper.server.api.changes.Cursor.Position;
+import io.seatkeeper.server.api.changes.ChangeBodies.ChangePage;
+import io.seatkeeper.server.api.changes.ChangeBodies.WorkspaceChange;
+import io.seatkeeper.server.api.changes.ChangeFeedCursor.Position;
+import io.seatkeeper.server.api.context.CommandDispatcher;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -30,34 +30,35 @@ final class ChangeFeed {
   private static final Duration CATCH_UP = Duration.ofSeconds(2);
 
   private final ShardRouter shards;
-  private final PaperStrand.Books books;
-  private final TrailWords words;
-  private final List<Map<Integer, TrailStrand.Gap>> gaps = new ArrayList<>();
+  private final DocumentChangeSource.Books books;
+  private final ChangeMapper mapper;
+  private final List<Map<Integer, AuditChangeSource.Gap>> gaps = new ArrayList<>();
 
-  ChangeFeed(ShardRouter shards, PaperStrand.Books books, TrailWords words) {
+  ChangeFeed(ShardRouter shards, DocumentChangeSource.Books books, ChangeMapper mapper) {
     this.shards = shards;
     this.books = books;
-    this.words = words;
+    this.mapper = mapper;
     shards.ofEvents().forEach(_ -> gaps.add(new ConcurrentHashMap<>()));
   }
 
   /** Before the first change. */
-  Cursor start() {
-    return new Cursor(incarnation(), Collections.nCopies(gaps.size() + 1, Position.START));
+  ChangeFeedCursor start() {
+    return new ChangeFeedCursor(
+        incarnation(), Collections.nCopies(gaps.size() + 1, Position.START));
   }
 
   /** After all that this node has. */
-  Cursor now() {
+  ChangeFeedCursor now() {
     List<Position> positions = new ArrayList<>();
     positions.add(Position.before(shards.catalogue().read(ShardView::paperRevision) + 1));
     shards
         .ofEvents()
         .forEach(shard -> positions.add(Position.before(shard.read(ShardView::index) + 1)));
-    return new Cursor(incarnation(), positions);
+    return new ChangeFeedCursor(incarnation(), positions);
   }
 
   /** Whether a cursor is of this history. */
-  boolean knows(Cursor cursor) {
+  boolean knows(ChangeFeedCursor cursor) {
     return cursor.incarnation() == incarnation();
   }
 
@@ -66,17 +67,19 @@ final class ChangeFeed {
   }
 
   /** The next changes, at most so many. */
-  ChangePage read(Interest interest, Cursor after, int limit) {
+  ChangePage read(ChangeFilter filter, ChangeFeedCursor after, int limit) {
     // Papers first: an event is in its trail before anything is written about it.
-    List<Strand> strands = new ArrayList<>(List.of(new PaperStrand(books, after.at(0), interest)));
-    List<TrailStrand> trails = new ArrayList<>();
+    List<ChangeSource> strands =
+        new ArrayList<>(List.of(new DocumentChangeSource(books, after.at(0), filter)));
+    List<AuditChangeSource> trails = new ArrayList<>();
     for (Shard shard : shards.ofEvents()) {
       int number = trails.size();
-      trails.add(new TrailStrand(shard, after.at(number + 1), interest, words, gaps.get(number)));
+      trails.add(
+          new AuditChangeSource(shard, after.at(number + 1), filter, mapper, gaps.get(number)));
     }
     strands.addAll(trails);
     List<WorkspaceChange> items = new ArrayList<>();
-    Strand next = earliest(strands, trails);
+    ChangeSource next = earliest(strands, trails);
     for (int left = MOST_LOOKED_AT; next != null && left > 0 && items.size() < limit; left--) {
       WorkspaceChange change = next.take();
       if (change != null) {
@@ -84,18 +87,21 @@ final class ChangeFeed {
       }
       next = earliest(strands, trails);
     }
-    Cursor cursor =
-        new Cursor(after.incarnation(), strands.stream().map(Strand::position).toList());
+    ChangeFeedCursor cursor =
+        new ChangeFeedCursor(
+            after.incarnation(), strands.stream().map(ChangeSource::position).toList());
     return new ChangePage(items, cursor.text(), next != null);
   }
 
-  private @Nullable Strand earliest(List<Strand> strands, List<TrailStrand> trails) {
-    Strand earliest = null;
-    long wallMillis = Strand.NEVER;
-    for (Strand strand : strands) {
-      long its = strand.nextWallMillis();
-      if (its < wallMillis && !(strand instanceof TrailStrand trail && waits(trail, trails))) {
-        earliest = strand;
+  private @Nullable ChangeSource earliest(
+      List<ChangeSource> strands, List<AuditChangeSource> trails) {
+    ChangeSource earliest = null;
+    long wallMillis = ChangeSource.NEVER;
+    for (ChangeSource changeSource : strands) {
+      long its = changeSource.nextWallMillis();
+      if (its < wallMillis
+          && !(changeSource instanceof AuditChangeSource trail && waits(trail, trails))) {
+        earliest = changeSource;
         wallMillis = its;
       }
     }
@@ -103,7 +109,7 @@ final class ChangeFeed {
   }
 
   /** An event that came from another shard goes on only when all of it there is told. */
-  private boolean waits(TrailStrand trail, List<TrailStrand> trails) {
+  private boolean waits(AuditChangeSource trail, List<AuditChangeSource> trails) {
     AuditRecord next = trail.next();
     if (next == null
         || !(next.change() instanceof EventChanged came)
@@ -116,7 +122,7 @@ final class ChangeFeed {
       return true;
     }
     // This node may not have heard all of the other shard yet.
-    Sender.catchUp(shards.ofEvents(), CATCH_UP);
+    CommandDispatcher.catchUp(shards.ofEvents(), CATCH_UP);
     return owed.getAsBoolean();
   }
 }

@@ -3,27 +3,27 @@ package io.seatkeeper.server.api.changes;
 import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.ask.PaperFolder.Kept;
-import io.seatkeeper.server.api.ask.Sender;
-import io.seatkeeper.server.api.changes.ChangeDocuments.ChangeData;
-import io.seatkeeper.server.api.changes.ChangeDocuments.WorkspaceChange;
-import io.seatkeeper.server.api.changes.Progress.Parcel;
-import io.seatkeeper.server.api.changes.WebhookBook.Hook;
-import io.seatkeeper.server.api.changes.WebhookDocuments.Delivery;
-import io.seatkeeper.server.api.changes.WebhookDocuments.NewWebhook;
-import io.seatkeeper.server.api.changes.WebhookDocuments.Redelivery;
-import io.seatkeeper.server.api.changes.WebhookDocuments.Webhook;
-import io.seatkeeper.server.api.changes.WebhookDocuments.WebhookList;
-import io.seatkeeper.server.exchange.Access;
-import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.api.changes.ChangeBodies.ChangeData;
+import io.seatkeeper.server.api.changes.ChangeBodies.WorkspaceChange;
+import io.seatkeeper.server.api.changes.WebhookBodies.Delivery;
+import io.seatkeeper.server.api.changes.WebhookBodies.NewWebhook;
+import io.seatkeeper.server.api.changes.WebhookBodies.Redelivery;
+import io.seatkeeper.server.api.changes.WebhookBodies.Webhook;
+import io.seatkeeper.server.api.changes.WebhookBodies.WebhookList;
+import io.seatkeeper.server.api.changes.WebhookProgress.Parcel;
+import io.seatkeeper.server.api.changes.WebhookStore.Hook;
+import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.DocumentStore.Kept;
+import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
-import io.seatkeeper.server.webhook.Destinations;
+import io.seatkeeper.server.webhook.WebhookUrlPolicy;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,42 +46,44 @@ final class WebhookEndpoints {
   private static final long EARLIER_MILLIS = Duration.ofHours(1).toMillis();
 
   private final TimeSource time;
-  private final WebhookBook book;
+  private final WebhookStore store;
   private final ChangeFeed feed;
-  private final Destinations destinations;
+  private final WebhookUrlPolicy webhookUrlPolicy;
 
-  WebhookEndpoints(WebhookBook book, ChangeFeed feed, Destinations destinations, TimeSource time) {
+  WebhookEndpoints(
+      WebhookStore store, ChangeFeed feed, WebhookUrlPolicy webhookUrlPolicy, TimeSource time) {
     this.time = time;
-    this.book = book;
+    this.store = store;
     this.feed = feed;
-    this.destinations = destinations;
+    this.webhookUrlPolicy = webhookUrlPolicy;
   }
 
   List<Route> routes() {
     return List.of(
-        Route.read("/v1/webhooks", Access.SECRET, Endpoint.blocking(this::list)),
-        Route.put(ONE, Access.SECRET, Endpoint.blocking(this::set)),
-        Route.delete(ONE, Access.SECRET, Endpoint.blocking(this::remove)),
-        Route.ask(ONE + "/deliveries", Access.SECRET, Endpoint.blocking(this::deliver))
+        Route.read("/v1/webhooks", RouteAccess.SECRET, Endpoint.blocking(this::list)),
+        Route.put(ONE, RouteAccess.SECRET, Endpoint.blocking(this::set)),
+        Route.delete(ONE, RouteAccess.SECRET, Endpoint.blocking(this::remove)),
+        Route.ask(ONE + "/deliveries", RouteAccess.SECRET, Endpoint.blocking(this::deliver))
             .replaying(Route.Replay.CACHED));
   }
 
-  private Answer list(Exchange exchange) {
+  private ApiResponse list(Exchange exchange) {
     List<Webhook> all =
-        book.hooks.all(exchange.credential().workspace()).values().stream()
+        store.hooks.all(exchange.credential().workspace()).values().stream()
             .map(this::shown)
             .toList();
-    return Answer.json(200, Json.type(WebhookList.class), new WebhookList(all));
+    return ApiResponse.json(200, Json.type(WebhookList.class), new WebhookList(all));
   }
 
-  private Answer set(Exchange exchange) throws InterruptedException {
+  private ApiResponse set(Exchange exchange) throws InterruptedException {
     NewWebhook body = exchange.body(NEW);
     String workspace = exchange.credential().workspace();
     String name = name(exchange);
     List<String> types = Objects.requireNonNullElse(body.types(), List.of());
-    ChangeTypes.of(types, sentence -> Problem.of(ProblemCode.VALUE_INVALID, sentence).at("/types"));
+    ChangeTypeFilter.of(
+        types, sentence -> Problem.of(ProblemCode.VALUE_INVALID, sentence).at("/types"));
     String url = checked(body.url());
-    Map<String, Kept<Hook>> all = book.hooks.all(workspace);
+    Map<String, Kept<Hook>> all = store.hooks.all(workspace);
     Kept<Hook> before = all.get(name);
     if (before == null) {
       if (all.size() >= MOST) {
@@ -99,32 +101,33 @@ final class WebhookEndpoints {
             Objects.requireNonNullElse(body.events(), List.of()),
             Boolean.TRUE.equals(body.paused()),
             before == null ? UUID.randomUUID().toString() : before.record().salt());
-    Reply reply = book.hooks.store(workspace, name, before == null ? 0 : before.revision(), hook);
-    return Sender.stamped(
-        Answer.json(200, Json.type(Webhook.class), shown(book.hooks.of(workspace, name))), reply);
+    Reply reply = store.hooks.store(workspace, name, before == null ? 0 : before.revision(), hook);
+    return CommandDispatcher.stamped(
+        ApiResponse.json(200, Json.type(Webhook.class), shown(store.hooks.of(workspace, name))),
+        reply);
   }
 
   private void beginNow(String workspace, String name) throws InterruptedException {
-    Progress fresh = Progress.from(feed.now(), time.millis() - EARLIER_MILLIS);
-    book.progress.store(workspace, name, PaperCommand.ANY_REVISION, fresh);
+    WebhookProgress fresh = WebhookProgress.from(feed.now(), time.millis() - EARLIER_MILLIS);
+    store.progress.store(workspace, name, PaperCommand.ANY_REVISION, fresh);
   }
 
   /** Copies are paused: they have new secrets, which their shops do not know yet. */
   void carryOver(String trial, String live) throws InterruptedException {
-    for (Kept<Hook> kept : book.hooks.all(trial).values()) {
+    for (Kept<Hook> kept : store.hooks.all(trial).values()) {
       Hook hook = kept.record();
       beginNow(live, kept.name());
       Hook paused = new Hook(hook.url(), hook.types(), hook.events(), true, hook.salt());
-      book.hooks.store(live, kept.name(), PaperCommand.ANY_REVISION, paused);
+      store.hooks.store(live, kept.name(), PaperCommand.ANY_REVISION, paused);
     }
   }
 
   private String checked(String url) {
     try {
-      URI uri = Destinations.parsed(url);
-      destinations.resolve(uri);
+      URI uri = WebhookUrlPolicy.parsed(url);
+      webhookUrlPolicy.resolve(uri);
       return uri.toString();
-    } catch (Destinations.Closed e) {
+    } catch (WebhookUrlPolicy.Closed e) {
       throw Problem.of(ProblemCode.VALUE_INVALID, String.valueOf(e.getMessage()))
           .at("/url")
           .thrown();
@@ -143,16 +146,16 @@ final class WebhookEndpoints {
     return name;
   }
 
-  private Answer remove(Exchange exchange) throws InterruptedException {
+  private ApiResponse remove(Exchange exchange) throws InterruptedException {
     String workspace = exchange.credential().workspace();
-    book.hooks.forget(workspace, name(exchange));
-    book.progress.forget(workspace, name(exchange));
-    return Answer.empty(204);
+    store.hooks.forget(workspace, name(exchange));
+    store.progress.forget(workspace, name(exchange));
+    return ApiResponse.empty(204);
   }
 
-  private Answer deliver(Exchange exchange) throws InterruptedException {
+  private ApiResponse deliver(Exchange exchange) throws InterruptedException {
     String id = exchange.body(AGAIN).change();
-    Kept<Hook> hook = book.hooks.of(exchange.credential().workspace(), name(exchange));
+    Kept<Hook> hook = store.hooks.of(exchange.credential().workspace(), name(exchange));
     Optional<Parcel> parcel =
         id == null
             ? Optional.of(Parcel.of(test()))
@@ -164,11 +167,12 @@ final class WebhookEndpoints {
                   + " changes are in GET /v1/changes.")
           .thrown();
     }
-    Parcel tried = book.send(hook.record(), book.secret(hook), parcel.get());
+    Parcel tried = store.send(hook.record(), store.secret(hook), parcel.get());
     if (id != null) {
-      book.note(hook, now -> now.after(List.of(tried), now.cursor(), now.deferred()));
+      store.note(hook, now -> now.after(List.of(tried), now.cursor(), now.deferred()));
     }
-    return Answer.json(200, Json.type(Delivery.class), shown(tried, id != null && tried.waits()));
+    return ApiResponse.json(
+        200, Json.type(Delivery.class), shown(tried, id != null && tried.waits()));
   }
 
   private WorkspaceChange test() {
@@ -180,7 +184,7 @@ final class WebhookEndpoints {
   }
 
   private List<Parcel> parcels(Kept<Hook> hook) {
-    return book.progress.of(hook.workspace(), hook.name()).record().parcels();
+    return store.progress.of(hook.workspace(), hook.name()).record().parcels();
   }
 
   private Webhook shown(Kept<Hook> kept) {
@@ -193,7 +197,7 @@ final class WebhookEndpoints {
         hook.types(),
         hook.events(),
         hook.paused(),
-        book.secret(kept).text(),
+        store.secret(kept).text(),
         deliveries);
   }
 

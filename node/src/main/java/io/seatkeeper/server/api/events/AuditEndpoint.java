@@ -17,24 +17,24 @@ import io.seatkeeper.replication.AuditReader.AuditQuery;
 import io.seatkeeper.replication.AuditReader.AuditRecord;
 import io.seatkeeper.replication.AuditReader.Direction;
 import io.seatkeeper.replication.ShardRouter;
-import io.seatkeeper.server.api.ask.EventDirectory;
-import io.seatkeeper.server.api.ask.KnownEvent;
-import io.seatkeeper.server.api.ask.Scope;
-import io.seatkeeper.server.api.ask.Trail;
-import io.seatkeeper.server.api.events.EventAnswers.Audit;
-import io.seatkeeper.server.api.events.EventAnswers.AuditItem;
+import io.seatkeeper.server.api.context.EventAuditLog;
+import io.seatkeeper.server.api.context.EventDirectory;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.events.EventResponses.Audit;
+import io.seatkeeper.server.api.events.EventResponses.AuditItem;
+import io.seatkeeper.server.api.export.CsvTable;
+import io.seatkeeper.server.api.export.TableDownload;
+import io.seatkeeper.server.api.export.TableExport;
+import io.seatkeeper.server.api.export.XlsxTable;
+import io.seatkeeper.server.api.salesrules.SaleBodies;
 import io.seatkeeper.server.api.seats.ObjectEndpoints;
-import io.seatkeeper.server.api.table.Csv;
-import io.seatkeeper.server.api.table.Spreadsheet;
-import io.seatkeeper.server.api.table.Table;
-import io.seatkeeper.server.api.table.TableDownload;
-import io.seatkeeper.server.api.terms.SaleDocuments;
 import io.seatkeeper.server.auth.OrderKeys;
-import io.seatkeeper.server.exchange.Access;
-import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
@@ -53,29 +53,29 @@ public final class AuditEndpoint {
   private static final int MOST_DOWNLOADS = 4;
 
   private final EventDirectory events;
-  private final Trail trail;
+  private final EventAuditLog auditLog;
   private final Semaphore downloads = new Semaphore(MOST_DOWNLOADS);
 
   public AuditEndpoint(EventDirectory events, ShardRouter shards) {
     this.events = events;
-    this.trail = new Trail(shards.ofEvents());
+    this.auditLog = new EventAuditLog(shards.ofEvents());
   }
 
   public List<Route> routes() {
     return List.of(
-        Route.read("/v1/events/{event}/audit", Access.SECRET, Endpoint.blocking(this::audit))
+        Route.read("/v1/events/{event}/audit", RouteAccess.SECRET, Endpoint.blocking(this::audit))
             .allowing(READER, BOX_OFFICE)
             .taking("after", "limit", "object", "order", "direction"),
         Route.read(
                 "/v1/events/{event}/audit.csv",
-                Access.SECRET,
-                exchange -> table(exchange, _ -> new Csv()))
+                RouteAccess.SECRET,
+                exchange -> table(exchange, _ -> new CsvTable()))
             .allowing(READER, BOX_OFFICE)
             .taking("object", "order", "direction"),
         Route.read(
                 "/v1/events/{event}/audit.xlsx",
-                Access.SECRET,
-                exchange -> table(exchange, zone -> new Spreadsheet("History", zone)))
+                RouteAccess.SECRET,
+                exchange -> table(exchange, zone -> new XlsxTable("History", zone)))
             .allowing(READER, BOX_OFFICE)
             .taking("object", "order", "direction"));
   }
@@ -85,51 +85,58 @@ public final class AuditEndpoint {
    *
    * @param format makes an empty one that tells times of a zone
    */
-  private void table(Exchange exchange, Function<ZoneId, Table> format) {
+  private void table(Exchange exchange, Function<ZoneId, TableExport> format) {
     exchange.offload(
         () -> {
-          KnownEvent event = events.findKept(Scope.of(exchange), exchange.param("event"));
+          EventMetadata metadata =
+              events.findKept(WorkspaceScope.of(exchange), exchange.param("event"));
           AuditQuery query =
               new AuditQuery(
-                  event.number(), direction(exchange), 0, 0, about(event, exchange), LARGEST_PAGE);
-          Table empty = format.apply(timeZone(event));
+                  metadata.number(),
+                  direction(exchange),
+                  0,
+                  0,
+                  about(metadata, exchange),
+                  LARGEST_PAGE);
+          TableExport empty = format.apply(timeZone(metadata));
           if (!downloads.tryAcquire()) {
             throw Problems.overloaded(2).thrown();
           }
-          return new HistoryRows(trail, query, entry -> describe(event, entry), empty);
+          return new AuditLogRows(auditLog, query, entry -> describe(metadata, entry), empty);
         },
         rows ->
             TableDownload.send(
                 exchange, "history-" + exchange.param("event"), rows, downloads::release));
   }
 
-  private static ZoneId timeZone(KnownEvent event) {
+  private static ZoneId timeZone(EventMetadata metadata) {
     return ZoneId.of(
-        event
+        metadata
             .shard()
             .read(
                 view -> {
-                  EventView seen = view.event(event.number());
+                  EventView seen = view.event(metadata.number());
                   return seen == null
-                      ? SaleDocuments.UTC
-                      : SaleDocuments.timeZone(seen.sale().schedule());
+                      ? SaleBodies.UTC
+                      : SaleBodies.timeZone(seen.sale().schedule());
                 }));
   }
 
-  private Answer audit(Exchange exchange) {
-    KnownEvent event = events.findKept(Scope.of(exchange), exchange.param("event"));
+  private ApiResponse audit(Exchange exchange) {
+    EventMetadata metadata = events.findKept(WorkspaceScope.of(exchange), exchange.param("event"));
     int limit = (int) exchange.query("limit", 1, LARGEST_PAGE, PAGE);
     long after = exchange.query(Route.AFTER, 0, Long.MAX_VALUE, 0);
     AuditQuery query =
         new AuditQuery(
-            event.number(), direction(exchange), after, 0, about(event, exchange), limit);
-    AuditPage page = trail.read(query);
-    List<AuditItem> items = page.records().stream().map(entry -> describe(event, entry)).toList();
+            metadata.number(), direction(exchange), after, 0, about(metadata, exchange), limit);
+    AuditPage page = auditLog.read(query);
+    List<AuditItem> items =
+        page.records().stream().map(entry -> describe(metadata, entry)).toList();
     Long next = page.next() == 0 ? null : page.next();
-    return Answer.json(200, Json.type(Audit.class), new Audit(items, next));
+    return ApiResponse.json(200, Json.type(Audit.class), new Audit(items, next));
   }
 
-  private static About about(KnownEvent event, Exchange exchange) {
+  private static About about(EventMetadata metadata, Exchange exchange) {
     String label = exchange.query("object");
     String order = exchange.query("order");
     if (label != null && order != null) {
@@ -139,15 +146,15 @@ public final class AuditEndpoint {
           .thrown();
     }
     if (label != null) {
-      return new OneObject(event.object(label));
+      return new OneObject(metadata.object(label));
     }
-    return order == null ? new About.Everything() : new OneOrder(reference(event, order));
+    return order == null ? new About.Everything() : new OneOrder(reference(metadata, order));
   }
 
   /** Only orders that were opened here have references of one form; others keep their own. */
-  private static String reference(KnownEvent event, String typed) {
+  private static String reference(EventMetadata metadata, String typed) {
     String reference = OrderKeys.reference(typed);
-    boolean known = event.shard().read(view -> view.order(event.number(), reference) != null);
+    boolean known = metadata.shard().read(view -> view.order(metadata.number(), reference) != null);
     return known ? reference : typed;
   }
 
@@ -164,12 +171,12 @@ public final class AuditEndpoint {
     };
   }
 
-  private static AuditItem describe(KnownEvent event, AuditRecord entry) {
+  private static AuditItem describe(EventMetadata metadata, AuditRecord entry) {
     String at = Instant.ofEpochMilli(entry.wallMillis()).toString();
     String key = ObjectEndpoints.orNull(entry.change().by());
     return switch (entry.change()) {
       case ObjectChanged change -> {
-        VenueObject drawn = event.venueWith(change.object()).object(change.object());
+        VenueObject drawn = metadata.venueWith(change.object()).object(change.object());
         boolean area = drawn.kind() == ObjectKind.AREA;
         yield new AuditItem(
             change.eventVersion(),

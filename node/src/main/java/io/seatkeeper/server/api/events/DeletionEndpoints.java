@@ -15,22 +15,22 @@ import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.ask.Behaviours;
-import io.seatkeeper.server.api.ask.DeletedPapers;
-import io.seatkeeper.server.api.ask.EventDirectory;
-import io.seatkeeper.server.api.ask.KnownEvent;
-import io.seatkeeper.server.api.ask.Scope;
-import io.seatkeeper.server.api.ask.Sender;
-import io.seatkeeper.server.api.events.DeletionDocuments.DeletedEvent;
-import io.seatkeeper.server.api.events.DeletionDocuments.DeletedEvents;
-import io.seatkeeper.server.api.events.DeletionDocuments.Deletion;
-import io.seatkeeper.server.api.shows.ShowBook;
-import io.seatkeeper.server.api.shows.ShowTimes;
-import io.seatkeeper.server.exchange.Access;
-import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.CommandVersionGuard;
+import io.seatkeeper.server.api.context.DeletedEventDocuments;
+import io.seatkeeper.server.api.context.EventDirectory;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.events.DeletionBodies.DeletedEvent;
+import io.seatkeeper.server.api.events.DeletionBodies.DeletedEvents;
+import io.seatkeeper.server.api.events.DeletionBodies.Deletion;
+import io.seatkeeper.server.api.shows.ShowStore;
+import io.seatkeeper.server.api.shows.ShowTimeParser;
+import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problem;
@@ -56,47 +56,47 @@ public final class DeletionEndpoints {
   private final TimeSource time;
   private final ShardRouter shards;
   private final EventDirectory events;
-  private final Sender sender;
-  private final ShowBook shows;
-  private final DeletedPapers papers;
+  private final CommandDispatcher dispatcher;
+  private final ShowStore shows;
+  private final DeletedEventDocuments documents;
   private final EventDeleter deleter;
 
   public DeletionEndpoints(
       ShardRouter shards,
       EventDirectory events,
-      Sender sender,
-      ShowBook shows,
-      DeletedPapers papers,
+      CommandDispatcher dispatcher,
+      ShowStore shows,
+      DeletedEventDocuments documents,
       TimeSource time) {
     this.time = time;
     this.shards = shards;
     this.events = events;
-    this.sender = sender;
+    this.dispatcher = dispatcher;
     this.shows = shows;
-    this.papers = papers;
-    this.deleter = new EventDeleter(sender);
+    this.documents = documents;
+    this.deleter = new EventDeleter(dispatcher);
   }
 
   public List<Route> routes() {
     return List.of(
-        Route.delete("/v1/events/{event}", Access.SECRET, Endpoint.blocking(this::delete))
+        Route.delete("/v1/events/{event}", RouteAccess.SECRET, Endpoint.blocking(this::delete))
             .taking("over"),
-        Route.read(DELETED, Access.SECRET, Endpoint.blocking(this::list))
+        Route.read(DELETED, RouteAccess.SECRET, Endpoint.blocking(this::list))
             .allowing(READER, BOX_OFFICE),
-        Route.put(DELETED + "/{event}", Access.SECRET, Endpoint.blocking(this::bringBack)),
-        Route.delete(DELETED + "/{event}", Access.SECRET, Endpoint.blocking(this::forget)));
+        Route.put(DELETED + "/{event}", RouteAccess.SECRET, Endpoint.blocking(this::bringBack)),
+        Route.delete(DELETED + "/{event}", RouteAccess.SECRET, Endpoint.blocking(this::forget)));
   }
 
-  private Answer delete(Exchange exchange) throws InterruptedException {
+  private ApiResponse delete(Exchange exchange) throws InterruptedException {
     boolean over = flag("over", exchange.query("over"), ProblemCode.QUERY_INVALID);
     boolean strict = flag(STRICT, exchange.header(STRICT), ProblemCode.REQUEST_MALFORMED);
-    return sender.whileMoving(
+    return dispatcher.whileMoving(
         () -> {
-          KnownEvent event = events.find(exchange);
-          papers.requireDone(event);
+          EventMetadata event = events.find(exchange);
+          documents.requireDone(event);
           Reply reply = strict ? deleteUnlessSelling(event, over) : deleter.delete(event, over);
-          papers.leave(event);
-          return Sender.stamped(Answer.empty(204), reply);
+          documents.leave(event);
+          return CommandDispatcher.stamped(ApiResponse.empty(204), reply);
         });
   }
 
@@ -109,17 +109,18 @@ public final class DeletionEndpoints {
     return "true".equals(value);
   }
 
-  private Reply deleteUnlessSelling(KnownEvent event, boolean over) throws InterruptedException {
-    if (over && event.shard().read(view -> Behaviours.hasPaidOrders(view, event.number()))) {
+  private Reply deleteUnlessSelling(EventMetadata event, boolean over) throws InterruptedException {
+    if (over
+        && event.shard().read(view -> CommandVersionGuard.hasPaidOrders(view, event.number()))) {
       requireOver(event);
     }
     return send(event, new DeleteEvent(event.number(), over));
   }
 
   /** People who have paid for a show are not to lose it because somebody says that it is over. */
-  private void requireOver(KnownEvent event) throws InterruptedException {
-    ShowTimes times = ShowTimes.of(shows.of(event.workspace(), event.key()).record());
-    Instant end = times.ends() == null ? times.starts() : times.ends();
+  private void requireOver(EventMetadata event) throws InterruptedException {
+    ShowTimeParser parser = ShowTimeParser.of(shows.of(event.workspace(), event.key()).record());
+    Instant end = parser.ends() == null ? parser.starts() : parser.ends();
     if (end == null) {
       return;
     }
@@ -136,11 +137,11 @@ public final class DeletionEndpoints {
     deleter.pause(event);
   }
 
-  private Reply send(KnownEvent event, EventCommand command) throws InterruptedException {
-    return sender.sendAndWait(event.shard(), event, Request.unkeyed(command));
+  private Reply send(EventMetadata event, EventCommand command) throws InterruptedException {
+    return dispatcher.sendAndWait(event.shard(), event, Request.unkeyed(command));
   }
 
-  private Answer list(Exchange exchange) {
+  private ApiResponse list(Exchange exchange) {
     String workspace = exchange.credential().workspace();
     List<DeletedEvent> found = new ArrayList<>();
     for (Shard shard : shards.ofEvents()) {
@@ -149,7 +150,7 @@ public final class DeletionEndpoints {
           .forEach((number, event) -> found.add(event.of(shows.ofDeleted(workspace, number))));
     }
     found.sort(Comparator.comparing(DeletedEvent::deletedAt).reversed());
-    return Answer.json(200, Json.type(DeletedEvents.class), new DeletedEvents(found));
+    return ApiResponse.json(200, Json.type(DeletedEvents.class), new DeletedEvents(found));
   }
 
   private static Map<Integer, DeletedEvent> deleted(ShardView view, String workspace) {
@@ -173,43 +174,47 @@ public final class DeletionEndpoints {
         null);
   }
 
-  private Answer bringBack(Exchange exchange) throws InterruptedException {
+  private ApiResponse bringBack(Exchange exchange) throws InterruptedException {
     boolean stays = exchange.body(DELETION).deleted();
-    return sender.whileMoving(
+    return dispatcher.whileMoving(
         () -> {
-          KnownEvent event = find(exchange);
+          EventMetadata event = find(exchange);
           if (event != null && stays) {
-            return Sender.stamped(Answer.empty(204), event.shard().status().token());
+            return CommandDispatcher.stamped(
+                ApiResponse.empty(204), event.shard().status().token());
           }
           if (event == null) {
             // Whoever asks again finds it where it was.
-            KnownEvent back =
-                events.find(Scope.of(exchange), EventDirectory.keyOf(exchange.param("event")));
+            EventMetadata back =
+                events.find(
+                    WorkspaceScope.of(exchange), EventDirectory.keyOf(exchange.param("event")));
             if (!EventDirectory.isNamed(exchange.param("event"), back.key(), back.number())) {
               throw Problems.eventUnknown(exchange.param("event")).thrown();
             }
-            return Sender.stamped(Answer.empty(204), back.shard().status().token());
+            return CommandDispatcher.stamped(ApiResponse.empty(204), back.shard().status().token());
           }
           Reply reply = send(event, new BringEventBack(event.number()));
-          papers.bringBack(event);
-          return Sender.stamped(Answer.empty(204), reply);
+          documents.bringBack(event);
+          return CommandDispatcher.stamped(ApiResponse.empty(204), reply);
         });
   }
 
-  private Answer forget(Exchange exchange) throws InterruptedException {
-    return sender.whileMoving(
+  private ApiResponse forget(Exchange exchange) throws InterruptedException {
+    return dispatcher.whileMoving(
         () -> {
-          KnownEvent event = find(exchange);
+          EventMetadata event = find(exchange);
           if (event == null) {
             throw Problems.eventUnknown(exchange.param("event")).thrown();
           }
-          return Sender.stamped(Answer.empty(204), send(event, new ForgetEvent(event.number())));
+          return CommandDispatcher.stamped(
+              ApiResponse.empty(204), send(event, new ForgetEvent(event.number())));
         });
   }
 
   /** The deleted event that a path names; null when there is none. */
-  private @Nullable KnownEvent find(Exchange exchange) {
-    List<KnownEvent> deleted = events.deleted(Scope.of(exchange), exchange.param("event"));
+  private @Nullable EventMetadata find(Exchange exchange) {
+    List<EventMetadata> deleted =
+        events.deleted(WorkspaceScope.of(exchange), exchange.param("event"));
     return deleted.isEmpty() ? null : deleted.getFirst();
   }
 }

@@ -20,26 +20,26 @@ import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.EventView.AllotmentView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
-import io.seatkeeper.server.api.ask.EventDirectory;
-import io.seatkeeper.server.api.ask.EventPapers;
-import io.seatkeeper.server.api.ask.EventPapers.NewDate;
-import io.seatkeeper.server.api.ask.KnownEvent;
-import io.seatkeeper.server.api.ask.Sender;
-import io.seatkeeper.server.api.ask.SetupListener;
-import io.seatkeeper.server.api.shows.ShowBook;
+import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.EventAttachedData;
+import io.seatkeeper.server.api.context.EventAttachedData.NewDate;
+import io.seatkeeper.server.api.context.EventDirectory;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.context.SetupListener;
+import io.seatkeeper.server.api.salesrules.EventPromoCodes;
+import io.seatkeeper.server.api.salesrules.PromoCodeStore;
+import io.seatkeeper.server.api.salesrules.SaleScheduleBuilder;
 import io.seatkeeper.server.api.shows.ShowRequests.Copied;
 import io.seatkeeper.server.api.shows.ShowRequests.CopiedEvent;
 import io.seatkeeper.server.api.shows.ShowRequests.Copies;
 import io.seatkeeper.server.api.shows.ShowRequests.CopyDate;
-import io.seatkeeper.server.api.shows.ShowTimes;
-import io.seatkeeper.server.api.terms.CodeBook;
-import io.seatkeeper.server.api.terms.KeptCodes;
-import io.seatkeeper.server.api.terms.NewSchedule;
+import io.seatkeeper.server.api.shows.ShowStore;
+import io.seatkeeper.server.api.shows.ShowTimeParser;
 import io.seatkeeper.server.exchange.Exchange;
-import io.seatkeeper.server.moves.Asker;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.rebalance.IdempotentCommandSender;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -67,22 +67,22 @@ public final class EventCopier {
   /** So many steps one date may take: two million objects that are not as they were drawn. */
   private static final int STEPS_A_DATE = 20_000;
 
-  private final EventPlaces places;
-  private final Sender sender;
+  private final EventShardAssigner assigner;
+  private final CommandDispatcher dispatcher;
   private final SetupListener setups;
-  private final ShowBook shows;
-  private final CodeBook codes;
-  private final List<EventPapers> papers;
+  private final ShowStore shows;
+  private final PromoCodeStore codes;
+  private final List<EventAttachedData> papers;
 
   EventCopier(
-      EventPlaces places,
-      Sender sender,
+      EventShardAssigner assigner,
+      CommandDispatcher dispatcher,
       SetupListener setups,
-      ShowBook shows,
-      CodeBook codes,
-      List<EventPapers> papers) {
-    this.places = places;
-    this.sender = sender;
+      ShowStore shows,
+      PromoCodeStore codes,
+      List<EventAttachedData> papers) {
+    this.assigner = assigner;
+    this.dispatcher = dispatcher;
     this.setups = setups;
     this.shows = shows;
     this.codes = codes;
@@ -149,7 +149,7 @@ public final class EventCopier {
    *
    * @throws io.seatkeeper.server.problem.ProblemException when one is refused; those before it stay
    */
-  Copied copy(Exchange exchange, KnownEvent event, Copies wanted) throws InterruptedException {
+  Copied copy(Exchange exchange, EventMetadata event, Copies wanted) throws InterruptedException {
     Original original =
         event
             .shard()
@@ -161,22 +161,22 @@ public final class EventCopier {
     if (original == null) {
       throw Problems.eventUnknown(event.key()).thrown();
     }
-    ShowTimes times = ShowTimes.of(shows.of(event.workspace(), event.key()).record());
+    ShowTimeParser parser = ShowTimeParser.of(shows.of(event.workspace(), event.key()).record());
     boolean sameSale = Boolean.TRUE.equals(wanted.sameSale());
     String base =
         Boolean.TRUE.equals(wanted.sameGroup())
             ? baseInGroup(event.key())
             : event.key().replaceFirst("-" + DATE + "$", "") + "-";
-    Map<String, Instant> dates = keys(wanted.dates(), base, times.zone());
+    Map<String, Instant> dates = keys(wanted.dates(), base, parser.zone());
     List<CopiedEvent> copies = new ArrayList<>();
     for (Map.Entry<String, Instant> date : dates.entrySet()) {
       int firstStep = copies.size() * STEPS_A_DATE;
       Steps steps = new Steps(exchange, EventDirectory.groupOf(date.getKey()), firstStep);
-      KeptCodes coded =
-          codes.of(event).forCopy(sameSale, time -> times.moved(time, date.getValue()));
+      EventPromoCodes coded =
+          codes.of(event).forCopy(sameSale, time -> parser.moved(time, date.getValue()));
       int number = make(steps, original, date.getKey(), coded, sameSale && original.isSelling());
       NewDate made = new NewDate(date.getKey(), number, date.getValue());
-      for (EventPapers kind : papers) {
+      for (EventAttachedData kind : papers) {
         kind.copy(event, made);
       }
       copies.add(new CopiedEvent(date.getKey(), date.getValue().toString()));
@@ -195,9 +195,9 @@ public final class EventCopier {
       throws InterruptedException {
     Original original =
         shard.read(view -> Original.of(Objects.requireNonNull(view.event(deleted))));
-    EventPlaces.Place place =
-        places.prepare(workspace, original.key, original.chart, original.chartVersion);
-    Asker steps = places.asker();
+    EventShardAssigner.Place place =
+        assigner.prepare(workspace, original.key, original.chart, original.chartVersion);
+    IdempotentCommandSender steps = assigner.asker();
     int number = known == 0 ? create(steps, place, original, workspace, original.key) : known;
     furnish(steps, place.shard(), original, number);
     return number;
@@ -221,7 +221,8 @@ public final class EventCopier {
     for (int at = 0; at < dates.size(); at++) {
       CopyDate date = dates.get(at);
       Instant starts =
-          Instant.ofEpochMilli(NewSchedule.millis(date.startsAt(), "/dates/" + at + "/startsAt"));
+          Instant.ofEpochMilli(
+              SaleScheduleBuilder.millis(date.startsAt(), "/dates/" + at + "/startsAt"));
       String day = base + DAY.format(starts.atZone(zone));
       String key = date.key() != null ? date.key() : day;
       if (date.key() == null && keys.containsKey(day)) {
@@ -237,7 +238,7 @@ public final class EventCopier {
   }
 
   /** The steps that make one event, each under a key of its own. */
-  private final class Steps implements Asker {
+  private final class Steps implements IdempotentCommandSender {
     private final Exchange exchange;
     private final String group;
     private int next;
@@ -251,22 +252,24 @@ public final class EventCopier {
     @Override
     public Reply ask(Shard shard, Command command) throws InterruptedException {
       Reply reply =
-          sender.sendAndWait(
+          dispatcher.sendAndWait(
               shard, null, new Request(command, exchange.requestKey(group, null, next++)));
       setups.carriedOut(command);
       return reply;
     }
   }
 
-  private int make(Steps steps, Original original, String key, KeptCodes coded, boolean sameSale)
+  private int make(
+      Steps steps, Original original, String key, EventPromoCodes coded, boolean sameSale)
       throws InterruptedException {
-    EventPlaces.Place place =
-        places.prepare(original.workspace, key, original.chart, original.chartVersion);
+    EventShardAssigner.Place place =
+        assigner.prepare(original.workspace, key, original.chart, original.chartVersion);
     Shard shard = place.shard();
     int number = create(steps, place, original, original.workspace, key);
-    if (!coded.equals(KeptCodes.NONE)) {
+    if (!coded.equals(EventPromoCodes.NONE)) {
       // Before there are prices: not everybody is to see those for members.
-      codes.change(original.workspace, key, kept -> kept.equals(KeptCodes.NONE) ? coded : kept);
+      codes.change(
+          original.workspace, key, kept -> kept.equals(EventPromoCodes.NONE) ? coded : kept);
     }
     furnish(steps, shard, original, number);
     SaleSchedule schedule = original.sale.schedule();
@@ -280,7 +283,11 @@ public final class EventCopier {
   }
 
   private static int create(
-      Asker steps, EventPlaces.Place place, Original original, String workspace, String key)
+      IdempotentCommandSender steps,
+      EventShardAssigner.Place place,
+      Original original,
+      String workspace,
+      String key)
       throws InterruptedException {
     CreateEvent create =
         new CreateEvent(
@@ -295,7 +302,8 @@ public final class EventCopier {
   }
 
   /** Gives an event the prices of another, and what was decided about its places. */
-  private static void furnish(Asker steps, Shard shard, Original original, int number)
+  private static void furnish(
+      IdempotentCommandSender steps, Shard shard, Original original, int number)
       throws InterruptedException {
     if (!original.prices.equals(Prices.FREE)) {
       steps.ask(shard, new SetPrices(number, original.prices));

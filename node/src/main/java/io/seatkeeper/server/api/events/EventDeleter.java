@@ -11,9 +11,9 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.EventView.AreaShareView;
 import io.seatkeeper.replication.Reply;
-import io.seatkeeper.server.api.ask.KnownEvent;
-import io.seatkeeper.server.api.ask.Scope;
-import io.seatkeeper.server.api.ask.Sender;
+import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.problem.ProblemException;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Deletes an event that may still be on sale. */
 public final class EventDeleter {
-  private final Sender sender;
+  private final CommandDispatcher dispatcher;
 
-  public EventDeleter(Sender sender) {
-    this.sender = sender;
+  public EventDeleter(CommandDispatcher dispatcher) {
+    this.dispatcher = dispatcher;
   }
 
   /**
@@ -33,7 +33,7 @@ public final class EventDeleter {
    *
    * @param over whether paid orders may be in it
    */
-  public Reply delete(KnownEvent event, boolean over) throws InterruptedException {
+  public Reply delete(EventMetadata event, boolean over) throws InterruptedException {
     DeleteEvent delete = new DeleteEvent(event.number(), over);
     try {
       return send(event, delete);
@@ -46,13 +46,13 @@ public final class EventDeleter {
     pause(event);
     for (ReleaseObjects release : event.shard().read(view -> holds(view.event(event.number())))) {
       // A refusal means that the hold has ended meanwhile.
-      var _ = sender.ask(Scope.of(event), event.key(), _ -> Request.unkeyed(release));
+      var _ = dispatcher.ask(WorkspaceScope.of(event), event.key(), _ -> Request.unkeyed(release));
     }
     return send(event, delete);
   }
 
   /** Pauses the sale if it is open or scheduled. Unlike a closed sale, it can be resumed. */
-  public void pause(KnownEvent event) throws InterruptedException {
+  public void pause(EventMetadata event) throws InterruptedException {
     if (event.shard().read(view -> sells(view.event(event.number())))) {
       send(event, new SetSaleState(event.number(), SaleState.PAUSED));
     }
@@ -86,7 +86,7 @@ public final class EventDeleter {
     return new ReleaseObjects(token, "", List.of(selection));
   }
 
-  private Reply send(KnownEvent event, Command command) throws InterruptedException {
-    return sender.sendAndWait(event.shard(), event, Request.unkeyed(command));
+  private Reply send(EventMetadata event, Command command) throws InterruptedException {
+    return dispatcher.sendAndWait(event.shard(), event, Request.unkeyed(command));
   }
 }

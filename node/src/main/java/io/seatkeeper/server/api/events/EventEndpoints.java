@@ -18,29 +18,29 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
-import io.seatkeeper.server.api.ask.DeletedPapers;
-import io.seatkeeper.server.api.ask.EventDirectory;
-import io.seatkeeper.server.api.ask.KnownEvent;
-import io.seatkeeper.server.api.ask.PaperFolder;
-import io.seatkeeper.server.api.ask.Scope;
-import io.seatkeeper.server.api.ask.Sender;
-import io.seatkeeper.server.api.ask.SetupListener;
-import io.seatkeeper.server.api.events.EventAnswers.Event;
-import io.seatkeeper.server.api.events.EventAnswers.EventRules;
-import io.seatkeeper.server.api.events.EventAnswers.Events;
-import io.seatkeeper.server.api.houses.EventCharts;
-import io.seatkeeper.server.api.shows.ShowTimes;
-import io.seatkeeper.server.api.shows.ShowsPart;
-import io.seatkeeper.server.api.terms.SaleDocuments;
-import io.seatkeeper.server.exchange.Access;
-import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.api.charts.EventChartUpdater;
+import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.DeletedEventDocuments;
+import io.seatkeeper.server.api.context.DocumentStore;
+import io.seatkeeper.server.api.context.EventDirectory;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.context.SetupListener;
+import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.events.EventResponses.Event;
+import io.seatkeeper.server.api.events.EventResponses.EventRules;
+import io.seatkeeper.server.api.events.EventResponses.Events;
+import io.seatkeeper.server.api.salesrules.SaleBodies;
+import io.seatkeeper.server.api.shows.ShowTimeParser;
+import io.seatkeeper.server.api.shows.ShowsFeature;
+import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
-import io.seatkeeper.server.metrics.SaleWitness;
-import io.seatkeeper.server.people.PeopleRequests.AskedOfBuyers;
+import io.seatkeeper.server.metrics.DoubleSaleDetector;
+import io.seatkeeper.server.personaldata.PersonalDataRequests.AskedOfBuyers;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
@@ -68,51 +68,52 @@ public final class EventEndpoints {
 
   private final ShardRouter shards;
   private final EventDirectory events;
-  private final Sender sender;
-  private final EventPlaces places;
-  private final EventCharts charts;
+  private final CommandDispatcher dispatcher;
+  private final EventShardAssigner assigner;
+  private final EventChartUpdater updater;
   private final SetupListener setups;
-  private final SaleWitness witness;
-  private final DeletedPapers papers;
-  private final PaperFolder<AskedOfBuyers> asked;
-  private final ShowsPart shows;
+  private final DoubleSaleDetector detector;
+  private final DeletedEventDocuments documents;
+  private final DocumentStore<AskedOfBuyers> asked;
+  private final ShowsFeature shows;
 
   public EventEndpoints(
       ShardRouter shards,
       EventDirectory events,
-      Sender sender,
+      CommandDispatcher dispatcher,
       SetupListener setups,
-      SaleWitness witness,
-      DeletedPapers papers,
-      PaperFolder<AskedOfBuyers> asked,
-      ShowsPart shows) {
+      DoubleSaleDetector detector,
+      DeletedEventDocuments documents,
+      DocumentStore<AskedOfBuyers> asked,
+      ShowsFeature shows) {
     this.shows = shows;
-    this.papers = papers;
+    this.documents = documents;
     this.asked = asked;
     this.shards = shards;
     this.events = events;
-    this.sender = sender;
+    this.dispatcher = dispatcher;
     this.setups = setups;
-    this.witness = witness;
-    this.places = new EventPlaces(shards, events, sender, setups);
-    this.charts = new EventCharts(shards, sender, setups);
+    this.detector = detector;
+    this.assigner = new EventShardAssigner(shards, events, dispatcher, setups);
+    this.updater = new EventChartUpdater(shards, dispatcher, setups);
   }
 
   public List<Route> routes() {
     return List.of(
-        Route.change(HttpMethod.POST, "/v1/events", Access.SECRET, Endpoint.blocking(this::create)),
-        Route.read("/v1/events", Access.SECRET, Endpoint.blocking(this::list))
+        Route.change(
+            HttpMethod.POST, "/v1/events", RouteAccess.SECRET, Endpoint.blocking(this::create)),
+        Route.read("/v1/events", RouteAccess.SECRET, Endpoint.blocking(this::list))
             .allowing(READER, DOOR, BOX_OFFICE)
             .taking("limit", "after"),
-        Route.read("/v1/events/{event}", Access.OPEN, Endpoint.blocking(this::read)),
+        Route.read("/v1/events/{event}", RouteAccess.OPEN, Endpoint.blocking(this::read)),
         Route.change(
             HttpMethod.PATCH,
             "/v1/events/{event}",
-            Access.SECRET,
+            RouteAccess.SECRET,
             Endpoint.blocking(this::update)));
   }
 
-  private Answer create(Exchange exchange) throws InterruptedException {
+  private ApiResponse create(Exchange exchange) throws InterruptedException {
     EventRequests.NewEvent body = exchange.body(NEW);
     if (!KEY.matcher(body.key()).matches()) {
       throw Problem.of(
@@ -125,14 +126,14 @@ public final class EventEndpoints {
     EventSettings settings =
         EventRequests.Settings.change(body.settings()).appliedTo(EventSettings.DEFAULT);
     String group = EventDirectory.groupOf(body.key());
-    return sender.whileMoving(() -> create(exchange, body, group, settings));
+    return dispatcher.whileMoving(() -> create(exchange, body, group, settings));
   }
 
-  private Answer create(
+  private ApiResponse create(
       Exchange exchange, EventRequests.NewEvent body, String group, EventSettings settings)
       throws InterruptedException {
-    EventPlaces.Place place =
-        places.prepare(
+    EventShardAssigner.Place place =
+        assigner.prepare(
             exchange.credential().workspace(),
             body.key(),
             body.chart(),
@@ -148,10 +149,10 @@ public final class EventEndpoints {
             Boolean.TRUE.equals(body.draft()));
     Shard shard = place.shard();
     Reply reply =
-        sender.sendAndWait(shard, null, new Request(command, exchange.requestKey(group, null)));
+        dispatcher.sendAndWait(shard, null, new Request(command, exchange.requestKey(group, null)));
     setups.carriedOut(command);
     if (!reply.repeated()) {
-      papers.makeWay(events.find(Scope.of(exchange), body.key()));
+      documents.makeWay(events.find(WorkspaceScope.of(exchange), body.key()));
     }
     String workspace = exchange.credential().workspace();
     if (!reply.repeated() || asked.of(workspace, body.key()).revision() == 0) {
@@ -160,10 +161,10 @@ public final class EventEndpoints {
     int number = ((EventCreated) reply.outcome()).event();
     Event event =
         described(seen(shard, number, body.key()), workspace, exchange.credential().mode());
-    return Sender.stamped(Answer.json(201, Json.type(Event.class), event), reply);
+    return CommandDispatcher.stamped(ApiResponse.json(201, Json.type(Event.class), event), reply);
   }
 
-  private Answer list(Exchange exchange) {
+  private ApiResponse list(Exchange exchange) {
     int limit = (int) exchange.query("limit", 1, LARGEST_PAGE, PAGE);
     String after = exchange.query(Route.AFTER);
     String workspace = exchange.credential().workspace();
@@ -180,7 +181,7 @@ public final class EventEndpoints {
     List<Event> items =
         page.stream().limit(limit).map(seen -> described(seen, workspace, mode)).toList();
     String next = more ? items.getLast().key() : null;
-    return Answer.json(200, Json.type(Events.class), new Events(items, next));
+    return ApiResponse.json(200, Json.type(Events.class), new Events(items, next));
   }
 
   private static List<Seen> after(
@@ -195,14 +196,14 @@ public final class EventEndpoints {
     return found.stream().limit(limit).map(Seen::ofKnown).toList();
   }
 
-  private Answer read(Exchange exchange) {
-    KnownEvent event = events.find(exchange);
+  private ApiResponse read(Exchange exchange) {
+    EventMetadata event = events.find(exchange);
     Seen seen = seen(event.shard(), event.number(), event.key());
-    return Answer.json(
+    return ApiResponse.json(
         200, Json.type(Event.class), described(seen, event.workspace(), event.mode()));
   }
 
-  private Answer update(Exchange exchange) throws InterruptedException {
+  private ApiResponse update(Exchange exchange) throws InterruptedException {
     EventRequests.EventPatch body = exchange.body(PATCH);
     boolean describes = body.name() != null || body.settings() != null;
     if (!describes && body.chartVersion() == null) {
@@ -219,25 +220,25 @@ public final class EventEndpoints {
           .at("/chartVersion")
           .thrown();
     }
-    return sender.whileMoving(() -> update(exchange, body));
+    return dispatcher.whileMoving(() -> update(exchange, body));
   }
 
-  private Answer update(Exchange exchange, EventRequests.EventPatch body)
+  private ApiResponse update(Exchange exchange, EventRequests.EventPatch body)
       throws InterruptedException {
-    KnownEvent event = events.find(exchange);
+    EventMetadata event = events.find(exchange);
     Shard shard = event.shard();
     UpdateEvent command =
         new UpdateEvent(
             event.number(), body.name(), EventRequests.Settings.change(body.settings()));
     Reply reply =
         body.chartVersion() != null
-            ? charts.change(exchange.requestKey(event.group(), null), event, body.chartVersion())
-            : sender.sendAndWait(
+            ? updater.change(exchange.requestKey(event.group(), null), event, body.chartVersion())
+            : dispatcher.sendAndWait(
                 shard, event, new Request(command, exchange.requestKey(event.group(), null)));
     ask(event.workspace(), event.key(), body.settings());
     Event updated =
         described(seen(shard, event.number(), event.key()), event.workspace(), event.mode());
-    return Sender.stamped(Answer.json(200, Json.type(Event.class), updated), reply);
+    return CommandDispatcher.stamped(ApiResponse.json(200, Json.type(Event.class), updated), reply);
   }
 
   /** Keeps what the event's page asks for; the sale itself need not know. */
@@ -252,9 +253,9 @@ public final class EventEndpoints {
   private Event described(Seen seen, String workspace, Mode mode) {
     return seen.described(
         mode,
-        witness,
+        detector,
         asked.of(workspace, seen.key()).record(),
-        ShowTimes.of(shows.book.of(workspace, seen.key()).record()),
+        ShowTimeParser.of(shows.book.of(workspace, seen.key()).record()),
         shows.calledOff.of(workspace, seen.key()) != null);
   }
 
@@ -307,8 +308,12 @@ public final class EventEndpoints {
     }
 
     Event described(
-        Mode mode, SaleWitness witness, AskedOfBuyers asked, ShowTimes times, boolean calledOff) {
-      Instant starts = times.starts();
+        Mode mode,
+        DoubleSaleDetector detector,
+        AskedOfBuyers asked,
+        ShowTimeParser parser,
+        boolean calledOff) {
+      Instant starts = parser.starts();
       return new Event(
           key,
           name,
@@ -321,12 +326,12 @@ public final class EventEndpoints {
           venue.seatCount(),
           fenced,
           Instant.ofEpochMilli(createdWallMillis).toString(),
-          SaleDocuments.word(saleState),
+          SaleBodies.word(saleState),
           saleStopped,
-          witness.soldTwice(number),
+          detector.soldTwice(number),
           EventRules.of(settings, asked.mailOptional()),
           starts == null ? null : starts.toString(),
-          starts == null ? null : times.zone().getId(),
+          starts == null ? null : parser.zone().getId(),
           calledOff ? true : null);
     }
   }

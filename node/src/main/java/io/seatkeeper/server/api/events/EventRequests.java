@@ -2,9 +2,9 @@ package io.seatkeeper.server.api.events;
 
 import io.avaje.jsonb.Json;
 import io.seatkeeper.core.command.SettingsChange;
-import io.seatkeeper.server.api.ask.Requests;
-import io.seatkeeper.server.json.Bounds;
-import io.seatkeeper.server.json.Says;
+import io.seatkeeper.server.api.context.Requests;
+import io.seatkeeper.server.json.ApiDoc;
+import io.seatkeeper.server.json.FieldLimits;
 import org.jspecify.annotations.Nullable;
 
 /** Requests that make and change events. */
@@ -13,54 +13,58 @@ public final class EventRequests {
 
   /** An event to put on sale. */
   @Json
-  @Says
+  @ApiDoc
   public record NewEvent(
-      @Says(
+      @ApiDoc(
               "name or group.name, each [a-z0-9][a-z0-9_-]{0,63}; what stands before the dot is the"
                   + " placement group.")
-          @Bounds(least = 1, most = Requests.KEY)
+          @FieldLimits(least = 1, most = Requests.KEY)
           String key,
-      @Says("The chart's key.") @Bounds(least = 1, most = 64) String chart,
-      @Says("The chart's version; the newest when left out.") @Bounds(least = 1)
+      @ApiDoc("The chart's key.") @FieldLimits(least = 1, most = 64) String chart,
+      @ApiDoc("The chart's version; the newest when left out.") @FieldLimits(least = 1)
           @Nullable Integer chartVersion,
-      @Says("What people read; the key when left out.") @Bounds(most = 256) @Nullable String name,
+      @ApiDoc("What people read; the key when left out.") @FieldLimits(most = 256)
+          @Nullable String name,
       @Nullable Settings settings,
-      @Says(
+      @ApiDoc(
               "Whether buyers wait until its sale is announced or opened; on sale at once when left"
                   + " out.")
           @Nullable Boolean draft) {}
 
   /** What to change of an event. */
   @Json
-  @Says
+  @ApiDoc
   public record EventPatch(
-      @Says("What people read.") @Bounds(most = 256) @Nullable String name,
+      @ApiDoc("What people read.") @FieldLimits(most = 256) @Nullable String name,
       @Nullable Settings settings,
-      @Says(
+      @ApiDoc(
               "Another version of its chart, in a request of its own; 0 for the newest. Refused"
                   + " with the places where something sold or held would go.")
-          @Bounds(least = 0)
+          @FieldLimits(least = 0)
           @Nullable Integer chartVersion) {}
 
   /** An event's rules; what is left out stays as it is. */
   @Json
-  @Says("What is left out stays as it is.")
+  @ApiDoc("What is left out stays as it is.")
   public record Settings(
-      @Says("People one buyer may have; 0 for no limit.") @Bounds(most = 1_000_000)
+      @ApiDoc("People one buyer may have; 0 for no limit.") @FieldLimits(most = 1_000_000)
           @Nullable Integer purchaseLimit,
-      @Says("People one hold token may hold at once.") @Bounds(least = 1, most = 1000)
+      @ApiDoc("People one hold token may hold at once.") @FieldLimits(least = 1, most = 1000)
           @Nullable Integer objectsPerToken,
-      @Says("The longest lease the event accepts.") @Bounds(least = 1000, most = 2_592_000_000L)
+      @ApiDoc("The longest lease the event accepts.")
+          @FieldLimits(least = 1000, most = 2_592_000_000L)
           @Nullable Long maxHoldMillis,
-      @Says("How often a hold token may be extended that holds something here.") @Bounds(most = 100)
+      @ApiDoc("How often a hold token may be extended that holds something here.")
+          @FieldLimits(most = 100)
           @Nullable Integer maxExtensions,
-      @Says("By how much in all.") @Bounds(most = 2_592_000_000L) @Nullable Long maxExtendedMillis,
-      @Says(
+      @ApiDoc("By how much in all.") @FieldLimits(most = 2_592_000_000L)
+          @Nullable Long maxExtendedMillis,
+      @ApiDoc(
               "Whether buyers are refused a choice that leaves a single free seat between taken"
                   + " ones, where one seat further would leave none. With the secret key everything"
                   + " can be held. Needs behaviour version 5.")
           @Nullable Boolean refuseLoneSeats,
-      @Says(
+      @ApiDoc(
               "Whether buyers may leave out their mail address on the event's own page. Orders over"
                   + " the API need none. Needs behaviour version 8.")
           @Nullable Boolean mailOptional) {

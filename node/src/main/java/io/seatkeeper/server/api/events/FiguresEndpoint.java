@@ -9,21 +9,21 @@ import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.MoneyView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.ask.EventDirectory;
-import io.seatkeeper.server.api.ask.KnownEvent;
-import io.seatkeeper.server.api.ask.Scope;
-import io.seatkeeper.server.api.events.EventAnswers.Figures;
-import io.seatkeeper.server.api.events.EventAnswers.Money;
-import io.seatkeeper.server.api.events.EventAnswers.Series;
-import io.seatkeeper.server.exchange.Access;
-import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.api.context.EventDirectory;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.events.EventResponses.Figures;
+import io.seatkeeper.server.api.events.EventResponses.Money;
+import io.seatkeeper.server.api.events.EventResponses.Series;
+import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.live.LiveFeed;
 import io.seatkeeper.server.metrics.EventRates;
-import io.seatkeeper.server.metrics.Meters;
+import io.seatkeeper.server.metrics.MetricRegistry;
 import io.seatkeeper.server.metrics.PlacesOnSale;
 import io.seatkeeper.server.problem.Problems;
 import java.time.Duration;
@@ -38,9 +38,9 @@ public final class FiguresEndpoint {
 
   private final TimeSource time;
   private final EventDirectory events;
-  private final Meters meters;
+  private final MetricRegistry metricRegistry;
   private final IntUnaryOperator watchers;
-  private final MoneyCounts moneyCounts;
+  private final EventRevenue eventRevenue;
 
   /**
    * The endpoint.
@@ -48,32 +48,36 @@ public final class FiguresEndpoint {
    * @param watchers how many watch the event with a number on this node
    */
   public FiguresEndpoint(
-      EventDirectory events, Meters meters, IntUnaryOperator watchers, TimeSource time) {
+      EventDirectory events,
+      MetricRegistry metricRegistry,
+      IntUnaryOperator watchers,
+      TimeSource time) {
     this.time = time;
-    this.moneyCounts = new MoneyCounts(time);
+    this.eventRevenue = new EventRevenue(time);
     this.events = events;
-    this.meters = meters;
+    this.metricRegistry = metricRegistry;
     this.watchers = watchers;
   }
 
   /** The one route. */
   public List<Route> routes() {
     return List.of(
-        Route.read("/v1/events/{event}/figures", Access.SECRET, Endpoint.blocking(this::figures))
+        Route.read(
+                "/v1/events/{event}/figures", RouteAccess.SECRET, Endpoint.blocking(this::figures))
             .allowing(READER, BOX_OFFICE));
   }
 
-  private Answer figures(Exchange exchange) {
-    KnownEvent event = events.findKept(Scope.of(exchange), exchange.param("event"));
+  private ApiResponse figures(Exchange exchange) {
+    EventMetadata event = events.findKept(WorkspaceScope.of(exchange), exchange.param("event"));
     Count count = event.shard().read(view -> Count.of(view, event.number()));
     if (count == null) {
       throw Problems.eventUnknown(event.key()).thrown();
     }
-    EventRates.Series series = meters.rates().series(event.number());
+    EventRates.Series series = metricRegistry.rates().series(event.number());
     Figures figures =
         count.described(
-            moneyCounts.of(event.shard(), event.number(), count.currency, count.money),
-            meters.witness().soldTwice(event.number()),
+            eventRevenue.of(event.shard(), event.number(), count.currency, count.money),
+            metricRegistry.witness().soldTwice(event.number()),
             Math.max(watchers.applyAsInt(event.number()), atGateway(exchange)),
             new Series(
                 EVERY_MILLIS,
@@ -85,7 +89,7 @@ public final class FiguresEndpoint {
                 series.expired(),
                 series.askedToWait()),
             Duration.ofSeconds(series.standstillSeconds()).toMillis());
-    return Answer.json(200, Json.type(Figures.class), figures);
+    return ApiResponse.json(200, Json.type(Figures.class), figures);
   }
 
   /** How many watch where the request came from, if a gateway says so: they share a feed there. */

@@ -3,15 +3,15 @@ package io.seatkeeper.server.api.events;
 import io.seatkeeper.replication.CausalToken;
 import io.seatkeeper.replication.CausalTokenException;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.exchange.Access;
-import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.CausalReads;
 import io.seatkeeper.server.exchange.Exchange;
-import io.seatkeeper.server.exchange.Front;
+import io.seatkeeper.server.exchange.RequestPipeline;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.live.EventMap;
-import io.seatkeeper.server.live.EventMaps;
-import io.seatkeeper.server.live.EventMaps.Reading;
+import io.seatkeeper.server.live.EventMapCache;
+import io.seatkeeper.server.live.EventMapCache.Reading;
 import io.seatkeeper.server.live.EventUnknownException;
 import io.seatkeeper.server.live.LiveFeed;
 import io.seatkeeper.server.live.TooManyWatchersException;
@@ -31,7 +31,7 @@ public final class LiveEndpoints {
   private static final int WATCHERS_RETRY_SECONDS = 5;
 
   private final TimeSource time;
-  private final EventMaps maps;
+  private final EventMapCache cache;
   private final LiveFeed feed;
   private final Executor executor;
 
@@ -40,9 +40,9 @@ public final class LiveEndpoints {
    *
    * @param executor where maps are put together and compressed, off the event loops
    */
-  public LiveEndpoints(EventMaps maps, LiveFeed feed, Executor executor, TimeSource time) {
+  public LiveEndpoints(EventMapCache cache, LiveFeed feed, Executor executor, TimeSource time) {
     this.time = time;
-    this.maps = maps;
+    this.cache = cache;
     this.feed = feed;
     this.executor = executor;
   }
@@ -50,8 +50,8 @@ public final class LiveEndpoints {
   /** The two routes. */
   public List<Route> routes() {
     return List.of(
-        Route.read("/v1/events/{event}/objects", Access.OPEN, this::map),
-        Route.get("/v1/events/{event}/changes", Access.OPEN, this::changes));
+        Route.read("/v1/events/{event}/objects", RouteAccess.OPEN, this::map),
+        Route.get("/v1/events/{event}/changes", RouteAccess.OPEN, this::changes));
   }
 
   private void map(Exchange exchange) {
@@ -67,13 +67,13 @@ public final class LiveEndpoints {
                 },
                 executor)
             .whenComplete(
-                (answer, failure) ->
+                (response, failure) ->
                     exchange
                         .loop()
                         .post(
                             () -> {
                               if (failure == null) {
-                                exchange.answer(answer);
+                                exchange.answer(response);
                               } else {
                                 exchange.refuse(problem(exchange, failure));
                               }
@@ -83,14 +83,14 @@ public final class LiveEndpoints {
   private CompletableFuture<Reading> reading(Exchange exchange) {
     String event = exchange.param("event");
     return CausalReads.isLinearizable(exchange)
-        ? maps.readFresh(event)
-        : maps.read(event, seen(exchange));
+        ? cache.readFresh(event)
+        : cache.read(event, seen(exchange));
   }
 
   /** The front has waited for the token's index; the map must show it too. */
   private static @Nullable CausalToken seen(Exchange exchange) {
     String inQuery = exchange.query(Route.AFTER);
-    String text = inQuery == null ? exchange.header(Front.SEATKEEPER_TOKEN) : inQuery;
+    String text = inQuery == null ? exchange.header(RequestPipeline.SEATKEEPER_TOKEN) : inQuery;
     try {
       return text == null ? null : CausalToken.parse(text);
     } catch (CausalTokenException e) {
@@ -98,32 +98,32 @@ public final class LiveEndpoints {
     }
   }
 
-  private Answer answer(
+  private ApiResponse answer(
       Reading reading, long leastAgeMillis, @Nullable String ifNoneMatch, boolean gzip) {
     EventMap map = reading.map();
     long ageMillis = Math.max(leastAgeMillis, reading.ageMillis(time.nanos()));
-    Answer answer;
+    ApiResponse response;
     if (map.isNamedBy(ifNoneMatch)) {
-      answer = Answer.empty(304);
+      response = ApiResponse.empty(304);
     } else if (gzip) {
-      answer = json(map.gzip(ageMillis)).with("content-encoding", "gzip");
+      response = json(map.gzip(ageMillis)).with("content-encoding", "gzip");
     } else {
-      answer = json(map.json(ageMillis));
+      response = json(map.json(ageMillis));
     }
-    return answer
+    return response
         .with("etag", map.etag())
         .with("cache-control", "no-cache")
         .with("vary", "accept-encoding")
-        .with(Front.SEATKEEPER_TOKEN.toString(), map.token().toString());
+        .with(RequestPipeline.SEATKEEPER_TOKEN.toString(), map.token().toString());
   }
 
-  private static Answer json(byte[] body) {
-    return new Answer(200, Answer.JSON, Buffer.buffer(body), List.of());
+  private static ApiResponse json(byte[] body) {
+    return new ApiResponse(200, ApiResponse.JSON, Buffer.buffer(body), List.of());
   }
 
   private void changes(Exchange exchange) {
     if (exchange.request().method().equals(HttpMethod.HEAD)) {
-      exchange.answer(Answer.of(200, "text/event-stream", new byte[0]));
+      exchange.answer(ApiResponse.of(200, "text/event-stream", new byte[0]));
       return;
     }
     String event = exchange.param("event");

@@ -9,15 +9,15 @@ import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.VenueObject;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.EventView.AllotmentView;
-import io.seatkeeper.server.api.ask.PastEvents;
-import io.seatkeeper.server.api.table.Csv;
-import io.seatkeeper.server.api.table.Spreadsheet;
-import io.seatkeeper.server.api.table.Table;
-import io.seatkeeper.server.exchange.Access;
-import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.api.context.EventArchive;
+import io.seatkeeper.server.api.export.CsvTable;
+import io.seatkeeper.server.api.export.TableExport;
+import io.seatkeeper.server.api.export.XlsxTable;
+import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -27,41 +27,41 @@ import java.util.TreeMap;
 
 /** An event in figures: by status, category, section and channel. */
 public final class ReportEndpoint {
-  private final PastEvents past;
+  private final EventArchive archive;
 
-  public ReportEndpoint(PastEvents past) {
-    this.past = past;
+  public ReportEndpoint(EventArchive archive) {
+    this.archive = archive;
   }
 
   public List<Route> routes() {
     return List.of(
-        Route.read("/v1/events/{event}/report", Access.SECRET, Endpoint.blocking(this::report))
+        Route.read("/v1/events/{event}/report", RouteAccess.SECRET, Endpoint.blocking(this::report))
             .allowing(READER, BOX_OFFICE),
         Route.read(
                 "/v1/events/{event}/report.csv",
-                Access.SECRET,
-                Endpoint.blocking(exchange -> table(exchange, new Csv())))
+                RouteAccess.SECRET,
+                Endpoint.blocking(exchange -> table(exchange, new CsvTable())))
             .allowing(READER, BOX_OFFICE),
         Route.read(
                 "/v1/events/{event}/report.xlsx",
-                Access.SECRET,
+                RouteAccess.SECRET,
                 Endpoint.blocking(
-                    exchange -> table(exchange, new Spreadsheet("Report", ZoneOffset.UTC))))
+                    exchange -> table(exchange, new XlsxTable("Report", ZoneOffset.UTC))))
             .allowing(READER, BOX_OFFICE));
   }
 
-  private Answer report(Exchange exchange) {
-    return Answer.json(200, tables(exchange).toJson());
+  private ApiResponse report(Exchange exchange) {
+    return ApiResponse.json(200, tables(exchange).toJson());
   }
 
-  private Answer table(Exchange exchange, Table table) {
+  private ApiResponse table(Exchange exchange, TableExport table) {
     tables(exchange).writeTo(table);
     return table.answer("report-" + exchange.param("event"));
   }
 
   private Tables tables(Exchange exchange) {
     Copy copy =
-        past.read(exchange.param("event"), exchange.credential(), (event, _) -> new Copy(event));
+        archive.read(exchange.param("event"), exchange.credential(), (event, _) -> new Copy(event));
     return new Tables(copy.venue, copy);
   }
 
@@ -123,7 +123,7 @@ public final class ReportEndpoint {
       writer.endObject();
     }
 
-    void write(Table table) {
+    void write(TableExport table) {
       table.cell(objects).cell(people).cell(free).cell(held).cell(booked);
       table.cell(other).cell(notForSale).cell(blocked).end();
     }
@@ -256,7 +256,7 @@ public final class ReportEndpoint {
     }
 
     /** The four tables as one, whose first column says which. */
-    void writeTo(Table table) {
+    void writeTo(TableExport table) {
       table.head(
           "by",
           "key",
@@ -274,7 +274,7 @@ public final class ReportEndpoint {
       rows(table, "channel", byChannel);
     }
 
-    private static void rows(Table table, String by, Map<String, Row> rows) {
+    private static void rows(TableExport table, String by, Map<String, Row> rows) {
       for (Map.Entry<String, Row> row : rows.entrySet()) {
         table.cell(by).cell(row.getKey());
         row.getValue().write(table);

@@ -3,26 +3,26 @@ package io.seatkeeper.server.api.mails;
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
 
-import io.seatkeeper.server.api.ask.KnownEvent;
-import io.seatkeeper.server.api.orders.OrderBook;
-import io.seatkeeper.server.api.orders.OrderBook.Found;
+import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.orders.OrderEndpoints;
-import io.seatkeeper.server.api.shows.ShowBook;
-import io.seatkeeper.server.exchange.Access;
-import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.api.orders.OrderService;
+import io.seatkeeper.server.api.orders.OrderService.Found;
+import io.seatkeeper.server.api.shows.ShowStore;
+import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
-import io.seatkeeper.server.people.MailRequests.MailRule;
-import io.seatkeeper.server.people.MailRequests.NewMail;
-import io.seatkeeper.server.people.MailRequests.Reminder;
-import io.seatkeeper.server.people.MailRequests.ShowReminder;
-import io.seatkeeper.server.people.MailRequests.WrittenTo;
+import io.seatkeeper.server.personaldata.MailRequests.MailRule;
+import io.seatkeeper.server.personaldata.MailRequests.NewMail;
+import io.seatkeeper.server.personaldata.MailRequests.Reminder;
+import io.seatkeeper.server.personaldata.MailRequests.ShowReminder;
+import io.seatkeeper.server.personaldata.MailRequests.WrittenTo;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
-import io.seatkeeper.server.ticket.TicketRule;
+import io.seatkeeper.server.ticket.TicketEligibility;
 import io.vertx.core.http.HttpMethod;
 import java.util.List;
 
@@ -33,15 +33,16 @@ public final class MailEndpoints {
   private static final JsonBody<NewMail> NEW = JsonBody.of(NewMail.class);
   private static final JsonBody<Reminder> HOURS = JsonBody.of(Reminder.class);
 
-  private final OrderBook orders;
-  private final ShowBook shows;
-  private final MailDesk desk;
-  private final Reminders reminders;
+  private final OrderService orders;
+  private final ShowStore shows;
+  private final NotificationService service;
+  private final EventReminders reminders;
 
-  public MailEndpoints(OrderBook orders, ShowBook shows, MailDesk desk, Reminders reminders) {
+  public MailEndpoints(
+      OrderService orders, ShowStore shows, NotificationService service, EventReminders reminders) {
     this.orders = orders;
     this.shows = shows;
-    this.desk = desk;
+    this.service = service;
     this.reminders = reminders;
   }
 
@@ -50,36 +51,37 @@ public final class MailEndpoints {
         Route.change(
                 HttpMethod.POST,
                 "/v1/events/{event}/orders/{order}/mails",
-                Access.SECRET,
+                RouteAccess.SECRET,
                 Endpoint.blocking(this::write))
             .allowing(BOX_OFFICE),
         Route.change(
             HttpMethod.POST,
             "/v1/events/{event}/mails",
-            Access.SECRET,
+            RouteAccess.SECRET,
             Endpoint.blocking(this::writeToAll)),
-        Route.get(REMINDER, Access.SECRET, Endpoint.blocking(this::reminder))
+        Route.get(REMINDER, RouteAccess.SECRET, Endpoint.blocking(this::reminder))
             .allowing(READER, BOX_OFFICE),
-        Route.put(REMINDER, Access.SECRET, Endpoint.blocking(this::setReminder)),
-        Route.get(SHOW_REMINDER, Access.SECRET, Endpoint.blocking(this::showReminder))
+        Route.put(REMINDER, RouteAccess.SECRET, Endpoint.blocking(this::setReminder)),
+        Route.get(SHOW_REMINDER, RouteAccess.SECRET, Endpoint.blocking(this::showReminder))
             .allowing(READER, BOX_OFFICE),
-        Route.put(SHOW_REMINDER, Access.SECRET, Endpoint.blocking(this::setShowReminder)),
-        Route.delete(SHOW_REMINDER, Access.SECRET, Endpoint.blocking(this::forgetShowReminder)));
+        Route.put(SHOW_REMINDER, RouteAccess.SECRET, Endpoint.blocking(this::setShowReminder)),
+        Route.delete(
+            SHOW_REMINDER, RouteAccess.SECRET, Endpoint.blocking(this::forgetShowReminder)));
   }
 
-  private Answer write(Exchange exchange) throws InterruptedException {
+  private ApiResponse write(Exchange exchange) throws InterruptedException {
     String kind = exchange.body(NEW).kind();
-    desk.requireServer();
-    KnownEvent event = orders.events().find(exchange);
-    Found found = orders.find(event, OrderEndpoints.reference(exchange));
-    if (!TicketRule.hasTickets(found.order())) {
+    service.requireServer();
+    EventMetadata metadata = orders.events().find(exchange);
+    Found found = orders.find(metadata, OrderEndpoints.reference(exchange));
+    if (!TicketEligibility.hasTickets(found.order())) {
       throw Problem.of(
               ProblemCode.TICKETS_NOT_READY,
               "Order %s has no tickets: it is not paid yet, or it was cancelled."
                   .formatted(found.order().reference()))
           .thrown();
     }
-    if (!desk.write(found, kind, leastNumber(event, kind))) {
+    if (!service.write(found, kind, leastNumber(metadata, kind))) {
       throw Problem.of(
               ProblemCode.MAIL_NOT_POSSIBLE,
               "Nobody has said a mail address for order %s. Add one first."
@@ -89,63 +91,63 @@ public final class MailEndpoints {
     return answer(1);
   }
 
-  private Answer writeToAll(Exchange exchange) throws InterruptedException {
+  private ApiResponse writeToAll(Exchange exchange) throws InterruptedException {
     String kind = exchange.body(NEW).kind();
-    desk.requireServer();
-    KnownEvent event = orders.events().find(exchange);
-    return answer(desk.writeToAll(event, kind, leastNumber(event, kind), _ -> true));
+    service.requireServer();
+    EventMetadata metadata = orders.events().find(exchange);
+    return answer(service.writeToAll(metadata, kind, leastNumber(metadata, kind), _ -> true));
   }
 
   /** Each change of a show is told once, also when somebody asks for it again. */
-  private long leastNumber(KnownEvent event, String kind) {
-    return kind.equals(MailDesk.CHANGED)
-        ? Math.max(1, shows.of(event.workspace(), event.key()).revision())
+  private long leastNumber(EventMetadata metadata, String kind) {
+    return kind.equals(NotificationService.CHANGED)
+        ? Math.max(1, shows.of(metadata.workspace(), metadata.key()).revision())
         : 1;
   }
 
-  private static Answer answer(int buyers) {
-    return Answer.json(200, Json.type(WrittenTo.class), new WrittenTo(buyers));
+  private static ApiResponse answer(int buyers) {
+    return ApiResponse.json(200, Json.type(WrittenTo.class), new WrittenTo(buyers));
   }
 
-  private Answer reminder(Exchange exchange) {
+  private ApiResponse reminder(Exchange exchange) {
     return told(reminders.hours(exchange.credential().workspace()));
   }
 
-  private Answer setReminder(Exchange exchange) throws InterruptedException {
+  private ApiResponse setReminder(Exchange exchange) throws InterruptedException {
     Reminder reminder = exchange.body(HOURS);
     reminders.setHours(exchange.credential().workspace(), reminder);
     return told(reminder.hours());
   }
 
-  private Answer showReminder(Exchange exchange) {
+  private ApiResponse showReminder(Exchange exchange) {
     return told(event(exchange));
   }
 
-  private Answer setShowReminder(Exchange exchange) throws InterruptedException {
+  private ApiResponse setShowReminder(Exchange exchange) throws InterruptedException {
     Reminder reminder = exchange.body(HOURS);
-    KnownEvent event = event(exchange);
-    reminders.setHours(event, reminder);
-    return told(event);
+    EventMetadata metadata = event(exchange);
+    reminders.setHours(metadata, reminder);
+    return told(metadata);
   }
 
-  private Answer forgetShowReminder(Exchange exchange) throws InterruptedException {
+  private ApiResponse forgetShowReminder(Exchange exchange) throws InterruptedException {
     reminders.forgetHours(event(exchange));
-    return Answer.empty(204);
+    return ApiResponse.empty(204);
   }
 
-  private KnownEvent event(Exchange exchange) {
-    KnownEvent event = orders.events().find(exchange);
-    return event;
+  private EventMetadata event(Exchange exchange) {
+    EventMetadata metadata = orders.events().find(exchange);
+    return metadata;
   }
 
-  private Answer told(KnownEvent event) {
-    return Answer.json(
+  private ApiResponse told(EventMetadata metadata) {
+    return ApiResponse.json(
         200,
         Json.type(ShowReminder.class),
-        new ShowReminder(reminders.hours(event), reminders.hasOwn(event), desk.sends()));
+        new ShowReminder(reminders.hours(metadata), reminders.hasOwn(metadata), service.sends()));
   }
 
-  private Answer told(int hours) {
-    return Answer.json(200, Json.type(MailRule.class), new MailRule(hours, desk.sends()));
+  private ApiResponse told(int hours) {
+    return ApiResponse.json(200, Json.type(MailRule.class), new MailRule(hours, service.sends()));
   }
 }

@@ -9,27 +9,27 @@ import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.replication.ShardRouter;
-import io.seatkeeper.server.api.ask.EventDirectory;
-import io.seatkeeper.server.api.ask.Ground;
-import io.seatkeeper.server.api.ask.KnownEvent;
-import io.seatkeeper.server.api.ask.Scope;
-import io.seatkeeper.server.api.ask.TokenLife;
-import io.seatkeeper.server.api.orders.BasketDocuments.Basket;
-import io.seatkeeper.server.api.orders.BasketDocuments.BasketPayment;
-import io.seatkeeper.server.api.orders.BasketDocuments.BasketRefund;
-import io.seatkeeper.server.api.orders.BasketDocuments.BasketStep;
-import io.seatkeeper.server.api.orders.BasketDocuments.BasketTicket;
-import io.seatkeeper.server.api.orders.BasketDocuments.NewBasket;
-import io.seatkeeper.server.api.orders.OrderBook.Found;
-import io.seatkeeper.server.api.orders.OrderDocuments.Order;
-import io.seatkeeper.server.api.orders.OrderDocuments.Ticket;
-import io.seatkeeper.server.api.terms.Sale;
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.EventDirectory;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.context.HoldTokenState;
+import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.orders.BasketBodies.Basket;
+import io.seatkeeper.server.api.orders.BasketBodies.BasketPayment;
+import io.seatkeeper.server.api.orders.BasketBodies.BasketRefund;
+import io.seatkeeper.server.api.orders.BasketBodies.BasketStep;
+import io.seatkeeper.server.api.orders.BasketBodies.BasketTicket;
+import io.seatkeeper.server.api.orders.BasketBodies.NewBasket;
+import io.seatkeeper.server.api.orders.OrderBodies.Order;
+import io.seatkeeper.server.api.orders.OrderBodies.Ticket;
+import io.seatkeeper.server.api.orders.OrderService.Found;
+import io.seatkeeper.server.api.salesrules.SaleRequestSupport;
 import io.seatkeeper.server.auth.HoldToken;
-import io.seatkeeper.server.exchange.Access;
-import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problem;
@@ -49,15 +49,15 @@ final class BasketEndpoints {
 
   private final ShardRouter shards;
   private final EventDirectory events;
-  private final BasketBook baskets;
+  private final BasketService baskets;
   private final BasketOperations operations;
   private final OrderOpener opener;
 
   BasketEndpoints(
-      Ground ground, BasketBook baskets, BasketOperations operations, OrderOpener opener) {
+      ApiContext context, BasketService baskets, BasketOperations operations, OrderOpener opener) {
     this.operations = operations;
-    this.shards = ground.shards();
-    this.events = ground.events();
+    this.shards = context.shards();
+    this.events = context.events();
     this.baskets = baskets;
     this.opener = opener;
   }
@@ -68,16 +68,16 @@ final class BasketEndpoints {
   }
 
   /** What is ordered in one placement group. */
-  private record Part(KnownEvent event, List<OrderItem> items) {}
+  private record Part(EventMetadata event, List<OrderItem> items) {}
 
   List<Route> routes() {
     return List.of(
-        Sale.route("/v1/baskets", Access.SECRET, Endpoint.blocking(this::open))
+        SaleRequestSupport.route("/v1/baskets", RouteAccess.SECRET, Endpoint.blocking(this::open))
             .allowing(BOX_OFFICE)
             .replaying(Route.Replay.BY_ENDPOINT),
         Route.get(
                 ONE,
-                Access.SECRET,
+                RouteAccess.SECRET,
                 Endpoint.blocking(
                     exchange -> shown(exchange, 200, exchange.param("basket"), find(exchange))))
             .allowing(READER, BOX_OFFICE),
@@ -100,9 +100,9 @@ final class BasketEndpoints {
 
   private <T extends Record> Route step(String name, Class<T> type, Step<T> step) {
     JsonBody<T> body = JsonBody.of(type);
-    return Sale.route(
+    return SaleRequestSupport.route(
             ONE + "/" + name,
-            Access.SECRET,
+            RouteAccess.SECRET,
             Endpoint.blocking(
                 exchange -> {
                   T asked = exchange.body(body);
@@ -130,12 +130,12 @@ final class BasketEndpoints {
     return orders;
   }
 
-  private Answer open(Exchange exchange) throws InterruptedException {
+  private ApiResponse open(Exchange exchange) throws InterruptedException {
     NewBasket body = exchange.body(NEW);
     HoldToken token = exchange.holdToken(body.holdToken());
     String workspace = exchange.credential().workspace();
-    String basket = BasketBook.name(exchange.requestKey("", token));
-    ShopNote note = ShopNotes.of(body.reference(), body.metadata(), basket);
+    String basket = BasketService.name(exchange.requestKey("", token));
+    ShopNote note = OrderMetadataMapper.of(body.reference(), body.metadata(), basket);
     baskets.catchUp();
     Collection<Part> parts = parts(exchange, body.items(), token);
     boolean fresh = baskets.orders(workspace, basket).isEmpty();
@@ -143,7 +143,7 @@ final class BasketEndpoints {
       for (Part part : parts) {
         OrderOpener.Wish wish =
             new OrderOpener.Wish(token, part.items, null, null, false, body.payMillis(), note);
-        opener.open(exchange, part.event, wish, BasketBook.naming(basket));
+        opener.open(exchange, part.event, wish, BasketService.naming(basket));
       }
       return shown(exchange, 201, basket, whole(baskets.orders(workspace, basket)));
     } catch (ProblemException refused) {
@@ -164,15 +164,15 @@ final class BasketEndpoints {
       Exchange exchange, @Nullable List<BasketTicket> tickets, HoldToken token) {
     Map<String, Part> byGroup = new TreeMap<>();
     if (tickets == null) {
-      TokenLife.of(shards, token.lease().token(), null).stream()
+      HoldTokenState.of(shards, token.lease().token(), null).stream()
           .flatMap(life -> life.held().stream())
-          .map(held -> events.find(Scope.of(exchange), held.event()))
+          .map(held -> events.find(WorkspaceScope.of(exchange), held.event()))
           .forEach(event -> byGroup.putIfAbsent(event.group(), new Part(event, List.of())));
       return byGroup.values();
     }
     for (BasketTicket ticket : tickets) {
       RequestKey key = exchange.requestKey(EventDirectory.groupOf(ticket.event()), token);
-      KnownEvent event = events.findForChange(Scope.of(exchange), ticket.event(), key);
+      EventMetadata event = events.findForChange(WorkspaceScope.of(exchange), ticket.event(), key);
       byGroup
           .computeIfAbsent(event.group(), _ -> new Part(event, new ArrayList<>()))
           .items
@@ -198,7 +198,7 @@ final class BasketEndpoints {
     return orders;
   }
 
-  private static Answer shown(Exchange exchange, int status, String name, List<Found> found) {
+  private static ApiResponse shown(Exchange exchange, int status, String name, List<Found> found) {
     List<Order> orders = found.stream().map(each -> each.document(exchange, true)).toList();
     Order first = orders.getFirst();
     boolean alike =
@@ -206,7 +206,7 @@ final class BasketEndpoints {
             .allMatch(
                 each ->
                     each.state().equals(first.state()) || (each.total() == 0 && first.total() > 0));
-    return Answer.json(
+    return ApiResponse.json(
         status,
         Json.type(Basket.class),
         new Basket(

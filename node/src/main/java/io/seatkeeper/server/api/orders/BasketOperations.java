@@ -7,7 +7,7 @@ import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderLedger;
 import io.seatkeeper.replication.Reply;
-import io.seatkeeper.server.api.orders.OrderBook.Found;
+import io.seatkeeper.server.api.orders.OrderService.Found;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemException;
 import java.util.List;
@@ -18,11 +18,11 @@ import java.util.function.Function;
  * basket is booked as a whole or not at all.
  */
 final class BasketOperations {
-  private final OrderBook book;
+  private final OrderService orderService;
   private final OrderOperations operations;
 
-  BasketOperations(OrderBook book, OrderOperations operations) {
-    this.book = book;
+  BasketOperations(OrderService orderService, OrderOperations operations) {
+    this.orderService = orderService;
     this.operations = operations;
   }
 
@@ -65,7 +65,8 @@ final class BasketOperations {
     }
     for (Found each : orders) {
       if (!each.order().isFree()) {
-        operations.capture(book.find(each.event(), each.order().reference()), payment, 0, null);
+        operations.capture(
+            orderService.find(each.event(), each.order().reference()), payment, 0, null);
       }
     }
   }
@@ -78,7 +79,7 @@ final class BasketOperations {
   /** Ends the orders that are open or confirmed. The hold token keeps the places of open ones. */
   void undo(List<Found> orders) throws InterruptedException {
     for (Found each : orders) {
-      Found now = book.findLatest(each.event(), each.order().reference());
+      Found now = orderService.findLatest(each.event(), each.order().reference());
       if (now.order().state() == OrderState.OPEN) {
         tolerating(() -> operations.fail(now, null), Rejection.ORDER_ENDED);
       } else if (now.order().awaitsPayment()) {

@@ -6,21 +6,21 @@ import io.seatkeeper.core.command.OrderCommand.NewPlace;
 import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.replication.Reply;
-import io.seatkeeper.server.api.ask.KnownEvent;
-import io.seatkeeper.server.api.ask.Scope;
-import io.seatkeeper.server.api.ask.Sender;
-import io.seatkeeper.server.api.orders.CorrectionDocuments.Correction;
-import io.seatkeeper.server.api.orders.CorrectionDocuments.ReturnedPlace;
-import io.seatkeeper.server.api.orders.CorrectionDocuments.TakenPlace;
-import io.seatkeeper.server.api.orders.OrderBook.Found;
-import io.seatkeeper.server.api.orders.OrderDocuments.Order;
-import io.seatkeeper.server.api.terms.Sale;
+import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.orders.CorrectionBodies.Correction;
+import io.seatkeeper.server.api.orders.CorrectionBodies.ReturnedPlace;
+import io.seatkeeper.server.api.orders.CorrectionBodies.TakenPlace;
+import io.seatkeeper.server.api.orders.OrderBodies.Order;
+import io.seatkeeper.server.api.orders.OrderService.Found;
+import io.seatkeeper.server.api.salesrules.SaleRequestSupport;
 import io.seatkeeper.server.auth.Credential;
-import io.seatkeeper.server.exchange.Access;
-import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problem;
@@ -39,30 +39,31 @@ public final class CorrectionEndpoints {
 
   private static final Logger LOG = LoggerFactory.getLogger(CorrectionEndpoints.class);
 
-  private final OrderBook book;
+  private final OrderService orderService;
   private final OrderOperations operations;
-  private final BuyerTimes buyers;
+  private final BuyerRetentionPolicy buyers;
 
-  CorrectionEndpoints(OrderBook book, OrderOperations operations, BuyerTimes buyers) {
+  CorrectionEndpoints(
+      OrderService orderService, OrderOperations operations, BuyerRetentionPolicy buyers) {
     this.operations = operations;
-    this.book = book;
+    this.orderService = orderService;
     this.buyers = buyers;
   }
 
   public Route route() {
-    return Sale.route(
+    return SaleRequestSupport.route(
             "/v1/events/{event}/orders/{order}/corrections",
-            Access.SECRET,
+            RouteAccess.SECRET,
             Endpoint.blocking(this::correct))
         .allowing(BOX_OFFICE);
   }
 
-  private Answer correct(Exchange exchange) throws InterruptedException {
+  private ApiResponse correct(Exchange exchange) throws InterruptedException {
     Correction body = exchange.body(CORRECTION);
     String reference = OrderEndpoints.reference(exchange);
-    KnownEvent event = book.event(exchange, reference);
-    book.permit(event, reference, exchange.credential(), null);
-    Labels labels = new Labels(event, exchange.credential());
+    EventMetadata metadata = orderService.event(exchange, reference);
+    orderService.permit(metadata, reference, exchange.credential(), null);
+    Labels labels = new Labels(metadata, exchange.credential());
     List<OrderItem> returned = new ArrayList<>();
     for (ReturnedPlace place : orNone(body.returned())) {
       returned.add(labels.item(place.event(), place.label(), place.quantity(), place.ticketType()));
@@ -75,7 +76,7 @@ public final class CorrectionEndpoints {
               Objects.requireNonNullElse(place.price(), NewPlace.CURRENT)));
     }
     labels.check();
-    Found before = book.findLatest(event, reference);
+    Found before = orderService.findLatest(metadata, reference);
     OrderOperations.Change change =
         new OrderOperations.Change(
             Objects.requireNonNullElse(body.corrections(), before.order().corrections().count()),
@@ -83,13 +84,13 @@ public final class CorrectionEndpoints {
             taken,
             Objects.requireNonNullElse(body.kept(), 0L),
             Objects.requireNonNullElse(body.allowance(), 0L));
-    Reply reply = operations.correct(before, change, exchange.requestKey(event.group(), null));
-    Found found = book.find(event, reference);
+    Reply reply = operations.correct(before, change, exchange.requestKey(metadata.group(), null));
+    Found found = orderService.find(metadata, reference);
     if (!taken.isEmpty()) {
       follow(found);
     }
     Order order = found.document(exchange, true);
-    return Sender.stamped(Answer.json(200, Json.type(Order.class), order), reply);
+    return CommandDispatcher.stamped(ApiResponse.json(200, Json.type(Order.class), order), reply);
   }
 
   /** The order is changed, whatever becomes of this. */
@@ -107,11 +108,11 @@ public final class CorrectionEndpoints {
 
   /** Turns labels into numbers, and remembers those that there are not. */
   private final class Labels {
-    private final KnownEvent named;
+    private final EventMetadata named;
     private final Credential credential;
     private final List<String> unknown = new ArrayList<>();
 
-    Labels(KnownEvent named, Credential credential) {
+    Labels(EventMetadata named, Credential credential) {
       this.named = named;
       this.credential = credential;
     }
@@ -121,17 +122,19 @@ public final class CorrectionEndpoints {
         String label,
         @Nullable Integer quantity,
         @Nullable String ticketType) {
-      KnownEvent event =
-          eventKey == null ? named : book.events().find(Scope.of(credential), eventKey);
-      if (!event.group().equals(named.group())) {
-        throw Problem.of(Rejection.EVENTS_IN_DIFFERENT_GROUPS, event.key()).thrown();
+      EventMetadata metadata =
+          eventKey == null
+              ? named
+              : orderService.events().find(WorkspaceScope.of(credential), eventKey);
+      if (!metadata.group().equals(named.group())) {
+        throw Problem.of(Rejection.EVENTS_IN_DIFFERENT_GROUPS, metadata.key()).thrown();
       }
-      int object = event.labels().indexOf(label);
+      int object = metadata.labels().indexOf(label);
       if (object < 0) {
         unknown.add(label);
       }
       return new OrderItem(
-          event.number(),
+          metadata.number(),
           object,
           Objects.requireNonNullElse(quantity, 1),
           Objects.requireNonNullElse(ticketType, ""));

@@ -8,21 +8,21 @@ import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome.OrderOpened;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.replication.Reply;
-import io.seatkeeper.server.api.ask.EventDirectory;
-import io.seatkeeper.server.api.ask.KnownEvent;
-import io.seatkeeper.server.api.ask.Scope;
-import io.seatkeeper.server.api.ask.Sender;
-import io.seatkeeper.server.api.orders.OrderDocuments.NewOrder;
-import io.seatkeeper.server.api.orders.OrderDocuments.Order;
-import io.seatkeeper.server.api.orders.OrderDocuments.Shown;
-import io.seatkeeper.server.api.terms.Sale;
+import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.EventDirectory;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.orders.OrderBodies.NewOrder;
+import io.seatkeeper.server.api.orders.OrderBodies.Order;
+import io.seatkeeper.server.api.orders.OrderBodies.Shown;
+import io.seatkeeper.server.api.salesrules.SaleRequestSupport;
 import io.seatkeeper.server.auth.HoldToken;
 import io.seatkeeper.server.auth.OrderKeys;
-import io.seatkeeper.server.exchange.Access;
-import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problem;
@@ -34,41 +34,48 @@ public final class OrderEndpoints {
   private static final JsonBody<NewOrder> NEW = JsonBody.of(NewOrder.class);
   private static final JsonBody<Shown> SHOWN = JsonBody.of(Shown.class);
 
-  private final OrderBook book;
+  private final OrderService orderService;
   private final OrderOpener opener;
   private final OrderOperations operations;
-  private final PaymentLines lines;
+  private final PaymentQueueStatus paymentQueueStatus;
 
   OrderEndpoints(
-      OrderBook book, OrderOpener opener, OrderOperations operations, PaymentLines lines) {
+      OrderService orderService,
+      OrderOpener opener,
+      OrderOperations operations,
+      PaymentQueueStatus paymentQueueStatus) {
     this.operations = operations;
-    this.book = book;
+    this.orderService = orderService;
     this.opener = opener;
-    this.lines = lines;
+    this.paymentQueueStatus = paymentQueueStatus;
   }
 
   public List<Route> routes() {
     return List.of(
-        Sale.route("/v1/events/{event}/orders", Access.PUBLIC, Endpoint.blocking(this::open))
+        SaleRequestSupport.route(
+                "/v1/events/{event}/orders", RouteAccess.PUBLIC, Endpoint.blocking(this::open))
             .allowing(BOX_OFFICE)
             .replaying(Route.Replay.BY_ENDPOINT),
         Route.read(
-                "/v1/events/{event}/orders/{order}", Access.OPTIONAL, Endpoint.blocking(this::read))
+                "/v1/events/{event}/orders/{order}",
+                RouteAccess.OPTIONAL,
+                Endpoint.blocking(this::read))
             .allowing(READER, BOX_OFFICE)
             .taking("key"),
-        Sale.route(
+        SaleRequestSupport.route(
                 "/v1/events/{event}/orders/{order}/cancellation",
-                Access.PUBLIC,
+                RouteAccess.PUBLIC,
                 Endpoint.blocking(this::cancel))
             .allowing(BOX_OFFICE));
   }
 
-  private Answer open(Exchange exchange) throws InterruptedException {
+  private ApiResponse open(Exchange exchange) throws InterruptedException {
     NewOrder body = exchange.body(NEW);
     HoldToken token = exchange.holdToken(body.holdToken());
     String eventKey = exchange.param("event");
     RequestKey key = exchange.requestKey(EventDirectory.groupOf(eventKey), token);
-    KnownEvent event = book.events().findForChange(Scope.of(exchange), eventKey, key);
+    EventMetadata metadata =
+        orderService.events().findForChange(WorkspaceScope.of(exchange), eventKey, key);
     boolean withoutFees = Boolean.TRUE.equals(body.withoutFees());
     requireSecret(exchange, "withoutFees", withoutFees);
     requireSecret(exchange, "payMillis", body.payMillis() != null);
@@ -77,14 +84,14 @@ public final class OrderEndpoints {
     OrderOpener.Wish wish =
         new OrderOpener.Wish(
             token,
-            OrderOpener.items(event, body.items()),
+            OrderOpener.items(metadata, body.items()),
             body.presaleCode(),
             body.code(),
             withoutFees,
             body.payMillis(),
-            ShopNotes.of(body.reference(), body.metadata(), ""));
-    Reply reply = opener.open(exchange, event, wish, key);
-    return shown(exchange, 201, event, ((OrderOpened) reply.outcome()).order(), reply);
+            OrderMetadataMapper.of(body.reference(), body.metadata(), ""));
+    Reply reply = opener.open(exchange, metadata, wish, key);
+    return shown(exchange, 201, metadata, ((OrderOpened) reply.outcome()).order(), reply);
   }
 
   private static void requireSecret(Exchange exchange, String field, boolean given) {
@@ -97,27 +104,28 @@ public final class OrderEndpoints {
     }
   }
 
-  private Answer read(Exchange exchange) {
+  private ApiResponse read(Exchange exchange) {
     String reference = reference(exchange);
-    Order order = book.read(exchange, reference);
-    return Answer.json(200, Json.type(Order.class), lines.shown(exchange.param("event"), order));
+    Order order = orderService.read(exchange, reference);
+    return ApiResponse.json(
+        200, Json.type(Order.class), paymentQueueStatus.shown(exchange.param("event"), order));
   }
 
-  private Answer cancel(Exchange exchange) throws InterruptedException {
+  private ApiResponse cancel(Exchange exchange) throws InterruptedException {
     Shown body = exchange.body(SHOWN);
     String reference = reference(exchange);
-    KnownEvent event = book.event(exchange, reference);
-    boolean secret = book.permit(event, reference, exchange.credential(), body.key());
+    EventMetadata metadata = orderService.event(exchange, reference);
+    boolean secret = orderService.permit(metadata, reference, exchange.credential(), body.key());
     if (!secret) {
-      OrderState state = book.findLatest(event, reference).order().state();
+      OrderState state = orderService.findLatest(metadata, reference).order().state();
       if (state != OrderState.OPEN && state != OrderState.CANCELLED) {
         throw Problem.of(Rejection.ORDER_STEP_NOT_POSSIBLE, state.name()).thrown();
       }
     }
     // Browsers share a public key, and the step repeats harmlessly without one of its own.
-    RequestKey key = secret ? exchange.requestKey(event.group(), null) : null;
-    Reply reply = operations.cancel(book.find(event, reference), key);
-    return shown(exchange, 200, event, reference, reply);
+    RequestKey key = secret ? exchange.requestKey(metadata.group(), null) : null;
+    Reply reply = operations.cancel(orderService.find(metadata, reference), key);
+    return shown(exchange, 200, metadata, reference, reply);
   }
 
   /** The order that a path names. */
@@ -125,10 +133,13 @@ public final class OrderEndpoints {
     return OrderKeys.reference(exchange.param("order"));
   }
 
-  private Answer shown(
-      Exchange exchange, int status, KnownEvent event, String reference, Reply reply) {
-    Order order = book.find(event, reference).document(exchange, exchange.credential().secret());
-    return Sender.stamped(
-        Answer.json(status, Json.type(Order.class), lines.shown(event.key(), order)), reply);
+  private ApiResponse shown(
+      Exchange exchange, int status, EventMetadata metadata, String reference, Reply reply) {
+    Order order =
+        orderService.find(metadata, reference).document(exchange, exchange.credential().secret());
+    return CommandDispatcher.stamped(
+        ApiResponse.json(
+            status, Json.type(Order.class), paymentQueueStatus.shown(metadata.key(), order)),
+        reply);
   }
 }

@@ -8,28 +8,28 @@ import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
-import io.seatkeeper.server.api.ask.Ground;
-import io.seatkeeper.server.api.ask.KnownEvent;
-import io.seatkeeper.server.api.ask.PastEvents;
-import io.seatkeeper.server.api.ask.Scope;
-import io.seatkeeper.server.api.orders.OrderDocuments.BuyerName;
-import io.seatkeeper.server.api.orders.OrderDocuments.Order;
-import io.seatkeeper.server.api.orders.OrderDocuments.OrderPage;
-import io.seatkeeper.server.api.shows.ShowBook;
-import io.seatkeeper.server.api.table.Csv;
-import io.seatkeeper.server.api.table.Spreadsheet;
-import io.seatkeeper.server.api.table.Table;
-import io.seatkeeper.server.api.table.TableDownload;
-import io.seatkeeper.server.api.terms.SaleDocuments;
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.EventArchive;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.export.CsvTable;
+import io.seatkeeper.server.api.export.TableDownload;
+import io.seatkeeper.server.api.export.TableExport;
+import io.seatkeeper.server.api.export.XlsxTable;
+import io.seatkeeper.server.api.orders.OrderBodies.BuyerName;
+import io.seatkeeper.server.api.orders.OrderBodies.Order;
+import io.seatkeeper.server.api.orders.OrderBodies.OrderPage;
+import io.seatkeeper.server.api.salesrules.SaleBodies;
+import io.seatkeeper.server.api.shows.ShowStore;
 import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.auth.Secret;
-import io.seatkeeper.server.exchange.Access;
-import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.people.PeopleBook;
+import io.seatkeeper.server.personaldata.PersonalDataStore;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
@@ -57,42 +57,42 @@ public final class OrderLists {
           .reversed()
           .thenComparing(OrderView::reference);
 
-  private final OrderBook book;
-  private final PastEvents past;
+  private final OrderService orderService;
+  private final EventArchive archive;
   private final ShardRouter shards;
-  private final PeopleBook people;
-  private final ShowBook shows;
+  private final PersonalDataStore people;
+  private final ShowStore shows;
   private final Semaphore downloads = new Semaphore(MOST_DOWNLOADS);
 
-  public OrderLists(OrderBook book, Ground ground, ShowBook shows) {
-    this.book = book;
-    this.past = ground.past();
-    this.shards = ground.shards();
-    this.people = ground.people();
+  public OrderLists(OrderService orderService, ApiContext context, ShowStore shows) {
+    this.orderService = orderService;
+    this.archive = context.past();
+    this.shards = context.shards();
+    this.people = context.people();
     this.shows = shows;
   }
 
   public List<Route> routes() {
     return List.of(
-        Route.read("/v1/events/{event}/orders", Access.SECRET, Endpoint.blocking(this::list))
+        Route.read("/v1/events/{event}/orders", RouteAccess.SECRET, Endpoint.blocking(this::list))
             .allowing(READER, BOX_OFFICE)
             .taking("state", "direction", "after", "limit"),
-        Route.read("/v1/refunds-due", Access.SECRET, Endpoint.blocking(this::refundsDue))
+        Route.read("/v1/refunds-due", RouteAccess.SECRET, Endpoint.blocking(this::refundsDue))
             .allowing(READER, BOX_OFFICE)
             .taking("after", "limit"),
         Route.read(
                 "/v1/events/{event}/orders.csv",
-                Access.SECRET,
-                exchange -> table(exchange, _ -> new Csv()))
+                RouteAccess.SECRET,
+                exchange -> table(exchange, _ -> new CsvTable()))
             .allowing(READER, BOX_OFFICE),
         Route.read(
                 "/v1/events/{event}/orders.xlsx",
-                Access.SECRET,
-                exchange -> table(exchange, zone -> new Spreadsheet("Orders", zone)))
+                RouteAccess.SECRET,
+                exchange -> table(exchange, zone -> new XlsxTable("Orders", zone)))
             .allowing(READER, BOX_OFFICE));
   }
 
-  private Answer list(Exchange exchange) {
+  private ApiResponse list(Exchange exchange) {
     int limit = limit(exchange);
     String after = exchange.query(Route.AFTER);
     OrderState state = state(exchange.query("state"));
@@ -103,18 +103,18 @@ public final class OrderLists {
             (state == null || order.state() == state)
                 && (after == null || place.apply(order).compareTo(after) > 0);
     Stream<OrderView> all =
-        past.read(exchange.param("event"), exchange.credential(), (_, orders) -> orders.get());
+        archive.read(exchange.param("event"), exchange.credential(), (_, orders) -> orders.get());
     Stream<OrderView> left = all.filter(wanted);
     List<OrderView> found = (newest ? left.sorted(NEWEST_FIRST) : left).limit(limit + 1L).toList();
-    OrderKeys keys = book.keysOf(shards.catalogue(), exchange.credential().workspace());
+    OrderKeys keys = orderService.keysOf(shards.catalogue(), exchange.credential().workspace());
     // A deleted event has no order whose time goes on.
     Shard home = home(exchange);
-    OrderWords words = new OrderWords(past, home);
+    OrderMapper mapper = new OrderMapper(archive, home);
     long now = home == null ? 0 : home.logMillis();
     List<Order> items =
         found.stream()
             .limit(limit)
-            .map(order -> words.document(order, keys, now, true, exchange.buyersOrigin()))
+            .map(order -> mapper.document(order, keys, now, true, exchange.buyersOrigin()))
             .toList();
     String next = found.size() > limit ? place.apply(found.get(limit - 1)) : null;
     Map<String, String> names = names(found.subList(0, items.size()), Secret.BUYER.isShown());
@@ -123,7 +123,7 @@ public final class OrderLists {
             .map(order -> new BuyerName(order.order(), names.getOrDefault(order.order(), "")))
             .filter(buyer -> !buyer.name().isEmpty())
             .toList();
-    return Answer.json(
+    return ApiResponse.json(
         200,
         Json.type(OrderPage.class),
         new OrderPage(items, next, named.isEmpty() ? null : named));
@@ -157,11 +157,11 @@ public final class OrderLists {
         first.workspace(), first.group(), orders.stream().map(OrderView::reference).toList());
   }
 
-  private Answer refundsDue(Exchange exchange) {
+  private ApiResponse refundsDue(Exchange exchange) {
     int limit = limit(exchange);
     String after = exchange.query(Route.AFTER);
     String workspace = exchange.credential().workspace();
-    OrderKeys keys = book.keysOf(shards.catalogue(), workspace);
+    OrderKeys keys = orderService.keysOf(shards.catalogue(), workspace);
     // An order that moves is on two shards for a moment.
     SortedMap<String, Order> found = new TreeMap<>();
     for (Shard shard : shards.ofEvents()) {
@@ -174,22 +174,23 @@ public final class OrderLists {
                       .sorted((one, other) -> place(one).compareTo(place(other)))
                       .limit(limit + 1L)
                       .toList());
-      OrderWords words = new OrderWords(past, shard);
+      OrderMapper mapper = new OrderMapper(archive, shard);
       long now = shard.logMillis();
       for (OrderView order : due) {
-        found.put(place(order), words.document(order, keys, now, true, exchange.buyersOrigin()));
+        found.put(place(order), mapper.document(order, keys, now, true, exchange.buyersOrigin()));
       }
     }
     List<String> places = found.keySet().stream().limit(limit).toList();
     List<Order> items = found.values().stream().limit(limit).toList();
     String next = found.size() > limit ? places.getLast() : null;
-    return Answer.json(200, Json.type(OrderPage.class), new OrderPage(items, next, null));
+    return ApiResponse.json(200, Json.type(OrderPage.class), new OrderPage(items, next, null));
   }
 
   /** Where the event that is asked about is; null where it was deleted. */
   private @Nullable Shard home(Exchange exchange) {
-    KnownEvent event = book.events().known(Scope.of(exchange), exchange.param("event"));
-    return event == null ? null : event.shard();
+    EventMetadata metadata =
+        orderService.events().known(WorkspaceScope.of(exchange), exchange.param("event"));
+    return metadata == null ? null : metadata.shard();
   }
 
   /** Where an order is in the workspace's list. */
@@ -206,7 +207,7 @@ public final class OrderLists {
       return null;
     }
     for (OrderState state : OrderState.values()) {
-      if (OrderWords.state(state).equals(word)) {
+      if (OrderMapper.state(state).equals(word)) {
         return state;
       }
     }
@@ -214,7 +215,7 @@ public final class OrderLists {
             ProblemCode.QUERY_INVALID,
             "The parameter state must be one of "
                 + Stream.of(OrderState.values())
-                    .map(OrderWords::state)
+                    .map(OrderMapper::state)
                     .collect(Collectors.joining(", "))
                 + ".")
         .about("state")
@@ -226,7 +227,7 @@ public final class OrderLists {
    *
    * @param format makes an empty one that tells times of a zone
    */
-  private void table(Exchange exchange, Function<ZoneId, Table> format) {
+  private void table(Exchange exchange, Function<ZoneId, TableExport> format) {
     Shard home = home(exchange);
     exchange.offload(
         () -> {
@@ -236,13 +237,13 @@ public final class OrderLists {
           OrderRows table = null;
           try {
             Listed listed =
-                past.read(
+                archive.read(
                     exchange.param("event"),
                     exchange.credential(),
-                    (event, orders) ->
+                    (metadata, orders) ->
                         new Listed(
-                            event.key(),
-                            SaleDocuments.timeZone(event.sale().schedule()),
+                            metadata.key(),
+                            SaleBodies.timeZone(metadata.sale().schedule()),
                             orders.get()));
             String told =
                 shows.of(exchange.credential().workspace(), listed.key).record().timeZone();
@@ -250,7 +251,7 @@ public final class OrderLists {
             table =
                 new OrderRows(
                     listed.orders.iterator(),
-                    new OrderWords(past, home),
+                    new OrderMapper(archive, home),
                     some -> names(some, named),
                     format.apply(
                         ZoneId.of(

@@ -12,9 +12,9 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Reply;
-import io.seatkeeper.server.api.ask.KnownEvent;
-import io.seatkeeper.server.api.orders.OrderDocuments.Ticket;
-import io.seatkeeper.server.api.terms.CodeDesk;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.orders.OrderBodies.Ticket;
+import io.seatkeeper.server.api.salesrules.PromoCodeValidator;
 import io.seatkeeper.server.auth.HoldToken;
 import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.exchange.Exchange;
@@ -35,11 +35,11 @@ final class OrderOpener {
 
   static final int MOST_ATTEMPTS = 8;
 
-  private final OrderBook book;
-  private final CodeDesk codes;
+  private final OrderService orderService;
+  private final PromoCodeValidator codes;
 
-  OrderOpener(OrderBook book, CodeDesk codes) {
-    this.book = book;
+  OrderOpener(OrderService orderService, PromoCodeValidator codes) {
+    this.orderService = orderService;
     this.codes = codes;
   }
 
@@ -65,11 +65,11 @@ final class OrderOpener {
    * @return a reply that it is open
    * @throws io.seatkeeper.server.problem.ProblemException when it is refused
    */
-  Reply open(Exchange exchange, KnownEvent event, Wish wish, RequestKey named)
+  Reply open(Exchange exchange, EventMetadata event, Wish wish, RequestKey named)
       throws InterruptedException {
     HoldToken token = wish.token;
     RequestKey key = exchange.requestKey(event.group(), token);
-    OrderKeys keys = book.keysOf(event);
+    OrderKeys keys = orderService.keysOf(event);
     Caller asked = codes.caller(exchange, List.of(event), wish.presaleCode);
     Rules rules = rules(event, asked);
     // What was held in a presale may be ordered after its end, which the engine leaves to the
@@ -82,7 +82,7 @@ final class OrderOpener {
     for (int attempt = 0; ; attempt++) {
       OrderKeys.Naming naming = keys.naming(event.group(), named, attempt);
       Reply reply =
-          book.ask(
+          orderService.ask(
               event,
               naming.reference(),
               key,
@@ -107,7 +107,7 @@ final class OrderOpener {
     }
   }
 
-  private static long payMillis(KnownEvent event, @Nullable Long wanted, long most) {
+  private static long payMillis(EventMetadata event, @Nullable Long wanted, long most) {
     if (wanted != null && wanted > most) {
       throw Problem.of(
               ProblemCode.OUT_OF_RANGE,
@@ -124,7 +124,7 @@ final class OrderOpener {
    * it, though its code may have ended meanwhile.
    */
   private static @Nullable OrderCode codeOfOpened(
-      KnownEvent event, HoldToken token, OrderKeys.Naming naming) {
+      EventMetadata event, HoldToken token, OrderKeys.Naming naming) {
     OrderView known = event.shard().read(view -> view.order(event.number(), naming.reference()));
     if (known == null
         || known.token() != token.lease().token()
@@ -155,7 +155,7 @@ final class OrderOpener {
     }
   }
 
-  private static Rules rules(KnownEvent event, Caller caller) {
+  private static Rules rules(EventMetadata event, Caller caller) {
     Rules rules =
         event.shard().read(view -> Rules.of(view.event(event.number()), view.wallMillis(), caller));
     if (rules == null) {
@@ -165,7 +165,7 @@ final class OrderOpener {
   }
 
   /** What tickets are to the engine; none for none. */
-  static List<OrderItem> items(KnownEvent event, @Nullable List<Ticket> tickets) {
+  static List<OrderItem> items(EventMetadata event, @Nullable List<Ticket> tickets) {
     List<OrderItem> items = new ArrayList<>();
     List<String> unknown = new ArrayList<>();
     for (Ticket ticket : tickets == null ? List.<Ticket>of() : tickets) {

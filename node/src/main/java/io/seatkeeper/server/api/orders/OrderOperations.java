@@ -18,12 +18,12 @@ import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Reply;
-import io.seatkeeper.server.api.ask.Sender;
-import io.seatkeeper.server.api.orders.OrderBook.Found;
-import io.seatkeeper.server.payment.HousePayment;
+import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.orders.OrderService.Found;
+import io.seatkeeper.server.payment.OfflinePayment;
 import io.seatkeeper.server.payment.OrderName;
 import io.seatkeeper.server.payment.OrderSteps;
-import io.seatkeeper.server.payment.Payments;
+import io.seatkeeper.server.payment.PaymentProcessor;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemException;
 import java.util.List;
@@ -33,18 +33,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What can be done to an order, whichever entry point asks: its own routes, a basket, a till, a
- * guest list, a cancelled event. Not for event loops.
+ * The operations on an order, for every entry point: its own routes, a basket, a till, a guest
+ * list, a cancelled event. Not for event loops.
  *
  * <p>Each operation throws a {@link ProblemException} when it is refused. Its {@code key} lets the
  * engine deduplicate a retry; null is for steps that repeat harmlessly.
  */
 public final class OrderOperations {
-  private final OrderBook book;
-  private final Payments payments;
+  private final OrderService orderService;
+  private final PaymentProcessor payments;
 
-  OrderOperations(OrderBook book, Payments payments) {
-    this.book = book;
+  OrderOperations(OrderService orderService, PaymentProcessor payments) {
+    this.orderService = orderService;
     this.payments = payments;
   }
 
@@ -170,7 +170,7 @@ public final class OrderOperations {
   /** A provider or a shop is about to take the total that it knows. */
   private static boolean hasFixedAmount(OrderView order) {
     return order.state() == OrderState.OPEN
-        || (order.awaitsPayment() && HousePayment.later(order) == null);
+        || (order.awaitsPayment() && OfflinePayment.later(order) == null);
   }
 
   /** Whether an order still has places of an event. */
@@ -205,7 +205,7 @@ public final class OrderOperations {
   }
 
   /** Runs an operation; false when it is refused for one of some reasons. */
-  public static boolean tolerating(Sender.Attempt<?> operation, Rejection... tolerated)
+  public static boolean tolerating(CommandDispatcher.Attempt<?> operation, Rejection... tolerated)
       throws InterruptedException {
     try {
       operation.make();
@@ -222,7 +222,8 @@ public final class OrderOperations {
       throws InterruptedException {
     String reference = order.order().reference();
     Reply reply =
-        book.ask(order.event(), reference, key, where -> step.of(where.number(), reference));
+        orderService.ask(
+            order.event(), reference, key, where -> step.of(where.number(), reference));
     if (reply.outcome() instanceof Refused refused) {
       throw Problem.of(refused).thrown();
     }

@@ -1,10 +1,10 @@
 package io.seatkeeper.server.api.orders;
 
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.server.api.orders.OrderDocuments.Line;
-import io.seatkeeper.server.api.table.Table;
-import io.seatkeeper.server.api.table.TableRows;
-import io.seatkeeper.server.api.terms.PriceDocuments;
+import io.seatkeeper.server.api.export.TableExport;
+import io.seatkeeper.server.api.export.TableRows;
+import io.seatkeeper.server.api.orders.OrderBodies.Line;
+import io.seatkeeper.server.api.salesrules.PriceBodies;
 import io.seatkeeper.server.auth.Secret;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -20,9 +20,9 @@ final class OrderRows implements TableRows {
   private static final int ORDERS_A_PART = 100;
 
   private final Iterator<OrderView> orders;
-  private final OrderWords words;
+  private final OrderMapper mapper;
   private final Function<List<OrderView>, Map<String, String>> names;
-  private final Table table;
+  private final TableExport table;
 
   /** Asked once, for who asks for the table: its rows are made later. */
   private final boolean codesShown = Secret.PRICE_CODE.isShown();
@@ -36,12 +36,12 @@ final class OrderRows implements TableRows {
    */
   OrderRows(
       Iterator<OrderView> orders,
-      OrderWords words,
+      OrderMapper mapper,
       Function<List<OrderView>, Map<String, String>> names,
-      Table table) {
+      TableExport table) {
     this.names = names;
     this.orders = orders;
-    this.words = words;
+    this.mapper = mapper;
     this.table =
         table.head(
             "order",
@@ -80,7 +80,7 @@ final class OrderRows implements TableRows {
   }
 
   @Override
-  public Table format() {
+  public TableExport format() {
     return table;
   }
 
@@ -102,12 +102,12 @@ final class OrderRows implements TableRows {
   }
 
   private void add(OrderView order, String name) {
-    int digits = PriceDocuments.digits(order.currency());
+    int digits = PriceBodies.digits(order.currency());
     boolean first = true;
-    for (Line line : words.lines(order)) {
+    for (Line line : mapper.lines(order)) {
       table
           .cell(order.reference())
-          .cell(OrderWords.state(order.state()))
+          .cell(OrderMapper.state(order.state()))
           .cell(line.event())
           .cell(line.label())
           .cell(line.quantity())
@@ -133,18 +133,18 @@ final class OrderRows implements TableRows {
       if (first) {
         table
             .amount(order.refundDue(), digits)
-            .amount(OrderWords.refunded(order), digits)
+            .amount(OrderMapper.refunded(order), digits)
             .cell(String.join("; ", order.ledger().secondPayments()))
             .amount(order.paid(), digits)
             .amount(order.kept(), digits)
             .amount(order.corrections().allowance(), digits)
             .amount(order.owed(), digits)
-            .cell(codesShown && PaidElsewhere.hasOtherCode(order) ? order.code() : "")
-            .amount(PaidElsewhere.is(order) ? 0 : order.saved(), digits);
+            .cell(codesShown && ExternallyPaidOrders.hasOtherCode(order) ? order.code() : "")
+            .amount(ExternallyPaidOrders.is(order) ? 0 : order.saved(), digits);
       } else {
         table.cell("").cell("").cell("").cell("").cell("").cell("").cell("").cell("").cell("");
       }
-      table.cell(name).cell(order.payment().isEmpty() ? "" : PaidBy.of(order));
+      table.cell(name).cell(order.payment().isEmpty() ? "" : PaymentMethodName.of(order));
       table.cell(order.marks().note().reference()).cell(order.marks().note().metadata()).end();
       first = false;
     }

@@ -11,18 +11,18 @@ import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
-import io.seatkeeper.server.api.ask.EventDirectory;
-import io.seatkeeper.server.api.ask.Ground;
-import io.seatkeeper.server.api.ask.PastEvents;
-import io.seatkeeper.server.api.ask.Scope;
-import io.seatkeeper.server.api.orders.OrderDocuments.Order;
-import io.seatkeeper.server.api.orders.OrderDocuments.OrderPage;
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.EventArchive;
+import io.seatkeeper.server.api.context.EventDirectory;
+import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.orders.OrderBodies.Order;
+import io.seatkeeper.server.api.orders.OrderBodies.OrderPage;
 import io.seatkeeper.server.auth.OrderKeys;
-import io.seatkeeper.server.exchange.Access;
-import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
@@ -40,31 +40,31 @@ import org.jspecify.annotations.Nullable;
  */
 final class OrderSearch {
   private final ShardRouter shards;
-  private final PastEvents past;
-  private final OrderBook book;
+  private final EventArchive archive;
+  private final OrderService orderService;
 
-  OrderSearch(Ground ground, OrderBook book) {
-    this.shards = ground.shards();
-    this.past = ground.past();
-    this.book = book;
+  OrderSearch(ApiContext context, OrderService orderService) {
+    this.shards = context.shards();
+    this.archive = context.past();
+    this.orderService = orderService;
   }
 
   private record Hit(Shard shard, OrderView order) {}
 
   Route route() {
-    return Route.read("/v1/orders", Access.SECRET, Endpoint.blocking(this::list))
+    return Route.read("/v1/orders", RouteAccess.SECRET, Endpoint.blocking(this::list))
         .allowing(READER, BOX_OFFICE)
         .taking("event", "state", "reference", "metadata", "changedSince", "after", "limit");
   }
 
-  private Answer list(Exchange exchange) {
+  private ApiResponse list(Exchange exchange) {
     int limit = OrderLists.limit(exchange);
     Predicate<OrderView> wanted = wanted(exchange);
     String after = Objects.requireNonNullElse(exchange.query(Route.AFTER), "");
     String workspace = exchange.credential().workspace();
     String only = exchange.query("event");
     if (only != null) {
-      var _ = book.events().findKept(Scope.of(exchange), only);
+      var _ = orderService.events().findKept(WorkspaceScope.of(exchange), only);
     }
     // An order of several events, and one that moves, is met more than once.
     TreeMap<String, Hit> found = new TreeMap<>();
@@ -81,16 +81,16 @@ final class OrderSearch {
       }
     }
     boolean more = found.size() > limit && found.pollLastEntry() != null;
-    OrderKeys keys = book.keysOf(shards.catalogue(), workspace);
-    OrderWords words = new OrderWords(past, null);
+    OrderKeys keys = orderService.keysOf(shards.catalogue(), workspace);
+    OrderMapper mapper = new OrderMapper(archive, null);
     List<Order> items =
         found.values().stream()
             .map(
                 hit ->
-                    words.document(
+                    mapper.document(
                         hit.order, keys, hit.shard.logMillis(), true, exchange.buyersOrigin()))
             .toList();
-    return Answer.json(
+    return ApiResponse.json(
         200, Json.type(OrderPage.class), new OrderPage(items, more ? found.lastKey() : null, null));
   }
 
@@ -131,7 +131,8 @@ final class OrderSearch {
       throw invalid("metadata", "a name, a colon and a value, such as customer:4711");
     }
     return note ->
-        pair.substring(colon + 1).equals(ShopNotes.metadata(note).get(pair.substring(0, colon)));
+        pair.substring(colon + 1)
+            .equals(OrderMetadataMapper.metadata(note).get(pair.substring(0, colon)));
   }
 
   private static long since(@Nullable String time) {

@@ -4,21 +4,21 @@ import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.replication.Reply;
-import io.seatkeeper.server.api.ask.KnownEvent;
-import io.seatkeeper.server.api.ask.Sender;
-import io.seatkeeper.server.api.orders.OrderBook.Found;
-import io.seatkeeper.server.api.orders.OrderDocuments.Order;
-import io.seatkeeper.server.api.orders.OrderDocuments.OwnPayment;
-import io.seatkeeper.server.api.orders.OrderDocuments.OwnRefund;
-import io.seatkeeper.server.api.orders.OrderDocuments.Shown;
-import io.seatkeeper.server.api.orders.OrderDocuments.TakenPayment;
-import io.seatkeeper.server.api.terms.Sale;
-import io.seatkeeper.server.exchange.Access;
-import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.orders.OrderBodies.Order;
+import io.seatkeeper.server.api.orders.OrderBodies.OwnPayment;
+import io.seatkeeper.server.api.orders.OrderBodies.OwnRefund;
+import io.seatkeeper.server.api.orders.OrderBodies.Shown;
+import io.seatkeeper.server.api.orders.OrderBodies.TakenPayment;
+import io.seatkeeper.server.api.orders.OrderService.Found;
+import io.seatkeeper.server.api.salesrules.SaleRequestSupport;
+import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.exchange.Route.Replay;
+import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
 import java.util.List;
@@ -33,11 +33,11 @@ public final class OrderStepEndpoints {
   private static final JsonBody<OwnRefund> REFUND = JsonBody.of(OwnRefund.class);
   private static final JsonBody<Shown> SHOWN = JsonBody.of(Shown.class);
 
-  private final OrderBook book;
+  private final OrderService orderService;
   private final OrderOperations operations;
 
-  OrderStepEndpoints(OrderBook book, OrderOperations operations) {
-    this.book = book;
+  OrderStepEndpoints(OrderService orderService, OrderOperations operations) {
+    this.orderService = orderService;
     this.operations = operations;
   }
 
@@ -77,21 +77,28 @@ public final class OrderStepEndpoints {
   }
 
   private <T extends Record> Route step(String name, JsonBody<T> type, Step<T> step) {
-    return Sale.route(
+    return SaleRequestSupport.route(
             "/v1/events/{event}/orders/{order}/" + name,
-            Access.SECRET,
+            RouteAccess.SECRET,
             Endpoint.blocking(exchange -> take(exchange, exchange.body(type), step)))
         .allowing(BOX_OFFICE);
   }
 
-  private <T> Answer take(Exchange exchange, T body, Step<T> step) throws InterruptedException {
+  private <T> ApiResponse take(Exchange exchange, T body, Step<T> step)
+      throws InterruptedException {
     String reference = OrderEndpoints.reference(exchange);
-    KnownEvent event = book.event(exchange, reference);
-    book.permit(
-        event, reference, exchange.credential(), body instanceof Shown shown ? shown.key() : null);
+    EventMetadata metadata = orderService.event(exchange, reference);
+    orderService.permit(
+        metadata,
+        reference,
+        exchange.credential(),
+        body instanceof Shown shown ? shown.key() : null);
     Reply reply =
-        step.take(book.find(event, reference), body, exchange.requestKey(event.group(), null));
-    Order order = book.find(event, reference).document(exchange, true);
-    return Sender.stamped(Answer.json(200, Json.type(Order.class), order), reply);
+        step.take(
+            orderService.find(metadata, reference),
+            body,
+            exchange.requestKey(metadata.group(), null));
+    Order order = orderService.find(metadata, reference).document(exchange, true);
+    return CommandDispatcher.stamped(ApiResponse.json(200, Json.type(Order.class), order), reply);
   }
 }

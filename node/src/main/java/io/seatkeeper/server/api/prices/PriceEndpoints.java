@@ -10,25 +10,25 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.ask.EventDirectory;
-import io.seatkeeper.server.api.ask.KnownEvent;
-import io.seatkeeper.server.api.ask.Scope;
-import io.seatkeeper.server.api.ask.Sender;
-import io.seatkeeper.server.api.terms.CodeBook;
-import io.seatkeeper.server.api.terms.CodeDesk;
-import io.seatkeeper.server.api.terms.CodeRequests.CodeTerms;
-import io.seatkeeper.server.api.terms.CodeRequests.TypedCode;
-import io.seatkeeper.server.api.terms.KeptCodes;
-import io.seatkeeper.server.api.terms.PriceDocuments.CurrencyList;
-import io.seatkeeper.server.api.terms.PriceDocuments.NewPriceList;
-import io.seatkeeper.server.api.terms.PriceDocuments.PriceList;
-import io.seatkeeper.server.api.terms.PriceDocuments.TypeOfTicket;
+import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.EventDirectory;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.salesrules.EventPromoCodes;
+import io.seatkeeper.server.api.salesrules.PriceBodies.CurrencyList;
+import io.seatkeeper.server.api.salesrules.PriceBodies.NewPriceList;
+import io.seatkeeper.server.api.salesrules.PriceBodies.PriceList;
+import io.seatkeeper.server.api.salesrules.PriceBodies.TypeOfTicket;
+import io.seatkeeper.server.api.salesrules.PromoCodeRequests.CodeTerms;
+import io.seatkeeper.server.api.salesrules.PromoCodeRequests.TypedCode;
+import io.seatkeeper.server.api.salesrules.PromoCodeStore;
+import io.seatkeeper.server.api.salesrules.PromoCodeValidator;
 import io.seatkeeper.server.auth.Credential;
-import io.seatkeeper.server.exchange.Access;
-import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.payment.PaymentProvider;
@@ -53,84 +53,85 @@ public final class PriceEndpoints {
 
   private final TimeSource time;
   private final EventDirectory events;
-  private final Sender sender;
+  private final CommandDispatcher dispatcher;
   private final Providers providers;
-  private final CodeBook codes;
-  private final CodeDesk desk;
+  private final PromoCodeStore codes;
+  private final PromoCodeValidator validator;
 
   public PriceEndpoints(
       EventDirectory events,
-      Sender sender,
+      CommandDispatcher dispatcher,
       Providers providers,
-      CodeBook codes,
-      CodeDesk desk,
+      PromoCodeStore codes,
+      PromoCodeValidator validator,
       TimeSource time) {
     this.time = time;
     this.events = events;
-    this.sender = sender;
+    this.dispatcher = dispatcher;
     this.providers = providers;
     this.codes = codes;
-    this.desk = desk;
+    this.validator = validator;
   }
 
   public List<Route> routes() {
-    Answer currencies = Answer.json(200, Json.type(CurrencyList.class), CurrencyList.all());
+    ApiResponse currencies =
+        ApiResponse.json(200, Json.type(CurrencyList.class), CurrencyList.all());
     return List.of(
-        Route.get("/v1/currencies", Access.OPEN, exchange -> exchange.answer(currencies)),
-        Route.read(PATH, Access.TOLERANT, Endpoint.blocking(this::read))
+        Route.get("/v1/currencies", RouteAccess.OPEN, exchange -> exchange.answer(currencies)),
+        Route.read(PATH, RouteAccess.TOLERANT, Endpoint.blocking(this::read))
             .allowing(READER, BOX_OFFICE),
-        Route.ask(PATH, Access.OPTIONAL, Endpoint.blocking(this::readWithCode))
+        Route.ask(PATH, RouteAccess.OPTIONAL, Endpoint.blocking(this::readWithCode))
             .allowing(BOX_OFFICE),
-        Route.put(PATH, Access.SECRET, Endpoint.blocking(this::set)));
+        Route.put(PATH, RouteAccess.SECRET, Endpoint.blocking(this::set)));
   }
 
-  private Answer read(Exchange exchange) {
-    KnownEvent event = events.find(exchange);
+  private ApiResponse read(Exchange exchange) {
+    EventMetadata metadata = events.find(exchange);
     Credential credential = exchange.credentialOrNull();
     boolean shop =
         credential != null
             && credential.secret()
-            && credential.workspace().equals(event.workspace());
-    Prices prices = find(event).prices();
-    KeptCodes kept = codes.of(event);
+            && credential.workspace().equals(metadata.workspace());
+    Prices prices = find(metadata).prices();
+    EventPromoCodes kept = codes.of(metadata);
     return answer(shop ? PriceList.ofAll(prices, kept, null) : PriceList.of(prices, kept));
   }
 
   /** What a buyer with a code sees and pays, unless others have used it up. */
-  private Answer readWithCode(Exchange exchange) {
+  private ApiResponse readWithCode(Exchange exchange) {
     String typed = exchange.body(TYPED).code();
-    KnownEvent event = events.find(exchange);
-    KeptCodes.Found code = desk.find(exchange, event, typed);
-    Seen seen = find(event, code.name());
+    EventMetadata metadata = events.find(exchange);
+    EventPromoCodes.Found code = validator.find(exchange, metadata, typed);
+    Seen seen = find(metadata, code.name());
     if (code.mostOrders() > 0 && seen.codeUses() >= code.mostOrders()) {
       throw Problem.of(Rejection.CODE_USED_UP, code.name()).at("/code").thrown();
     }
-    return answer(PriceList.with(seen.prices(), codes.of(event), code));
+    return answer(PriceList.with(seen.prices(), codes.of(metadata), code));
   }
 
-  private Answer set(Exchange exchange) throws InterruptedException {
+  private ApiResponse set(Exchange exchange) throws InterruptedException {
     NewPriceList body = exchange.body(NEW);
     Prices prices = body.checked();
-    KnownEvent event = events.find(exchange);
-    PaymentProvider provider = providers.of(event.mode());
+    EventMetadata metadata = events.find(exchange);
+    PaymentProvider provider = providers.of(metadata.mode());
     if (provider != null) {
       check(prices, provider);
       codes
-          .of(event)
+          .of(metadata)
           .living(time.instant())
           .forEach((code, terms) -> check(prices, provider, code, terms));
     }
-    List<String> before = codes.of(event).hidden();
+    List<String> before = codes.of(metadata).hidden();
     List<String> hidden = hidden(body, before);
     Reply reply =
         Set.copyOf(before).equals(Set.copyOf(hidden))
-            ? sender.whileMoving(() -> set(event, prices))
-            : set(event, prices, before, hidden);
+            ? dispatcher.whileMoving(() -> set(metadata, prices))
+            : set(metadata, prices, before, hidden);
     Seen seen = find(events.find(exchange));
-    return Sender.stamped(
+    return CommandDispatcher.stamped(
         answer(
             PriceList.ofAll(
-                seen.prices(), codes.of(event), seen.ordered() ? ORDERS_KEEP_PRICES : null)),
+                seen.prices(), codes.of(metadata), seen.ordered() ? ORDERS_KEEP_PRICES : null)),
         reply);
   }
 
@@ -138,19 +139,19 @@ public final class PriceEndpoints {
    * Sets prices of which others than before need a code. What is hidden from now on is so before it
    * has its price, and what is shown not before that.
    */
-  private Reply set(KnownEvent event, Prices prices, List<String> before, List<String> hidden)
+  private Reply set(EventMetadata metadata, Prices prices, List<String> before, List<String> hidden)
       throws InterruptedException {
     Set<String> both = new LinkedHashSet<>(before);
     both.addAll(hidden);
-    hide(event, List.copyOf(both));
+    hide(metadata, List.copyOf(both));
     try {
-      sender.whileMoving(() -> set(event, inOtherOrder(prices)));
+      dispatcher.whileMoving(() -> set(metadata, inOtherOrder(prices)));
     } catch (ProblemException refused) {
-      hide(event, before);
+      hide(metadata, before);
       throw refused;
     }
-    hide(event, hidden);
-    return sender.whileMoving(() -> set(event, prices));
+    hide(metadata, hidden);
+    return dispatcher.whileMoving(() -> set(metadata, prices));
   }
 
   /**
@@ -168,10 +169,10 @@ public final class PriceEndpoints {
         rotated);
   }
 
-  private Reply set(KnownEvent found, Prices prices) throws InterruptedException {
-    KnownEvent event = events.find(Scope.of(found), found.key());
-    return sender.sendAndWait(
-        event.shard(), event, Request.unkeyed(new SetPrices(event.number(), prices)));
+  private Reply set(EventMetadata found, Prices prices) throws InterruptedException {
+    EventMetadata metadata = events.find(WorkspaceScope.of(found), found.key());
+    return dispatcher.sendAndWait(
+        metadata.shard(), metadata, Request.unkeyed(new SetPrices(metadata.number(), prices)));
   }
 
   /** The ticket types that need a code; programs that know of none leave it as it is. */
@@ -182,12 +183,12 @@ public final class PriceEndpoints {
         .toList();
   }
 
-  private void hide(KnownEvent event, List<String> types) throws InterruptedException {
-    codes.change(event.workspace(), event.key(), kept -> kept.withHidden(types));
+  private void hide(EventMetadata metadata, List<String> types) throws InterruptedException {
+    codes.change(metadata.workspace(), metadata.key(), kept -> kept.withHidden(types));
   }
 
   private static void check(Prices prices, PaymentProvider provider, String code, CodeTerms terms) {
-    String fault = CodeTermsCheck.fault(provider, prices, terms);
+    String fault = PromoCodeTermsCheck.fault(provider, prices, terms);
     if (fault != null) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
@@ -216,31 +217,31 @@ public final class PriceEndpoints {
    */
   private record Seen(Prices prices, boolean ordered, int codeUses) {}
 
-  private static Seen find(KnownEvent event) {
-    return find(event, "");
+  private static Seen find(EventMetadata metadata) {
+    return find(metadata, "");
   }
 
-  private static Seen find(KnownEvent event, String code) {
+  private static Seen find(EventMetadata metadata, String code) {
     Seen found =
-        event
+        metadata
             .shard()
             .read(
                 view -> {
-                  EventView seen = view.event(event.number());
+                  EventView seen = view.event(metadata.number());
                   return seen == null
                       ? null
                       : new Seen(
                           seen.prices(),
-                          view.money(event.number()).open() > 0,
+                          view.money(metadata.number()).open() > 0,
                           code.isEmpty() ? 0 : seen.usesOf(code));
                 });
     if (found == null) {
-      throw Problems.eventUnknown(event.key()).thrown();
+      throw Problems.eventUnknown(metadata.key()).thrown();
     }
     return found;
   }
 
-  private static Answer answer(PriceList list) {
-    return Answer.json(200, Json.type(PriceList.class), list);
+  private static ApiResponse answer(PriceList list) {
+    return ApiResponse.json(200, Json.type(PriceList.class), list);
   }
 }

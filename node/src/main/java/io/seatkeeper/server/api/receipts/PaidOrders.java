@@ -5,18 +5,18 @@ import io.seatkeeper.core.state.OrderLine;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
-import io.seatkeeper.server.api.ask.EventDirectory;
-import io.seatkeeper.server.api.ask.Ground;
-import io.seatkeeper.server.api.ask.KnownEvent;
-import io.seatkeeper.server.api.ask.PastEvents;
-import io.seatkeeper.server.api.ask.Scope;
-import io.seatkeeper.server.api.orders.AwaitedOrders;
-import io.seatkeeper.server.api.orders.OrderDocuments.Line;
-import io.seatkeeper.server.api.orders.OrderWords;
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.EventArchive;
+import io.seatkeeper.server.api.context.EventDirectory;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.orders.OrderBodies.Line;
+import io.seatkeeper.server.api.orders.OrderMapper;
+import io.seatkeeper.server.api.orders.UnpaidOrderSearch;
 import io.seatkeeper.server.api.receipts.ReceiptRows.Source;
 import io.seatkeeper.server.auth.Credential;
-import io.seatkeeper.server.receipt.PaidTurn;
-import io.seatkeeper.server.receipt.Statement;
+import io.seatkeeper.server.receipt.OrderRevision;
+import io.seatkeeper.server.receipt.ReceiptAmounts;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -33,21 +33,22 @@ import org.jspecify.annotations.Nullable;
 
 /** The orders that bookkeepers ask about, also those of deleted events. Not for event loops. */
 public final class PaidOrders {
-  private final PastEvents past;
+  private final EventArchive archive;
   private final ShardRouter shards;
   private final EventDirectory events;
-  private final ReceiptBook book;
+  private final ReceiptService service;
 
   /** Tickets that cost nothing count from when they are booked. */
-  private final PaidTrail free;
+  private final PaidOrderHistory free;
 
-  PaidOrders(Ground ground, ReceiptBook book) {
-    this.past = ground.past();
-    this.shards = ground.shards();
-    this.events = ground.events();
-    this.book = book;
+  PaidOrders(ApiContext context, ReceiptService service) {
+    this.archive = context.past();
+    this.shards = context.shards();
+    this.events = context.events();
+    this.service = service;
     this.free =
-        new PaidTrail(ground.trail(), EnumSet.of(OrderState.CONFIRMED, OrderState.CAPTURED));
+        new PaidOrderHistory(
+            context.trail(), EnumSet.of(OrderState.CONFIRMED, OrderState.CAPTURED));
   }
 
   /** What people call an evening. */
@@ -62,7 +63,7 @@ public final class PaidOrders {
    */
   public record Account(
       OrderView order,
-      List<Statement> changes,
+      List<ReceiptAmounts> changes,
       IntFunction<ShowFacts> shows,
       Function<OrderLine, Line> lines) {}
 
@@ -91,21 +92,21 @@ public final class PaidOrders {
             .get()
             .filter(wanted.and(PaidOrders::mayHaveCounted))
             .collect(Collectors.partitioningBy(OrderView::isFree));
-    ReceiptMaker maker = book.maker(workspace, source.home());
-    OrderWords words = new OrderWords(past, source.home());
-    IntFunction<ShowFacts> shows = maker::facts;
+    ReceiptBuilder builder = service.maker(workspace, source.home());
+    OrderMapper mapper = new OrderMapper(archive, source.home());
+    IntFunction<ShowFacts> shows = builder::facts;
     byPrice.forEach(
         (isFree, orders) -> {
-          Map<String, List<PaidTurn>> turns = (isFree ? free : book.trail()).of(orders);
+          Map<String, List<OrderRevision>> turns = (isFree ? free : service.trail()).of(orders);
           for (OrderView order : orders) {
-            List<PaidTurn> its = turns.getOrDefault(order.reference(), List.of());
+            List<OrderRevision> its = turns.getOrDefault(order.reference(), List.of());
             if (!its.isEmpty()) {
               listener.accept(
                   new Account(
                       order,
-                      maker.changes(order, its),
+                      builder.changes(order, its),
                       shows,
-                      line -> words.lines(List.of(line)).getFirst()));
+                      line -> mapper.lines(List.of(line)).getFirst()));
             }
           }
         });
@@ -117,9 +118,9 @@ public final class PaidOrders {
   }
 
   List<Source> ofEvent(String key, Credential asking) {
-    KnownEvent living = events.known(Scope.of(asking), key);
+    EventMetadata living = events.known(WorkspaceScope.of(asking), key);
     Shard home = living == null ? null : living.shard();
-    return past.read(
+    return archive.read(
         key,
         asking,
         (event, orders) -> {
@@ -133,14 +134,14 @@ public final class PaidOrders {
   List<Source> ofAll(String workspace) {
     List<Source> all = new ArrayList<>();
     Set<Integer> listed = new HashSet<>();
-    for (PastEvents.Past event : past.of(workspace)) {
+    for (EventArchive.Past event : archive.of(workspace)) {
       listed.add(event.name().number());
       all.add(
           new Source(
-              event.name().number(), null, Set.of(), () -> event.orders().map(past::latest)));
+              event.name().number(), null, Set.of(), () -> event.orders().map(archive::latest)));
     }
     for (Shard shard : shards.ofEvents()) {
-      for (int event : AwaitedOrders.events(shard, workspace)) {
+      for (int event : UnpaidOrderSearch.events(shard, workspace)) {
         if (listed.add(event)) {
           all.add(
               new Source(

@@ -2,31 +2,31 @@ package io.seatkeeper.server.api.receipts;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 
-import io.seatkeeper.server.api.ask.KnownEvent;
-import io.seatkeeper.server.api.orders.BuyerTimes;
-import io.seatkeeper.server.api.orders.OrderBook;
-import io.seatkeeper.server.api.orders.OrderBook.Found;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.orders.OrderEndpoints;
-import io.seatkeeper.server.exchange.Access;
-import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.api.orders.OrderService;
+import io.seatkeeper.server.api.orders.OrderService.Found;
+import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.page.PageTexts;
-import io.seatkeeper.server.page.ReceiptWords;
-import io.seatkeeper.server.people.PeopleBook;
-import io.seatkeeper.server.people.PeopleBook.Kept;
-import io.seatkeeper.server.people.RecipientBook;
-import io.seatkeeper.server.people.RecipientBook.KeptRecipient;
+import io.seatkeeper.server.page.ReceiptTexts;
+import io.seatkeeper.server.personaldata.PersonalDataStore;
+import io.seatkeeper.server.personaldata.PersonalDataStore.Kept;
+import io.seatkeeper.server.personaldata.ReceiptRecipientStore;
+import io.seatkeeper.server.personaldata.ReceiptRecipientStore.KeptRecipient;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
-import io.seatkeeper.server.receipt.ReceiptDocuments.Receipt;
-import io.seatkeeper.server.receipt.ReceiptDocuments.Receipts;
-import io.seatkeeper.server.receipt.ReceiptPaper;
+import io.seatkeeper.server.receipt.ReceiptBodies.Receipt;
+import io.seatkeeper.server.receipt.ReceiptBodies.Receipts;
+import io.seatkeeper.server.receipt.ReceiptPdf;
 import io.seatkeeper.server.receipt.TaxRequests.NewRecipient;
-import io.seatkeeper.server.text.TypedText;
+import io.seatkeeper.server.text.NormalizedText;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -38,44 +38,44 @@ public final class ReceiptEndpoints {
   private static final int MOST_CORRECTIONS = 1000;
   private static final JsonBody<NewRecipient> RECIPIENT = JsonBody.of(NewRecipient.class);
 
-  private final OrderBook orders;
-  private final ReceiptBook receipts;
-  private final PeopleBook people;
-  private final RecipientBook recipients;
-  private final BuyerTimes times;
+  private final OrderService orders;
+  private final ReceiptService receipts;
+  private final PersonalDataStore people;
+  private final ReceiptRecipientStore recipients;
+  private final BuyerRetentionPolicy policy;
   private final PageTexts texts;
 
   /**
    * @param texts what is printed on receipts besides names and figures
    */
   public ReceiptEndpoints(
-      OrderBook orders,
-      ReceiptBook receipts,
-      PeopleBook people,
-      BuyerTimes times,
+      OrderService orders,
+      ReceiptService receipts,
+      PersonalDataStore people,
+      BuyerRetentionPolicy policy,
       PageTexts texts) {
     this.orders = orders;
     this.receipts = receipts;
     this.people = people;
-    this.recipients = new RecipientBook(people);
-    this.times = times;
+    this.recipients = new ReceiptRecipientStore(people);
+    this.policy = policy;
     this.texts = texts;
   }
 
   public List<Route> routes() {
     return List.of(
-        Route.read(PATH, Access.OPTIONAL, Endpoint.blocking(this::read))
+        Route.read(PATH, RouteAccess.OPTIONAL, Endpoint.blocking(this::read))
             .allowing(BOX_OFFICE)
             .taking("key"),
-        Route.read(PATH + ".pdf", Access.OPTIONAL, Endpoint.blocking(this::print))
+        Route.read(PATH + ".pdf", RouteAccess.OPTIONAL, Endpoint.blocking(this::print))
             .allowing(BOX_OFFICE)
             .taking("key", CORRECTION, "lang"),
-        Route.put(PATH + "/recipient", Access.OPTIONAL, Endpoint.blocking(this::makeOutTo))
+        Route.put(PATH + "/recipient", RouteAccess.OPTIONAL, Endpoint.blocking(this::makeOutTo))
             .allowing(BOX_OFFICE));
   }
 
-  private Answer read(Exchange exchange) {
-    return Answer.json(200, Json.type(Receipts.class), find(exchange));
+  private ApiResponse read(Exchange exchange) {
+    return ApiResponse.json(200, Json.type(Receipts.class), find(exchange));
   }
 
   private Receipts find(Exchange exchange) {
@@ -83,7 +83,7 @@ public final class ReceiptEndpoints {
         orders.show(exchange, OrderEndpoints.reference(exchange)), exchange.buyersOrigin());
   }
 
-  private Answer print(Exchange exchange) {
+  private ApiResponse print(Exchange exchange) {
     int correction = (int) exchange.query(CORRECTION, 0, MOST_CORRECTIONS, 0);
     Receipts found = find(exchange);
     if (correction >= found.receipts().size()) {
@@ -91,9 +91,9 @@ public final class ReceiptEndpoints {
     }
     String language = Objects.requireNonNullElse(exchange.query("lang"), "en");
     Receipt receipt = found.receipts().get(correction);
-    byte[] paper = new ReceiptPaper(new ReceiptWords(texts, language)).print(found, receipt);
+    byte[] paper = new ReceiptPdf(new ReceiptTexts(texts, language)).print(found, receipt);
     String name = receipt.number().replace('/', '-');
-    return Answer.of(200, "application/pdf", paper)
+    return ApiResponse.of(200, "application/pdf", paper)
         .with("content-disposition", "inline; filename=\"" + name + ".pdf\"");
   }
 
@@ -109,22 +109,22 @@ public final class ReceiptEndpoints {
     };
   }
 
-  private Answer makeOutTo(Exchange exchange) throws InterruptedException {
+  private ApiResponse makeOutTo(Exchange exchange) throws InterruptedException {
     NewRecipient body = exchange.body(RECIPIENT);
     String order = OrderEndpoints.reference(exchange);
-    KnownEvent event = orders.event(exchange, order);
-    orders.permit(event, order, exchange, body.key());
-    Found found = orders.find(event, order);
-    String name = TypedText.clean(body.name());
+    EventMetadata metadata = orders.event(exchange, order);
+    orders.permit(metadata, order, exchange, body.key());
+    Found found = orders.find(metadata, order);
+    String name = NormalizedText.clean(body.name());
     if (name.isEmpty()) {
-      recipients.forget(event.workspace(), event.group(), order);
+      recipients.forget(metadata.workspace(), metadata.group(), order);
     } else {
-      keep(event, found, name, body);
+      keep(metadata, found, name, body);
     }
-    return Answer.empty(204);
+    return ApiResponse.empty(204);
   }
 
-  private void keep(KnownEvent event, Found found, String name, NewRecipient body)
+  private void keep(EventMetadata metadata, Found found, String name, NewRecipient body)
       throws InterruptedException {
     String order = found.order().reference();
     if (!found.isBought()) {
@@ -133,13 +133,13 @@ public final class ReceiptEndpoints {
               "Nothing is booked under order %s, so it will have no receipt.".formatted(order))
           .thrown();
     }
-    Kept buyer = people.buyer(event.workspace(), event.group(), order);
+    Kept buyer = people.buyer(metadata.workspace(), metadata.group(), order);
     recipients.keep(
-        event.workspace(),
-        event.group(),
-        times.endWallMillis(event.workspace(), event.key(), true),
+        metadata.workspace(),
+        metadata.group(),
+        policy.endWallMillis(metadata.workspace(), metadata.key(), true),
         new KeptRecipient(
-            event.key(),
+            metadata.key(),
             order,
             buyer == null ? "" : buyer.buyer().mail(),
             name,

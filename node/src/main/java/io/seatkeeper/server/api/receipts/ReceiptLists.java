@@ -3,14 +3,14 @@ package io.seatkeeper.server.api.receipts;
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
 
+import io.seatkeeper.server.api.export.CsvTable;
+import io.seatkeeper.server.api.export.TableDownload;
+import io.seatkeeper.server.api.export.TableExport;
+import io.seatkeeper.server.api.export.XlsxTable;
 import io.seatkeeper.server.api.receipts.ReceiptRows.Source;
-import io.seatkeeper.server.api.table.Csv;
-import io.seatkeeper.server.api.table.Spreadsheet;
-import io.seatkeeper.server.api.table.Table;
-import io.seatkeeper.server.api.table.TableDownload;
-import io.seatkeeper.server.exchange.Access;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
@@ -29,44 +29,44 @@ public final class ReceiptLists {
   private static final int MOST_DOWNLOADS = 2;
 
   private final PaidOrders paid;
-  private final ReceiptBook book;
+  private final ReceiptService service;
   private final Semaphore downloads = new Semaphore(MOST_DOWNLOADS);
 
-  ReceiptLists(PaidOrders paid, ReceiptBook book) {
+  ReceiptLists(PaidOrders paid, ReceiptService service) {
     this.paid = paid;
-    this.book = book;
+    this.service = service;
   }
 
   public List<Route> routes() {
-    Supplier<Table> csv = Csv::new;
-    Supplier<Table> sheet = () -> new Spreadsheet("Receipts", ZoneOffset.UTC);
+    Supplier<TableExport> csv = CsvTable::new;
+    Supplier<TableExport> sheet = () -> new XlsxTable("Receipts", ZoneOffset.UTC);
     Function<Exchange, List<Source>> one =
         each -> paid.ofEvent(each.param("event"), each.credential());
     Function<Exchange, List<Source>> all = each -> paid.ofAll(each.credential().workspace());
     String ofEvent = "/v1/events/{event}/receipts";
     return List.of(
-        Route.read(ofEvent + ".csv", Access.SECRET, each -> send(each, csv, one))
+        Route.read(ofEvent + ".csv", RouteAccess.SECRET, each -> send(each, csv, one))
             .allowing(READER, BOX_OFFICE)
             .taking(MONTH),
-        Route.read(ofEvent + ".xlsx", Access.SECRET, each -> send(each, sheet, one))
+        Route.read(ofEvent + ".xlsx", RouteAccess.SECRET, each -> send(each, sheet, one))
             .allowing(READER, BOX_OFFICE)
             .taking(MONTH),
-        Route.read("/v1/receipts.csv", Access.SECRET, each -> send(each, csv, all))
+        Route.read("/v1/receipts.csv", RouteAccess.SECRET, each -> send(each, csv, all))
             .allowing(READER, BOX_OFFICE)
             .taking(MONTH),
-        Route.read("/v1/receipts.xlsx", Access.SECRET, each -> send(each, sheet, all))
+        Route.read("/v1/receipts.xlsx", RouteAccess.SECRET, each -> send(each, sheet, all))
             .allowing(READER, BOX_OFFICE)
             .taking(MONTH));
   }
 
   private void send(
-      Exchange exchange, Supplier<Table> format, Function<Exchange, List<Source>> sources) {
+      Exchange exchange, Supplier<TableExport> format, Function<Exchange, List<Source>> sources) {
     exchange.offload(
         () -> {
           String month = month(exchange);
           List<Source> wanted = sources.apply(exchange);
           String workspace = exchange.credential().workspace();
-          ReceiptRows rows = new ReceiptRows(workspace, wanted, book, month, format.get());
+          ReceiptRows rows = new ReceiptRows(workspace, wanted, service, month, format.get());
           if (!downloads.tryAcquire()) {
             throw Problems.overloaded(2).thrown();
           }

@@ -2,10 +2,10 @@ package io.seatkeeper.server.api.receipts;
 
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.server.api.ask.Ground;
-import io.seatkeeper.server.api.ask.PaperFolder;
-import io.seatkeeper.server.api.ask.PastEvents;
-import io.seatkeeper.server.api.ask.Scope;
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.DocumentStore;
+import io.seatkeeper.server.api.context.EventArchive;
+import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.problem.ProblemException;
 import java.util.Locale;
 import java.util.Map;
@@ -18,17 +18,17 @@ import java.util.concurrent.ConcurrentHashMap;
  * behaviour version 10: orders that were paid by then have their reference in place of a count.
  */
 final class ReceiptNumbers {
-  private final PastEvents past;
-  private final PaperFolder<Series> pinned;
+  private final EventArchive archive;
+  private final DocumentStore<Series> pinned;
   private final Map<Integer, String> beginnings = new ConcurrentHashMap<>();
 
   /** Which of the events with one key an event is, from 1. */
   @io.avaje.jsonb.Json
   record Series(int series) {}
 
-  ReceiptNumbers(Ground ground) {
-    this.past = ground.past();
-    this.pinned = ground.papers("series/", Series.class, new Series(0));
+  ReceiptNumbers(ApiContext context) {
+    this.archive = context.past();
+    this.pinned = context.papers("series/", Series.class, new Series(0));
   }
 
   /**
@@ -58,7 +58,7 @@ final class ReceiptNumbers {
       return series;
     }
     series = 1;
-    for (PastEvents.Past earlier : past.named(Scope.any(), key).reversed()) {
+    for (EventArchive.Past earlier : archive.named(WorkspaceScope.any(), key).reversed()) {
       if (earlier.name().number() < number) {
         series = Math.max(series, stored(earlier.name().workspace(), earlier.name().number())) + 1;
       }

@@ -2,13 +2,13 @@ package io.seatkeeper.server.api.receipts;
 
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Shard;
-import io.seatkeeper.server.api.orders.PaidBy;
-import io.seatkeeper.server.api.table.Table;
-import io.seatkeeper.server.api.table.TableRows;
-import io.seatkeeper.server.api.terms.PriceDocuments;
-import io.seatkeeper.server.receipt.PaidTurn;
-import io.seatkeeper.server.receipt.ReceiptDocuments.Receipt;
-import io.seatkeeper.server.receipt.ReceiptDocuments.ReceiptTax;
+import io.seatkeeper.server.api.export.TableExport;
+import io.seatkeeper.server.api.export.TableRows;
+import io.seatkeeper.server.api.orders.PaymentMethodName;
+import io.seatkeeper.server.api.salesrules.PriceBodies;
+import io.seatkeeper.server.receipt.OrderRevision;
+import io.seatkeeper.server.receipt.ReceiptBodies.Receipt;
+import io.seatkeeper.server.receipt.ReceiptBodies.ReceiptTax;
 import java.math.BigDecimal;
 import java.util.Collections;
 import java.util.Comparator;
@@ -36,13 +36,13 @@ final class ReceiptRows implements TableRows {
 
   private final String workspace;
   private final Iterator<Source> sources;
-  private final ReceiptBook book;
+  private final ReceiptService service;
   private final String month;
   private final SortedSet<BigDecimal> rates;
-  private final Table table;
-  private @Nullable ReceiptMaker maker;
+  private final TableExport table;
+  private @Nullable ReceiptBuilder builder;
   private Iterator<OrderView> orders = Collections.emptyIterator();
-  private Map<String, List<PaidTurn>> turns = Map.of();
+  private Map<String, List<OrderRevision>> turns = Map.of();
   private boolean finished;
 
   /**
@@ -62,17 +62,22 @@ final class ReceiptRows implements TableRows {
    *
    * @param month what the dates of the wanted receipts begin with; empty for all
    */
-  ReceiptRows(String workspace, List<Source> sources, ReceiptBook book, String month, Table table) {
+  ReceiptRows(
+      String workspace,
+      List<Source> sources,
+      ReceiptService service,
+      String month,
+      TableExport table) {
     this.workspace = workspace;
     this.sources = sources.iterator();
-    this.book = book;
+    this.service = service;
     this.month = month;
     this.rates = new TreeSet<>(Comparator.reverseOrder());
 
     Set<Integer> events = new TreeSet<>();
     sources.forEach(source -> events.add(source.event));
     sources.forEach(source -> events.addAll(source.otherDates));
-    events.forEach(event -> rates.addAll(book.rates(workspace, event)));
+    events.forEach(event -> rates.addAll(service.rates(workspace, event)));
     Stream<String> first =
         Stream.of(
             "number", "corrects", "date", "order", "event", "currency", "net", "tax", "total");
@@ -88,7 +93,7 @@ final class ReceiptRows implements TableRows {
   }
 
   @Override
-  public Table format() {
+  public TableExport format() {
     return table;
   }
 
@@ -120,14 +125,14 @@ final class ReceiptRows implements TableRows {
             .filter(order -> order.event() == source.event && !order.isFree())
             .sorted(BY_NUMBER)
             .toList();
-    maker = book.maker(workspace, source.home);
-    turns = book.trail().of(paid);
+    builder = service.maker(workspace, source.home);
+    turns = service.trail().of(paid);
     orders = paid.iterator();
   }
 
   private void add(OrderView order) {
-    ReceiptMaker its = Objects.requireNonNull(maker);
-    List<PaidTurn> past = turns.getOrDefault(order.reference(), List.of());
+    ReceiptBuilder its = Objects.requireNonNull(builder);
+    List<OrderRevision> past = turns.getOrDefault(order.reference(), List.of());
     for (Receipt receipt : its.receipts(order, past)) {
       if (receipt.date().startsWith(month)) {
         add(order, its.facts(order.event()).key(), receipt);
@@ -136,7 +141,7 @@ final class ReceiptRows implements TableRows {
   }
 
   private void add(OrderView order, String event, Receipt receipt) {
-    int digits = PriceDocuments.digits(order.currency());
+    int digits = PriceBodies.digits(order.currency());
     table
         .cell(receipt.number())
         .cell(Objects.requireNonNullElse(receipt.corrects(), ""))
@@ -154,6 +159,6 @@ final class ReceiptRows implements TableRows {
       table.amount(its.stream().mapToLong(ReceiptTax::net).sum(), digits);
       table.amount(its.stream().mapToLong(ReceiptTax::tax).sum(), digits);
     }
-    table.cell(PaidBy.of(order)).end();
+    table.cell(PaymentMethodName.of(order)).end();
   }
 }

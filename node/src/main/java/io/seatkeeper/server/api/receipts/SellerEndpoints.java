@@ -4,19 +4,19 @@ import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
 
 import io.seatkeeper.core.command.Command.PaperCommand;
-import io.seatkeeper.server.api.ask.PaperFolder;
-import io.seatkeeper.server.api.ask.Sender;
+import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.DocumentStore;
 import io.seatkeeper.server.api.receipts.SellerRequests.Seller;
-import io.seatkeeper.server.exchange.Access;
-import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
-import io.seatkeeper.server.text.TypedAddress;
+import io.seatkeeper.server.text.UrlInput;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -27,16 +27,17 @@ public final class SellerEndpoints {
   private static final String NAME = "workspace";
   private static final JsonBody<Seller> BODY = JsonBody.of(Seller.class);
 
-  private final PaperFolder<Seller> folder;
+  private final DocumentStore<Seller> folder;
 
-  public SellerEndpoints(PaperFolder<Seller> folder) {
+  public SellerEndpoints(DocumentStore<Seller> folder) {
     this.folder = folder;
   }
 
   public List<Route> routes() {
     return List.of(
-        Route.read(PATH, Access.SECRET, Endpoint.blocking(this::read)).allowing(READER, BOX_OFFICE),
-        Route.put(PATH, Access.SECRET, Endpoint.blocking(this::set)));
+        Route.read(PATH, RouteAccess.SECRET, Endpoint.blocking(this::read))
+            .allowing(READER, BOX_OFFICE),
+        Route.put(PATH, RouteAccess.SECRET, Endpoint.blocking(this::set)));
   }
 
   /** What buyers read of a workspace's seller. */
@@ -44,22 +45,22 @@ public final class SellerEndpoints {
     return folder.of(workspace, NAME).record();
   }
 
-  private Answer read(Exchange exchange) {
-    return Answer.json(200, Json.type(Seller.class), of(exchange.credential().workspace()));
+  private ApiResponse read(Exchange exchange) {
+    return ApiResponse.json(200, Json.type(Seller.class), of(exchange.credential().workspace()));
   }
 
-  private Answer set(Exchange exchange) throws InterruptedException {
+  private ApiResponse set(Exchange exchange) throws InterruptedException {
     Seller seller = exchange.body(BODY);
     check("/terms", seller.terms());
     check("/privacy", seller.privacy());
     check("/imprint", seller.imprint());
-    return Sender.stamped(
-        Answer.json(200, Json.type(Seller.class), seller),
+    return CommandDispatcher.stamped(
+        ApiResponse.json(200, Json.type(Seller.class), seller),
         folder.store(exchange.credential().workspace(), NAME, PaperCommand.ANY_REVISION, seller));
   }
 
   private static void check(String place, @Nullable String address) {
-    if (address != null && !address.isEmpty() && !TypedAddress.isPage(address)) {
+    if (address != null && !address.isEmpty() && !UrlInput.isPage(address)) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID, "Give the page with https://, as a browser shows it.")
           .at(place)

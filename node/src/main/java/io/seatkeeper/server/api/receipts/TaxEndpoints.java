@@ -1,12 +1,12 @@
 package io.seatkeeper.server.api.receipts;
 
-import io.seatkeeper.server.api.ask.EventDirectory;
-import io.seatkeeper.server.api.ask.KnownEvent;
-import io.seatkeeper.server.exchange.Access;
-import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.api.context.EventDirectory;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problem;
@@ -29,39 +29,39 @@ public final class TaxEndpoints {
   private static final JsonBody<Taxes> BODY = JsonBody.of(Taxes.class);
 
   private final EventDirectory events;
-  private final TaxBook book;
+  private final TaxStore store;
 
-  public TaxEndpoints(EventDirectory events, TaxBook book) {
+  public TaxEndpoints(EventDirectory events, TaxStore store) {
     this.events = events;
-    this.book = book;
+    this.store = store;
   }
 
   public List<Route> routes() {
     return List.of(
-        Route.read(PATH, Access.OPEN, Endpoint.blocking(this::read)),
-        Route.put(PATH, Access.SECRET, Endpoint.blocking(this::set)));
+        Route.read(PATH, RouteAccess.OPEN, Endpoint.blocking(this::read)),
+        Route.put(PATH, RouteAccess.SECRET, Endpoint.blocking(this::set)));
   }
 
-  private Answer read(Exchange exchange) {
+  private ApiResponse read(Exchange exchange) {
     return shown(events.find(exchange));
   }
 
-  private Answer set(Exchange exchange) throws InterruptedException {
+  private ApiResponse set(Exchange exchange) throws InterruptedException {
     Taxes taxes = exchange.body(BODY);
-    KnownEvent event = events.find(exchange);
+    EventMetadata metadata = events.find(exchange);
     check(taxes);
-    book.tell(event, taxes);
-    return shown(event);
+    store.tell(metadata, taxes);
+    return shown(metadata);
   }
 
-  private Answer shown(KnownEvent event) {
-    TaxVersion latest = book.of(event.workspace(), event.number()).latest();
-    return Answer.json(
+  private ApiResponse shown(EventMetadata metadata) {
+    TaxVersion latest = store.of(metadata.workspace(), metadata.number()).latest();
+    return ApiResponse.json(
         200,
         Json.type(KeptTaxes.class),
         latest == null
-            ? new KeptTaxes(event.key(), null, null)
-            : new KeptTaxes(event.key(), latest.since(), latest.taxes()));
+            ? new KeptTaxes(metadata.key(), null, null)
+            : new KeptTaxes(metadata.key(), latest.since(), latest.taxes()));
   }
 
   private static void check(Taxes taxes) {

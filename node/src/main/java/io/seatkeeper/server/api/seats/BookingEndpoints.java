@@ -7,16 +7,16 @@ import io.seatkeeper.core.command.Command.BookObjects;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.Outcome.ObjectsBooked;
-import io.seatkeeper.server.api.ask.Answers.TakenObject;
-import io.seatkeeper.server.api.ask.Chosen;
-import io.seatkeeper.server.api.ask.PublicKeys;
-import io.seatkeeper.server.api.seats.SeatAnswers.Booked;
-import io.seatkeeper.server.api.terms.Sale;
+import io.seatkeeper.server.api.context.CommonResponses.TakenObject;
+import io.seatkeeper.server.api.context.PublicKeyRestrictions;
+import io.seatkeeper.server.api.context.RequestedObjects;
+import io.seatkeeper.server.api.salesrules.SaleRequestSupport;
+import io.seatkeeper.server.api.seats.SeatResponses.Booked;
 import io.seatkeeper.server.auth.HoldToken;
-import io.seatkeeper.server.exchange.Access;
-import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
 import java.util.HexFormat;
@@ -28,20 +28,20 @@ public final class BookingEndpoints {
   private static final JsonBody<SeatRequests.BookAcross> BOOK_ACROSS =
       JsonBody.of(SeatRequests.BookAcross.class);
 
-  private final Sale sale;
-  private final FreeEvents freeEvents;
+  private final SaleRequestSupport sale;
+  private final FreeEventGuard freeEventGuard;
 
-  public BookingEndpoints(Sale sale, FreeEvents freeEvents) {
+  public BookingEndpoints(SaleRequestSupport sale, FreeEventGuard freeEventGuard) {
     this.sale = sale;
-    this.freeEvents = freeEvents;
+    this.freeEventGuard = freeEventGuard;
   }
 
   public List<Route> routes() {
     return List.of(
-        Sale.route("/v1/events/{event}/bookings", Access.PUBLIC, this::book)
+        SaleRequestSupport.route("/v1/events/{event}/bookings", RouteAccess.PUBLIC, this::book)
             .replaying(Route.Replay.BY_ENDPOINT)
             .allowing(BOX_OFFICE),
-        Sale.route("/v1/bookings", Access.PUBLIC, this::bookAcross)
+        SaleRequestSupport.route("/v1/bookings", RouteAccess.PUBLIC, this::bookAcross)
             .replaying(Route.Replay.BY_ENDPOINT)
             .allowing(BOX_OFFICE));
   }
@@ -58,56 +58,58 @@ public final class BookingEndpoints {
             body.channels(),
             body.ignoreChannels(),
             body.presaleCode()),
-        Chosen.of(exchange, body.objects()));
+        RequestedObjects.of(exchange, body.objects()));
   }
 
   private void bookAcross(Exchange exchange) {
     SeatRequests.BookAcross body = exchange.body(BOOK_ACROSS);
-    bookChosen(exchange, body, Chosen.across(body.selections()));
+    bookChosen(exchange, body, RequestedObjects.across(body.selections()));
   }
 
-  private void bookChosen(Exchange exchange, SeatRequests.BookAcross body, Chosen chosen) {
-    HoldToken token = Sale.token(exchange, body.holdToken());
+  private void bookChosen(
+      Exchange exchange, SeatRequests.BookAcross body, RequestedObjects requested) {
+    HoldToken token = SaleRequestSupport.token(exchange, body.holdToken());
     if (!exchange.credential().secret()) {
-      PublicKeys.permitBooking(exchange.credential(), token, body.buyer());
+      PublicKeyRestrictions.permitBooking(exchange.credential(), token, body.buyer());
     }
     if (token != null && body.buyer() != null) {
-      throw Sale.conflict("buyer", "holdToken");
+      throw SaleRequestSupport.conflict("buyer", "holdToken");
     }
     if (body.buyer() != null) {
-      PublicKeys.checkBuyer(body.buyer());
+      PublicKeyRestrictions.checkBuyer(body.buyer());
     }
-    RequestKey key = exchange.requestKey(chosen.group(), token);
+    RequestKey key = exchange.requestKey(requested.group(), token);
     String order = body.order() == null ? orderOf(key) : body.order();
     String buyer = body.buyer() == null ? "" : body.buyer();
     long number = token == null ? 0 : token.lease().token();
-    chosen.check();
+    requested.check();
     sale.events()
         .withAll(
             exchange,
-            chosen.events(),
+            requested.events(),
             key,
             about -> {
               ChannelAccess access =
                   sale.access(
                       exchange, about, body.channels(), body.ignoreChannels(), body.presaleCode());
-              Sale.Asking asking =
+              SaleRequestSupport.Asking asking =
                   (_, selections) ->
                       new Request(new BookObjects(number, order, buyer, selections, access), key);
-              Runnable send = () -> sale.send(exchange, chosen, about, asking, wording(chosen));
+              Runnable send =
+                  () -> sale.send(exchange, requested, about, asking, wording(requested));
               if (exchange.credential().secret()) {
                 send.run();
               } else {
-                freeEvents.permit(exchange, about, send);
+                freeEventGuard.permit(exchange, about, send);
               }
             });
   }
 
-  private static Sale.Wording wording(Chosen chosen) {
+  private static SaleRequestSupport.Wording wording(RequestedObjects requested) {
     return (about, reply) -> {
       ObjectsBooked booked = (ObjectsBooked) reply.outcome();
-      List<TakenObject> objects = chosen.named(about);
-      return Answer.json(
+      List<TakenObject> objects = requested.named(about);
+      return ApiResponse.json(
           201, Json.type(Booked.class), new Booked(booked.order(), objects, booked.objects()));
     };
   }

@@ -9,17 +9,17 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
-import io.seatkeeper.server.api.ask.Leases;
-import io.seatkeeper.server.api.ask.Sender;
-import io.seatkeeper.server.api.ask.TokenLife;
-import io.seatkeeper.server.api.seats.SeatAnswers.Extended;
-import io.seatkeeper.server.api.terms.Sale;
+import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.HoldTokenState;
+import io.seatkeeper.server.api.context.TokenLeaseConverter;
+import io.seatkeeper.server.api.salesrules.SaleRequestSupport;
+import io.seatkeeper.server.api.seats.SeatResponses.Extended;
 import io.seatkeeper.server.auth.HoldToken;
-import io.seatkeeper.server.exchange.Access;
-import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problem;
@@ -36,63 +36,65 @@ public final class ExtensionEndpoint {
       JsonBody.of(SeatRequests.Extension.class);
 
   private final ShardRouter shards;
-  private final Sender sender;
-  private final Leases leases;
+  private final CommandDispatcher dispatcher;
+  private final TokenLeaseConverter tokenLeaseConverter;
 
-  public ExtensionEndpoint(ShardRouter shards, Sender sender, Leases leases) {
+  public ExtensionEndpoint(
+      ShardRouter shards, CommandDispatcher dispatcher, TokenLeaseConverter tokenLeaseConverter) {
     this.shards = shards;
-    this.sender = sender;
-    this.leases = leases;
+    this.dispatcher = dispatcher;
+    this.tokenLeaseConverter = tokenLeaseConverter;
   }
 
   public List<Route> routes() {
     return List.of(
-        Sale.route(
+        SaleRequestSupport.route(
                 "/v1/hold-tokens/{holdToken}/extensions",
-                Access.PUBLIC,
+                RouteAccess.PUBLIC,
                 Endpoint.blocking(this::extend))
             .replaying(Route.Replay.BY_ENDPOINT)
             .allowing(BOX_OFFICE));
   }
 
-  private Answer extend(Exchange exchange) throws InterruptedException {
+  private ApiResponse extend(Exchange exchange) throws InterruptedException {
     SeatRequests.Extension body = exchange.body(EXTENSION);
     HoldToken token = exchange.holdToken(exchange.param("holdToken"));
     long wanted = body.extendMillis() == null ? token.holdMillis() : body.extendMillis();
     RequestKey key = exchange.requestKey("", token);
-    return sender.whileMoving(() -> extend(token, wanted, key));
+    return dispatcher.whileMoving(() -> extend(token, wanted, key));
   }
 
-  private Answer extend(HoldToken token, long wantedMillis, RequestKey key)
+  private ApiResponse extend(HoldToken token, long wantedMillis, RequestKey key)
       throws InterruptedException {
     long number = token.lease().token();
-    List<TokenLife> lives = TokenLife.of(shards, number, key);
+    List<HoldTokenState> lives = HoldTokenState.of(shards, number, key);
     checkAlive(token, lives);
-    List<TokenLife> deciding = TokenLife.deciding(lives);
+    List<HoldTokenState> deciding = HoldTokenState.deciding(lives);
     long millis = wantedMillis;
-    for (TokenLife life : deciding) {
-      if (!life.asked()) {
-        life.checkExtensible();
-        millis = Math.min(millis, life.longestMillis());
+    for (HoldTokenState state : deciding) {
+      if (!state.asked()) {
+        state.checkExtensible();
+        millis = Math.min(millis, state.longestMillis());
       }
     }
-    Answer answer = Answer.empty(200);
-    for (TokenLife life : lives) {
-      long more = Math.min(millis, life.longestMillis());
-      if (life.asked() || more > 0) {
-        ExtendToken command = new ExtendToken(number, life.deadlineLogMillis() + Math.max(0, more));
-        Reply reply = sender.sendAndWait(life.shard(), null, new Request(command, key));
-        answer = Sender.stamped(answer, reply);
+    ApiResponse response = ApiResponse.empty(200);
+    for (HoldTokenState state : lives) {
+      long more = Math.min(millis, state.longestMillis());
+      if (state.asked() || more > 0) {
+        ExtendToken command =
+            new ExtendToken(number, state.deadlineLogMillis() + Math.max(0, more));
+        Reply reply = dispatcher.sendAndWait(state.shard(), null, new Request(command, key));
+        response = CommandDispatcher.stamped(response, reply);
       }
     }
-    return extended(answer, TokenLife.deciding(TokenLife.of(shards, number, null)));
+    return extended(response, HoldTokenState.deciding(HoldTokenState.of(shards, number, null)));
   }
 
   /** What moves to another shard just now is listed by none; the one that it leaves says so. */
   private void checkNotMoving(long token) throws InterruptedException {
     for (Shard shard : shards.ofEvents()) {
       try {
-        sender.sendAndWait(shard, null, Request.unkeyed(new ExtendToken(token, 0)));
+        dispatcher.sendAndWait(shard, null, Request.unkeyed(new ExtendToken(token, 0)));
       } catch (ProblemException refused) {
         Integer number = refused.problem().number();
         if (number == null || number != Rejection.TOKEN_EXPIRED.number()) {
@@ -102,9 +104,11 @@ public final class ExtensionEndpoint {
     }
   }
 
-  private void checkAlive(HoldToken token, List<TokenLife> lives) throws InterruptedException {
-    boolean ended = lives.stream().anyMatch(TokenLife::ended);
-    if (ended || (lives.isEmpty() && token.lease().deadlineLogMillis() <= leases.nowMillis())) {
+  private void checkAlive(HoldToken token, List<HoldTokenState> lives) throws InterruptedException {
+    boolean ended = lives.stream().anyMatch(HoldTokenState::ended);
+    if (ended
+        || (lives.isEmpty()
+            && token.lease().deadlineLogMillis() <= tokenLeaseConverter.nowMillis())) {
       throw Problem.of(Rejection.TOKEN_EXPIRED, "").thrown();
     }
     if (lives.isEmpty()) {
@@ -118,15 +122,16 @@ public final class ExtensionEndpoint {
     }
   }
 
-  private static Answer extended(Answer answer, List<TokenLife> deciding) {
-    long remaining = deciding.stream().mapToLong(TokenLife::remainingMillis).min().orElse(0);
-    int left = deciding.stream().mapToInt(TokenLife::extensionsLeft).min().orElse(0);
+  private static ApiResponse extended(ApiResponse response, List<HoldTokenState> deciding) {
+    long remaining = deciding.stream().mapToLong(HoldTokenState::remainingMillis).min().orElse(0);
+    int left = deciding.stream().mapToInt(HoldTokenState::extensionsLeft).min().orElse(0);
     if (remaining <= 0) {
       throw Problem.of(Rejection.TOKEN_EXPIRED, "").thrown();
     }
-    long pay = deciding.stream().mapToLong(TokenLife::payWithinMillis).min().orElse(Long.MAX_VALUE);
+    long pay =
+        deciding.stream().mapToLong(HoldTokenState::payWithinMillis).min().orElse(Long.MAX_VALUE);
     Extended extended = new Extended(remaining, left, pay == Long.MAX_VALUE ? null : pay);
-    Answer document = Answer.json(200, Json.type(Extended.class), extended);
-    return new Answer(200, document.contentType(), document.body(), answer.headers());
+    ApiResponse document = ApiResponse.json(200, Json.type(Extended.class), extended);
+    return new ApiResponse(200, document.contentType(), document.body(), response.headers());
   }
 }

@@ -11,19 +11,19 @@ import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.TokenLease;
 import io.seatkeeper.core.outcome.Outcome.ObjectsHeld;
 import io.seatkeeper.replication.Reply;
-import io.seatkeeper.server.api.ask.Chosen;
-import io.seatkeeper.server.api.ask.EventDirectory;
-import io.seatkeeper.server.api.ask.KnownEvent;
-import io.seatkeeper.server.api.seats.SeatAnswers.Held;
+import io.seatkeeper.server.api.context.EventDirectory;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.context.RequestedObjects;
+import io.seatkeeper.server.api.salesrules.IdempotencyReserve;
+import io.seatkeeper.server.api.salesrules.SaleRequestSupport;
 import io.seatkeeper.server.api.seats.SeatRequests.BestAvailable;
-import io.seatkeeper.server.api.terms.RetryReserve;
-import io.seatkeeper.server.api.terms.Sale;
+import io.seatkeeper.server.api.seats.SeatResponses.Held;
 import io.seatkeeper.server.auth.HoldToken;
-import io.seatkeeper.server.exchange.Access;
-import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.exchange.Route.Step;
+import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problem;
@@ -37,20 +37,20 @@ public final class HoldEndpoints {
   private static final JsonBody<SeatRequests.HoldAcross> HOLD_ACROSS =
       JsonBody.of(SeatRequests.HoldAcross.class);
 
-  private final Sale sale;
-  private final RetryReserve reserve = new RetryReserve();
+  private final SaleRequestSupport sale;
+  private final IdempotencyReserve reserve = new IdempotencyReserve();
 
-  public HoldEndpoints(Sale sale) {
+  public HoldEndpoints(SaleRequestSupport sale) {
     this.sale = sale;
   }
 
   public List<Route> routes() {
     return List.of(
-        Sale.route("/v1/events/{event}/holds", Access.PUBLIC, this::hold)
+        SaleRequestSupport.route("/v1/events/{event}/holds", RouteAccess.PUBLIC, this::hold)
             .replaying(Route.Replay.BY_ENDPOINT)
             .allowing(BOX_OFFICE)
             .as(Step.BEGINS),
-        Sale.route("/v1/holds", Access.PUBLIC, this::holdAcross)
+        SaleRequestSupport.route("/v1/holds", RouteAccess.PUBLIC, this::holdAcross)
             .replaying(Route.Replay.BY_ENDPOINT)
             .allowing(BOX_OFFICE)
             .as(Step.BEGINS));
@@ -59,14 +59,14 @@ public final class HoldEndpoints {
   private void hold(Exchange exchange) {
     SeatRequests.Hold body = exchange.body(HOLD);
     HoldToken token = exchange.holdToken(body.holdToken());
-    Function<List<KnownEvent>, ChannelAccess> access =
+    Function<List<EventMetadata>, ChannelAccess> access =
         about ->
             sale.access(
                 exchange, about, body.channels(), body.ignoreChannels(), body.presaleCode());
     BestAvailable best = body.bestAvailable();
     if (best != null) {
       if (body.objects() != null) {
-        throw Sale.conflict("objects", "bestAvailable");
+        throw SaleRequestSupport.conflict("objects", "bestAvailable");
       }
       String event = exchange.param("event");
       RequestKey key = exchange.requestKey(EventDirectory.groupOf(event), token);
@@ -84,7 +84,7 @@ public final class HoldEndpoints {
           .at("/objects")
           .thrown();
     }
-    holdChosen(exchange, token, Chosen.of(exchange, body.objects()), access);
+    holdChosen(exchange, token, RequestedObjects.of(exchange, body.objects()), access);
   }
 
   private void holdAcross(Exchange exchange) {
@@ -93,7 +93,7 @@ public final class HoldEndpoints {
     holdChosen(
         exchange,
         token,
-        Chosen.across(body.selections()),
+        RequestedObjects.across(body.selections()),
         about ->
             sale.access(
                 exchange, about, body.channels(), body.ignoreChannels(), body.presaleCode()));
@@ -102,44 +102,45 @@ public final class HoldEndpoints {
   private void holdChosen(
       Exchange exchange,
       HoldToken token,
-      Chosen chosen,
-      Function<List<KnownEvent>, ChannelAccess> access) {
-    chosen.check();
-    RequestKey key = exchange.requestKey(chosen.group(), token);
+      RequestedObjects requested,
+      Function<List<EventMetadata>, ChannelAccess> access) {
+    requested.check();
+    RequestKey key = exchange.requestKey(requested.group(), token);
     sale.events()
         .withAll(
             exchange,
-            chosen.events(),
+            requested.events(),
             key,
-            about -> holdChosen(exchange, token, key, chosen, about, access.apply(about)));
+            about -> holdChosen(exchange, token, key, requested, about, access.apply(about)));
   }
 
   private void holdChosen(
       Exchange exchange,
       HoldToken token,
       RequestKey key,
-      Chosen chosen,
-      List<KnownEvent> about,
+      RequestedObjects requested,
+      List<EventMetadata> about,
       ChannelAccess access) {
-    Sale.Asking asking =
+    SaleRequestSupport.Asking asking =
         (shard, selections) ->
             new Request(new HoldObjects(sale.leases().in(shard, token), selections, access), key);
-    Sale.Wording wording = (_, reply) -> held(token, about, chosen.across(), reply);
+    SaleRequestSupport.Wording wording =
+        (_, reply) -> held(token, about, requested.across(), reply);
     reserve.admit(
         exchange,
         about.getFirst().shard(),
         key,
-        () -> sale.send(exchange, chosen, about, asking, wording));
+        () -> sale.send(exchange, requested, about, asking, wording));
   }
 
   private void holdBest(
       Exchange exchange,
-      KnownEvent event,
+      EventMetadata event,
       HoldToken token,
       RequestKey key,
       BestAvailable best,
-      Function<List<KnownEvent>, ChannelAccess> accessTo) {
-    List<KnownEvent> about = List.of(event);
+      Function<List<EventMetadata>, ChannelAccess> accessTo) {
+    List<EventMetadata> about = List.of(event);
     ChannelAccess access = accessTo.apply(about);
     Runnable send =
         () ->
@@ -156,7 +157,7 @@ public final class HoldEndpoints {
   }
 
   private static Command bestAvailable(
-      TokenLease lease, KnownEvent event, BestAvailable best, ChannelAccess access) {
+      TokenLease lease, EventMetadata event, BestAvailable best, ChannelAccess access) {
     List<String> fallbacks = best.fallbacks() == null ? List.of() : best.fallbacks();
     return new HoldBestAvailable(
         lease,
@@ -172,10 +173,12 @@ public final class HoldEndpoints {
         access);
   }
 
-  private static Answer held(HoldToken token, List<KnownEvent> about, boolean across, Reply reply) {
+  private static ApiResponse held(
+      HoldToken token, List<EventMetadata> about, boolean across, Reply reply) {
     ObjectsHeld held = (ObjectsHeld) reply.outcome();
     long remaining = Math.max(0, held.deadlineLogMillis() - reply.logMillis());
-    Held answer = new Held(token.text(), remaining, Chosen.taken(about, held.selections(), across));
-    return Answer.json(201, Json.type(Held.class), answer);
+    Held answer =
+        new Held(token.text(), remaining, RequestedObjects.taken(about, held.selections(), across));
+    return ApiResponse.json(201, Json.type(Held.class), answer);
   }
 }

@@ -9,21 +9,21 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
-import io.seatkeeper.server.api.ask.Leases;
-import io.seatkeeper.server.api.ask.PublicKeys;
-import io.seatkeeper.server.api.ask.Sender;
-import io.seatkeeper.server.api.ask.TokenLife;
-import io.seatkeeper.server.api.ask.TokenLife.HeldIn;
-import io.seatkeeper.server.api.seats.SeatAnswers.HeldObject;
-import io.seatkeeper.server.api.seats.SeatAnswers.NewToken;
-import io.seatkeeper.server.api.seats.SeatAnswers.TokenState;
+import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.HoldTokenState;
+import io.seatkeeper.server.api.context.HoldTokenState.HeldIn;
+import io.seatkeeper.server.api.context.PublicKeyRestrictions;
+import io.seatkeeper.server.api.context.TokenLeaseConverter;
+import io.seatkeeper.server.api.seats.SeatResponses.HeldObject;
+import io.seatkeeper.server.api.seats.SeatResponses.NewToken;
+import io.seatkeeper.server.api.seats.SeatResponses.TokenState;
 import io.seatkeeper.server.auth.HoldToken;
-import io.seatkeeper.server.exchange.Access;
-import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.exchange.Route.Step;
+import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problem;
@@ -38,27 +38,31 @@ public final class HoldTokenEndpoints {
   private static final long HOLD_MILLIS = 900_000;
 
   private final ShardRouter shards;
-  private final Sender sender;
-  private final Leases leases;
+  private final CommandDispatcher dispatcher;
+  private final TokenLeaseConverter tokenLeaseConverter;
   private final boolean signedBuyers;
   private final SecureRandom random = new SecureRandom();
 
   public HoldTokenEndpoints(
-      ShardRouter shards, Sender sender, Leases leases, boolean signedBuyers) {
+      ShardRouter shards,
+      CommandDispatcher dispatcher,
+      TokenLeaseConverter tokenLeaseConverter,
+      boolean signedBuyers) {
     this.shards = shards;
-    this.sender = sender;
-    this.leases = leases;
+    this.dispatcher = dispatcher;
+    this.tokenLeaseConverter = tokenLeaseConverter;
     this.signedBuyers = signedBuyers;
   }
 
   public List<Route> routes() {
     return List.of(
-        Route.ask("/v1/hold-tokens", Access.PUBLIC, this::make)
+        Route.ask("/v1/hold-tokens", RouteAccess.PUBLIC, this::make)
             .allowing(BOX_OFFICE)
             .as(Step.PREPARES),
-        Route.read("/v1/hold-tokens/{holdToken}", Access.PUBLIC, Endpoint.blocking(this::look))
+        Route.read("/v1/hold-tokens/{holdToken}", RouteAccess.PUBLIC, Endpoint.blocking(this::look))
             .allowing(READER, BOX_OFFICE),
-        Route.delete("/v1/hold-tokens/{holdToken}", Access.PUBLIC, Endpoint.blocking(this::end))
+        Route.delete(
+                "/v1/hold-tokens/{holdToken}", RouteAccess.PUBLIC, Endpoint.blocking(this::end))
             .replaying(Route.Replay.BY_ENDPOINT)
             .allowing(BOX_OFFICE));
   }
@@ -67,62 +71,66 @@ public final class HoldTokenEndpoints {
     exchange.credential().tokens().requireUse();
     SeatRequests.NewHoldToken body = exchange.body(NEW);
     if (signedBuyers) {
-      PublicKeys.requireSignature(
+      PublicKeyRestrictions.requireSignature(
           exchange.credential(), exchange.credential().mode(), body.buyerSignature());
     }
-    String buyer = PublicKeys.buyer(exchange.credential(), body.buyer(), body.buyerSignature());
+    String buyer =
+        PublicKeyRestrictions.buyer(exchange.credential(), body.buyer(), body.buyerSignature());
     long holdMillis = body.holdMillis() == null ? HOLD_MILLIS : body.holdMillis();
-    if (holdMillis > PublicKeys.LONGEST_HOLD_MILLIS && !exchange.credential().secret()) {
-      throw PublicKeys.tooLong();
+    if (holdMillis > PublicKeyRestrictions.LONGEST_HOLD_MILLIS && !exchange.credential().secret()) {
+      throw PublicKeyRestrictions.tooLong();
     }
-    long now = leases.nowMillis();
+    long now = tokenLeaseConverter.nowMillis();
     HoldToken token = exchange.credential().tokens().make(random, now, holdMillis, buyer);
     exchange.answer(
-        Answer.json(201, Json.type(NewToken.class), new NewToken(token.text(), holdMillis)));
+        ApiResponse.json(201, Json.type(NewToken.class), new NewToken(token.text(), holdMillis)));
   }
 
-  private Answer look(Exchange exchange) {
+  private ApiResponse look(Exchange exchange) {
     HoldToken token = exchange.holdToken(exchange.param("holdToken"));
-    List<TokenLife> lives = TokenLife.of(shards, token.lease().token(), null);
-    List<TokenLife> deciding = TokenLife.deciding(lives);
+    List<HoldTokenState> lives = HoldTokenState.of(shards, token.lease().token(), null);
+    List<HoldTokenState> deciding = HoldTokenState.deciding(lives);
     long remainingMillis =
-        lives.stream().anyMatch(TokenLife::ended)
+        lives.stream().anyMatch(HoldTokenState::ended)
             ? 0
             : deciding.stream()
-                .mapToLong(TokenLife::remainingMillis)
+                .mapToLong(HoldTokenState::remainingMillis)
                 .min()
-                .orElseGet(() -> token.lease().deadlineLogMillis() - leases.nowMillis());
+                .orElseGet(
+                    () -> token.lease().deadlineLogMillis() - tokenLeaseConverter.nowMillis());
     if (remainingMillis <= 0) {
       throw Problem.of(Rejection.TOKEN_EXPIRED, "").thrown();
     }
     int extensionsLeft =
         deciding.stream()
-            .mapToInt(TokenLife::extensionsLeft)
+            .mapToInt(HoldTokenState::extensionsLeft)
             .min()
             .orElse(EventSettings.DEFAULT.maxExtensions());
     List<HeldObject> objects = new ArrayList<>();
-    for (TokenLife life : lives) {
-      for (HeldIn held : life.held()) {
+    for (HoldTokenState state : lives) {
+      for (HeldIn held : state.held()) {
         for (int position = 0; position < held.selection().size(); position++) {
           String label = held.venue().object(held.selection().object(position)).label();
           objects.add(new HeldObject(held.event(), label, held.selection().quantity(position)));
         }
       }
     }
-    return Answer.json(
+    return ApiResponse.json(
         200, Json.type(TokenState.class), new TokenState(remainingMillis, extensionsLeft, objects));
   }
 
-  private Answer end(Exchange exchange) throws InterruptedException {
+  private ApiResponse end(Exchange exchange) throws InterruptedException {
     HoldToken token = exchange.holdToken(exchange.param("holdToken"));
-    Answer answer = Answer.empty(204);
+    ApiResponse response = ApiResponse.empty(204);
     for (Shard shard : shards.ofEvents()) {
-      answer =
-          Sender.stamped(
-              answer,
-              sender.sendAndWait(
-                  shard, null, Request.unkeyed(new EndToken(leases.in(shard, token)))));
+      response =
+          CommandDispatcher.stamped(
+              response,
+              dispatcher.sendAndWait(
+                  shard,
+                  null,
+                  Request.unkeyed(new EndToken(tokenLeaseConverter.in(shard, token)))));
     }
-    return answer;
+    return response;
   }
 }

@@ -9,16 +9,16 @@ import io.seatkeeper.core.state.EventSale;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.ask.EventDirectory;
-import io.seatkeeper.server.api.ask.KnownEvent;
-import io.seatkeeper.server.api.seats.SeatAnswers.Kept;
-import io.seatkeeper.server.api.terms.CodeDesk;
-import io.seatkeeper.server.api.terms.PresaleCode;
-import io.seatkeeper.server.exchange.Access;
-import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.api.context.EventDirectory;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.salesrules.PresaleCode;
+import io.seatkeeper.server.api.salesrules.PromoCodeValidator;
+import io.seatkeeper.server.api.seats.SeatResponses.Kept;
+import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problems;
@@ -47,10 +47,10 @@ public final class KeptEndpoints {
 
   private final TimeSource time;
   private final EventDirectory events;
-  private final CodeDesk codes;
+  private final PromoCodeValidator codes;
   private final Map<Reach, Known> known = new ConcurrentHashMap<>();
 
-  public KeptEndpoints(EventDirectory events, CodeDesk codes, TimeSource time) {
+  public KeptEndpoints(EventDirectory events, PromoCodeValidator codes, TimeSource time) {
     this.time = time;
     this.events = events;
     this.codes = codes;
@@ -64,29 +64,29 @@ public final class KeptEndpoints {
    */
   private record Reach(int event, Set<String> channels, @Nullable Boolean codeOpens) {}
 
-  private record Known(Answer answer, long madeNanos) {}
+  private record Known(ApiResponse answer, long madeNanos) {}
 
   public List<Route> routes() {
     return List.of(
-        Route.get(PATH, Access.OPEN, Endpoint.blocking(this::read)),
-        Route.ask(PATH, Access.TOLERANT, Endpoint.blocking(this::readWithMeans))
+        Route.get(PATH, RouteAccess.OPEN, Endpoint.blocking(this::read)),
+        Route.ask(PATH, RouteAccess.TOLERANT, Endpoint.blocking(this::readWithMeans))
             .allowing(BOX_OFFICE));
   }
 
-  private Answer read(Exchange exchange) {
-    KnownEvent event = events.find(exchange);
+  private ApiResponse read(Exchange exchange) {
+    EventMetadata event = events.find(exchange);
     return answer(event, PresaleCode.NONE, List.of()).forEverybody();
   }
 
-  private Answer readWithMeans(Exchange exchange) {
+  private ApiResponse readWithMeans(Exchange exchange) {
     SeatRequests.Means means = exchange.body(MEANS);
     List<String> channels = means.channels();
-    KnownEvent event = events.find(exchange);
+    EventMetadata event = events.find(exchange);
     PresaleCode code = codes.presaleCode(exchange, List.of(event), means.presaleCode());
     return answer(event, code, channels == null ? List.of() : channels);
   }
 
-  private Answer answer(KnownEvent event, PresaleCode code, List<String> channels) {
+  private ApiResponse answer(EventMetadata event, PresaleCode code, List<String> channels) {
     Reach reach = event.shard().read(view -> reach(view, event.number(), code, channels));
     if (reach == null) {
       throw Problems.eventUnknown(event.key()).thrown();
@@ -132,7 +132,7 @@ public final class KeptEndpoints {
     return new Reach(number, Set.copyOf(channels), codeOpens);
   }
 
-  private Known make(KnownEvent event, Reach reach) {
+  private Known make(EventMetadata event, Reach reach) {
     long now = time.nanos();
     List<Integer> ranges =
         event
@@ -143,7 +143,7 @@ public final class KeptEndpoints {
                   return seen == null ? List.of() : ranges(seen, reach.channels());
                 });
     return new Known(
-        Answer.json(200, Json.type(Kept.class), new Kept(ranges, reach.codeOpens())), now);
+        ApiResponse.json(200, Json.type(Kept.class), new Kept(ranges, reach.codeOpens())), now);
   }
 
   private static List<Integer> ranges(EventView event, Set<String> channels) {

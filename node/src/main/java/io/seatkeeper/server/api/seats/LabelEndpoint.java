@@ -2,14 +2,14 @@ package io.seatkeeper.server.api.seats;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 
-import io.seatkeeper.server.api.ask.EventDirectory;
-import io.seatkeeper.server.api.ask.KnownEvent;
-import io.seatkeeper.server.api.seats.SeatAnswers.Found;
-import io.seatkeeper.server.exchange.Access;
-import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.api.context.EventDirectory;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.seats.SeatResponses.Found;
+import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
 import java.util.ArrayList;
@@ -32,30 +32,30 @@ public final class LabelEndpoint {
   }
 
   public Route route() {
-    return Route.ask("/v1/events/{event}/labels", Access.SECRET, Endpoint.blocking(this::find))
+    return Route.ask("/v1/events/{event}/labels", RouteAccess.SECRET, Endpoint.blocking(this::find))
         .allowing(BOX_OFFICE);
   }
 
-  private Answer find(Exchange exchange) {
+  private ApiResponse find(Exchange exchange) {
     SeatRequests.Pasted body = exchange.body(PASTED);
-    KnownEvent event = events.find(exchange);
+    EventMetadata metadata = events.find(exchange);
     Set<String> found = new LinkedHashSet<>();
     List<String> unknown = new ArrayList<>();
     for (String line : body.lines()) {
-      unknown.addAll(missing(event, line, SEPARATORS, found));
+      unknown.addAll(missing(metadata, line, SEPARATORS, found));
     }
-    return Answer.json(200, Json.type(Found.class), new Found(List.copyOf(found), unknown));
+    return ApiResponse.json(200, Json.type(Found.class), new Found(List.copyOf(found), unknown));
   }
 
   /** Adds what a text names to {@code found}, and returns what is not there. */
   private static List<String> missing(
-      KnownEvent event, String text, List<String> separators, Set<String> found) {
+      EventMetadata metadata, String text, List<String> separators, Set<String> found) {
     if (text.isBlank()) {
       return List.of();
     }
-    int object = event.labels().indexOfPasted(text.strip());
+    int object = metadata.labels().indexOfPasted(text.strip());
     if (object >= 0) {
-      found.add(event.venue().object(object).label());
+      found.add(metadata.venue().object(object).label());
       return List.of();
     }
     if (separators.isEmpty()) {
@@ -64,7 +64,7 @@ public final class LabelEndpoint {
     Set<String> parts = new LinkedHashSet<>();
     List<String> unknown = new ArrayList<>();
     for (String part : text.split(separators.getFirst(), -1)) {
-      unknown.addAll(missing(event, part, separators.subList(1, separators.size()), parts));
+      unknown.addAll(missing(metadata, part, separators.subList(1, separators.size()), parts));
     }
     // Blanks part labels only where each part is one: "row 5" is told of as it was written.
     if (separators.size() == 1 && !unknown.isEmpty()) {

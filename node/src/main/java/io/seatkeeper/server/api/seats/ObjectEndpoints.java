@@ -9,20 +9,20 @@ import io.seatkeeper.core.chart.VenueObject;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.EventView.AreaShareView;
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.server.api.ask.EventDirectory;
-import io.seatkeeper.server.api.ask.KnownEvent;
-import io.seatkeeper.server.api.ask.Taken;
-import io.seatkeeper.server.api.seats.SeatAnswers.AllotmentState;
-import io.seatkeeper.server.api.seats.SeatAnswers.AreaState;
-import io.seatkeeper.server.api.seats.SeatAnswers.ObjectState;
-import io.seatkeeper.server.api.seats.SeatAnswers.Owner;
-import io.seatkeeper.server.api.seats.SeatAnswers.Owners;
+import io.seatkeeper.server.api.context.EventDirectory;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.context.Taken;
+import io.seatkeeper.server.api.seats.SeatResponses.AllotmentState;
+import io.seatkeeper.server.api.seats.SeatResponses.AreaState;
+import io.seatkeeper.server.api.seats.SeatResponses.ObjectState;
+import io.seatkeeper.server.api.seats.SeatResponses.Owner;
+import io.seatkeeper.server.api.seats.SeatResponses.Owners;
 import io.seatkeeper.server.auth.Credential;
-import io.seatkeeper.server.exchange.Access;
-import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.problem.Problems;
 import java.util.ArrayList;
@@ -48,16 +48,16 @@ public final class ObjectEndpoints {
     return List.of(
         Route.read(
                 "/v1/events/{event}/objects/{label}",
-                Access.OPTIONAL,
+                RouteAccess.OPTIONAL,
                 Endpoint.blocking(this::details))
             .allowing(READER, BOX_OFFICE),
-        Route.read("/v1/events/{event}/owners", Access.SECRET, Endpoint.blocking(this::owners))
+        Route.read("/v1/events/{event}/owners", RouteAccess.SECRET, Endpoint.blocking(this::owners))
             .allowing(READER, BOX_OFFICE)
             .taking("after", "limit"));
   }
 
-  private Answer details(Exchange exchange) {
-    KnownEvent event = events.find(exchange);
+  private ApiResponse details(Exchange exchange) {
+    EventMetadata event = events.find(exchange);
     int object = event.object(exchange.param("label"));
     Credential credential = exchange.credentialAt(event.workspace());
     if (credential != null) {
@@ -71,7 +71,7 @@ public final class ObjectEndpoints {
               String order = secret ? Taken.keptByOrder(shard, event.number(), view, object) : null;
               return describe(view, object, secret, order);
             });
-    return Answer.json(200, Json.type(ObjectState.class), state);
+    return ApiResponse.json(200, Json.type(ObjectState.class), state);
   }
 
   private static ObjectState describe(
@@ -132,12 +132,12 @@ public final class ObjectEndpoints {
     return owners;
   }
 
-  private Answer owners(Exchange exchange) {
-    KnownEvent event = events.find(exchange);
+  private ApiResponse owners(Exchange exchange) {
+    EventMetadata event = events.find(exchange);
     int limit = (int) exchange.query("limit", 1, LARGEST_PAGE, PAGE);
     int after = (int) exchange.query("after", 0, LARGEST_INDEX, -1);
     Owners page = read(event, (_, view) -> ownersAfter(view, after, limit));
-    return Answer.json(200, Json.type(Owners.class), page);
+    return ApiResponse.json(200, Json.type(Owners.class), page);
   }
 
   /** A page ends after the object that fills it: an area's shares are never torn apart. */
@@ -165,7 +165,7 @@ public final class ObjectEndpoints {
     return new Owners(event.version(), items, next);
   }
 
-  private <T> T read(KnownEvent event, BiFunction<ShardView, EventView, T> reader) {
+  private <T> T read(EventMetadata event, BiFunction<ShardView, EventView, T> reader) {
     T found =
         event
             .shard()

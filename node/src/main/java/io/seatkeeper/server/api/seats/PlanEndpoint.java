@@ -5,18 +5,18 @@ import static io.seatkeeper.core.command.KeyRole.READER;
 
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.state.EventView;
-import io.seatkeeper.server.api.ask.EventDirectory;
-import io.seatkeeper.server.api.ask.KnownEvent;
-import io.seatkeeper.server.api.seats.SeatAnswers.AllotmentState;
-import io.seatkeeper.server.api.seats.SeatAnswers.AreaShares;
-import io.seatkeeper.server.api.seats.SeatAnswers.BlockedShare;
-import io.seatkeeper.server.api.seats.SeatAnswers.Plan;
-import io.seatkeeper.server.api.seats.SeatAnswers.Share;
-import io.seatkeeper.server.exchange.Access;
-import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.api.context.EventDirectory;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.seats.SeatResponses.AllotmentState;
+import io.seatkeeper.server.api.seats.SeatResponses.AreaShares;
+import io.seatkeeper.server.api.seats.SeatResponses.BlockedShare;
+import io.seatkeeper.server.api.seats.SeatResponses.Plan;
+import io.seatkeeper.server.api.seats.SeatResponses.Share;
+import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.problem.Problems;
 import java.util.ArrayList;
@@ -34,12 +34,12 @@ public final class PlanEndpoint {
 
   public List<Route> routes() {
     return List.of(
-        Route.read("/v1/events/{event}/plan", Access.SECRET, Endpoint.blocking(this::plan))
+        Route.read("/v1/events/{event}/plan", RouteAccess.SECRET, Endpoint.blocking(this::plan))
             .allowing(READER, BOX_OFFICE));
   }
 
-  private Answer plan(Exchange exchange) {
-    KnownEvent event = events.find(exchange);
+  private ApiResponse plan(Exchange exchange) {
+    EventMetadata event = events.find(exchange);
     Plan plan =
         event
             .shard()
@@ -51,7 +51,7 @@ public final class PlanEndpoint {
     if (plan == null) {
       throw Problems.eventUnknown(event.key()).thrown();
     }
-    return Answer.json(200, Json.type(Plan.class), plan);
+    return ApiResponse.json(200, Json.type(Plan.class), plan);
   }
 
   private static Plan planOf(EventView event) {

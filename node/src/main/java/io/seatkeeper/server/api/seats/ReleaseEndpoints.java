@@ -6,15 +6,15 @@ import io.seatkeeper.core.command.Command.ReleaseObjects;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.Outcome.ObjectsReleased;
-import io.seatkeeper.server.api.ask.Chosen;
-import io.seatkeeper.server.api.ask.PublicKeys;
-import io.seatkeeper.server.api.seats.SeatAnswers.Released;
-import io.seatkeeper.server.api.terms.Sale;
+import io.seatkeeper.server.api.context.PublicKeyRestrictions;
+import io.seatkeeper.server.api.context.RequestedObjects;
+import io.seatkeeper.server.api.salesrules.SaleRequestSupport;
+import io.seatkeeper.server.api.seats.SeatResponses.Released;
 import io.seatkeeper.server.auth.HoldToken;
-import io.seatkeeper.server.exchange.Access;
-import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
 import java.util.List;
@@ -27,51 +27,56 @@ public final class ReleaseEndpoints {
   private static final JsonBody<SeatRequests.ReleaseAcross> RELEASE_ACROSS =
       JsonBody.of(SeatRequests.ReleaseAcross.class);
 
-  private final Sale sale;
+  private final SaleRequestSupport sale;
 
-  public ReleaseEndpoints(Sale sale) {
+  public ReleaseEndpoints(SaleRequestSupport sale) {
     this.sale = sale;
   }
 
   public List<Route> routes() {
     return List.of(
-        Sale.route("/v1/events/{event}/releases", Access.PUBLIC, this::release)
+        SaleRequestSupport.route("/v1/events/{event}/releases", RouteAccess.PUBLIC, this::release)
             .replaying(Route.Replay.BY_ENDPOINT)
             .allowing(BOX_OFFICE),
-        Sale.route("/v1/releases", Access.PUBLIC, this::releaseAcross)
+        SaleRequestSupport.route("/v1/releases", RouteAccess.PUBLIC, this::releaseAcross)
             .replaying(Route.Replay.BY_ENDPOINT)
             .allowing(BOX_OFFICE));
   }
 
   private void release(Exchange exchange) {
     SeatRequests.Release body = exchange.body(RELEASE);
-    releaseChosen(exchange, body.holdToken(), body.order(), Chosen.of(exchange, body.objects()));
+    releaseChosen(
+        exchange, body.holdToken(), body.order(), RequestedObjects.of(exchange, body.objects()));
   }
 
   private void releaseAcross(Exchange exchange) {
     SeatRequests.ReleaseAcross body = exchange.body(RELEASE_ACROSS);
-    releaseChosen(exchange, body.holdToken(), body.order(), Chosen.across(body.selections()));
+    releaseChosen(
+        exchange, body.holdToken(), body.order(), RequestedObjects.across(body.selections()));
   }
 
   private void releaseChosen(
-      Exchange exchange, @Nullable String holdToken, @Nullable String order, Chosen chosen) {
-    HoldToken token = Sale.token(exchange, holdToken);
+      Exchange exchange,
+      @Nullable String holdToken,
+      @Nullable String order,
+      RequestedObjects requested) {
+    HoldToken token = SaleRequestSupport.token(exchange, holdToken);
     if (token != null && order != null) {
-      throw Sale.conflict("order", "holdToken");
+      throw SaleRequestSupport.conflict("order", "holdToken");
     }
     if (!exchange.credential().secret()) {
-      PublicKeys.permitRelease(token);
+      PublicKeyRestrictions.permitRelease(token);
     }
-    RequestKey key = exchange.requestKey(chosen.group(), token);
+    RequestKey key = exchange.requestKey(requested.group(), token);
     long number = token == null ? 0 : token.lease().token();
     sale.send(
         exchange,
-        chosen,
+        requested,
         key,
         (_, selections) ->
             new Request(new ReleaseObjects(number, order == null ? "" : order, selections), key),
         (_, reply) ->
-            Answer.json(
+            ApiResponse.json(
                 200,
                 Json.type(Released.class),
                 new Released(((ObjectsReleased) reply.outcome()).objects())));

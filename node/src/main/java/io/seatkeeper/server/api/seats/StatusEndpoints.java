@@ -6,12 +6,12 @@ import io.seatkeeper.core.command.Command.ChangeObjectStatus;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.Outcome.StatusChanged;
-import io.seatkeeper.server.api.ask.Chosen;
-import io.seatkeeper.server.api.terms.Sale;
-import io.seatkeeper.server.exchange.Access;
-import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.api.context.RequestedObjects;
+import io.seatkeeper.server.api.salesrules.SaleRequestSupport;
+import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
 import java.util.List;
@@ -24,18 +24,19 @@ public final class StatusEndpoints {
   private static final JsonBody<SeatRequests.ChangeStatusAcross> STATUS_ACROSS =
       JsonBody.of(SeatRequests.ChangeStatusAcross.class);
 
-  private final Sale sale;
+  private final SaleRequestSupport sale;
 
-  public StatusEndpoints(Sale sale) {
+  public StatusEndpoints(SaleRequestSupport sale) {
     this.sale = sale;
   }
 
   public List<Route> routes() {
     return List.of(
-        Sale.route("/v1/events/{event}/status-changes", Access.SECRET, this::changeStatus)
+        SaleRequestSupport.route(
+                "/v1/events/{event}/status-changes", RouteAccess.SECRET, this::changeStatus)
             .replaying(Route.Replay.BY_ENDPOINT)
             .allowing(BOX_OFFICE),
-        Sale.route("/v1/status-changes", Access.SECRET, this::changeStatusAcross)
+        SaleRequestSupport.route("/v1/status-changes", RouteAccess.SECRET, this::changeStatusAcross)
             .replaying(Route.Replay.BY_ENDPOINT)
             .allowing(BOX_OFFICE));
   }
@@ -44,7 +45,7 @@ public final class StatusEndpoints {
     SeatRequests.ChangeStatus body = exchange.body(STATUS);
     changeChosen(
         exchange,
-        Chosen.of(exchange, body.objects()),
+        RequestedObjects.of(exchange, body.objects()),
         body.status(),
         body.allowedPrevious(),
         body.rejectedPrevious());
@@ -54,7 +55,7 @@ public final class StatusEndpoints {
     SeatRequests.ChangeStatusAcross body = exchange.body(STATUS_ACROSS);
     changeChosen(
         exchange,
-        Chosen.across(body.selections()),
+        RequestedObjects.across(body.selections()),
         body.status(),
         body.allowedPrevious(),
         body.rejectedPrevious());
@@ -62,14 +63,14 @@ public final class StatusEndpoints {
 
   private void changeChosen(
       Exchange exchange,
-      Chosen chosen,
+      RequestedObjects requested,
       String status,
       @Nullable List<String> allowed,
       @Nullable List<String> rejected) {
-    RequestKey key = exchange.requestKey(chosen.group(), null);
+    RequestKey key = exchange.requestKey(requested.group(), null);
     sale.send(
         exchange,
-        chosen,
+        requested,
         key,
         (_, selections) ->
             new Request(
@@ -80,9 +81,9 @@ public final class StatusEndpoints {
                     rejected == null ? List.of() : rejected),
                 key),
         (_, reply) ->
-            Answer.json(
+            ApiResponse.json(
                 200,
-                Json.type(SeatAnswers.StatusChanged.class),
-                new SeatAnswers.StatusChanged(((StatusChanged) reply.outcome()).objects())));
+                Json.type(SeatResponses.StatusChanged.class),
+                new SeatResponses.StatusChanged(((StatusChanged) reply.outcome()).objects())));
   }
 }

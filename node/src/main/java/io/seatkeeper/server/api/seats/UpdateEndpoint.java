@@ -11,18 +11,18 @@ import io.seatkeeper.core.outcome.Outcome.ObjectsUpdated;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.replication.Reply;
-import io.seatkeeper.server.api.ask.Answers.UpdatedObject;
-import io.seatkeeper.server.api.ask.EventDirectory;
-import io.seatkeeper.server.api.ask.KnownEvent;
-import io.seatkeeper.server.api.ask.Sender;
-import io.seatkeeper.server.api.ask.Taken;
-import io.seatkeeper.server.api.seats.SeatAnswers.Updated;
+import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.CommonResponses.UpdatedObject;
+import io.seatkeeper.server.api.context.EventDirectory;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.context.Taken;
 import io.seatkeeper.server.api.seats.SeatRequests.ObjectPatch;
-import io.seatkeeper.server.exchange.Access;
-import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.api.seats.SeatResponses.Updated;
+import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problem;
@@ -37,43 +37,44 @@ public final class UpdateEndpoint {
   private static final int MOST_UPDATES = 100;
 
   private final EventDirectory events;
-  private final Sender sender;
+  private final CommandDispatcher dispatcher;
 
-  public UpdateEndpoint(EventDirectory events, Sender sender) {
+  public UpdateEndpoint(EventDirectory events, CommandDispatcher dispatcher) {
     this.events = events;
-    this.sender = sender;
+    this.dispatcher = dispatcher;
   }
 
   public Route route() {
     return Route.change(
             HttpMethod.PATCH,
             "/v1/events/{event}/objects",
-            Access.SECRET,
+            RouteAccess.SECRET,
             Endpoint.blocking(this::update))
         .allowing(BOX_OFFICE);
   }
 
-  private Answer update(Exchange exchange) throws InterruptedException {
+  private ApiResponse update(Exchange exchange) throws InterruptedException {
     SeatRequests.ObjectsPatch body = exchange.body(PATCH);
     if (body.updates().size() > MOST_UPDATES) {
       throw Problem.of(Rejection.TOO_MANY_OBJECTS, Integer.toString(MOST_UPDATES)).thrown();
     }
-    KnownEvent event = events.find(exchange);
+    EventMetadata metadata = events.find(exchange);
     List<ObjectUpdate> updates =
-        body.updates().stream().map(patch -> update(event, patch)).toList();
-    RequestKey key = exchange.requestKey(event.group(), null);
-    Request request = new Request(new UpdateObjects(event.number(), updates), key);
-    return sender.whileMoving(
+        body.updates().stream().map(patch -> update(metadata, patch)).toList();
+    RequestKey key = exchange.requestKey(metadata.group(), null);
+    Request request = new Request(new UpdateObjects(metadata.number(), updates), key);
+    return dispatcher.whileMoving(
         () -> {
-          KnownEvent there = events.find(exchange);
-          Reply reply = sender.sendAndWait(there.shard(), there, request);
+          EventMetadata there = events.find(exchange);
+          Reply reply = dispatcher.sendAndWait(there.shard(), there, request);
           int updated = ((ObjectsUpdated) reply.outcome()).objects();
           Updated answer = new Updated(updated, objects(there, updates));
-          return Sender.stamped(Answer.json(200, Json.type(Updated.class), answer), reply);
+          return CommandDispatcher.stamped(
+              ApiResponse.json(200, Json.type(Updated.class), answer), reply);
         });
   }
 
-  private static ObjectUpdate update(KnownEvent event, ObjectPatch patch) {
+  private static ObjectUpdate update(EventMetadata metadata, ObjectPatch patch) {
     List<ChannelCapacity> capacities = null;
     if (patch.channelCapacities() != null) {
       capacities =
@@ -82,7 +83,7 @@ public final class UpdateEndpoint {
               .toList();
     }
     return new ObjectUpdate(
-        event.object(patch.label()),
+        metadata.object(patch.label()),
         patch.forSale(),
         patch.blockReason(),
         patch.channel(),
@@ -90,19 +91,19 @@ public final class UpdateEndpoint {
         patch.extraData());
   }
 
-  private static List<UpdatedObject> objects(KnownEvent event, List<ObjectUpdate> updates) {
+  private static List<UpdatedObject> objects(EventMetadata metadata, List<ObjectUpdate> updates) {
     List<UpdatedObject> objects =
-        event
+        metadata
             .shard()
             .read(
                 shard -> {
-                  EventView seen = shard.event(event.number());
+                  EventView seen = shard.event(metadata.number());
                   return seen == null
                       ? null
                       : updates.stream().map(each -> Taken.describe(shard, seen, each)).toList();
                 });
     if (objects == null) {
-      throw Problems.eventUnknown(event.key()).thrown();
+      throw Problems.eventUnknown(metadata.key()).thrown();
     }
     return objects;
   }

@@ -6,27 +6,27 @@ import static io.seatkeeper.core.command.KeyRole.READER;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.replication.Reply;
-import io.seatkeeper.server.api.ask.Ground;
-import io.seatkeeper.server.api.ask.PaperFolder;
-import io.seatkeeper.server.api.ask.Sender;
-import io.seatkeeper.server.api.setup.SetupDocuments.AddressState;
-import io.seatkeeper.server.api.setup.SetupDocuments.CardKeys;
-import io.seatkeeper.server.api.setup.SetupDocuments.CardState;
-import io.seatkeeper.server.api.setup.SetupDocuments.Connections;
-import io.seatkeeper.server.api.setup.SetupDocuments.MailAccount;
-import io.seatkeeper.server.api.setup.SetupDocuments.MailState;
-import io.seatkeeper.server.api.setup.SetupDocuments.WebAddress;
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.DocumentStore;
+import io.seatkeeper.server.api.setup.SetupBodies.AddressState;
+import io.seatkeeper.server.api.setup.SetupBodies.CardKeys;
+import io.seatkeeper.server.api.setup.SetupBodies.CardState;
+import io.seatkeeper.server.api.setup.SetupBodies.Connections;
+import io.seatkeeper.server.api.setup.SetupBodies.MailAccount;
+import io.seatkeeper.server.api.setup.SetupBodies.MailState;
+import io.seatkeeper.server.api.setup.SetupBodies.WebAddress;
+import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.Credential;
-import io.seatkeeper.server.auth.KeyRing;
 import io.seatkeeper.server.certificate.AcmeSettings;
-import io.seatkeeper.server.certificate.CertificateKeeper;
-import io.seatkeeper.server.certificate.KeptCertificate.Failure;
-import io.seatkeeper.server.certificate.KeptCertificate.Issued;
-import io.seatkeeper.server.exchange.Access;
-import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.certificate.CertificateRenewer;
+import io.seatkeeper.server.certificate.StoredCertificate.Failure;
+import io.seatkeeper.server.certificate.StoredCertificate.Issued;
+import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.mail.MailSettings;
@@ -34,7 +34,7 @@ import io.seatkeeper.server.payment.CardForm;
 import io.seatkeeper.server.payment.stripe.StripeKeys;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
-import io.seatkeeper.server.text.TypedAddress;
+import io.seatkeeper.server.text.UrlInput;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -50,40 +50,43 @@ final class ConnectionEndpoints {
   private static final JsonBody<WebAddress> ADDRESS = JsonBody.of(WebAddress.class);
   private static final Pattern HOST = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?");
 
-  private final Ground ground;
-  private final ConnectionBook book;
-  private final CertificateKeeper certificates;
-  private final TrialMove move;
+  private final ApiContext context;
+  private final ConnectionStore store;
+  private final CertificateRenewer certificates;
+  private final GoLiveEndpoint endpoint;
 
   ConnectionEndpoints(
-      Ground ground, ConnectionBook book, CertificateKeeper certificates, TrialMove move) {
-    this.ground = ground;
-    this.book = book;
+      ApiContext context,
+      ConnectionStore store,
+      CertificateRenewer certificates,
+      GoLiveEndpoint endpoint) {
+    this.context = context;
+    this.store = store;
     this.certificates = certificates;
-    this.move = move;
+    this.endpoint = endpoint;
   }
 
-  List<Route> routes(KeyRing keys) {
+  List<Route> routes(ApiKeyCache keys) {
     return List.of(
-        Route.read(PATH, Access.SECRET, Endpoint.blocking(this::shown))
+        Route.read(PATH, RouteAccess.SECRET, Endpoint.blocking(this::shown))
             .allowing(READER, BOX_OFFICE),
-        Route.put(PATH + "/mail", Access.SECRET, Endpoint.blocking(this::setMail))
+        Route.put(PATH + "/mail", RouteAccess.SECRET, Endpoint.blocking(this::setMail))
             .forAllNodes(keys),
         Route.delete(
                 PATH + "/mail",
-                Access.SECRET,
+                RouteAccess.SECRET,
                 Endpoint.blocking(each -> keepMail(each, MailAccount.NONE)))
             .forAllNodes(keys),
-        Route.put(PATH + "/cards", Access.SECRET, Endpoint.blocking(this::setCards)),
+        Route.put(PATH + "/cards", RouteAccess.SECRET, Endpoint.blocking(this::setCards)),
         Route.delete(
             PATH + "/cards",
-            Access.SECRET,
+            RouteAccess.SECRET,
             Endpoint.blocking(each -> keepCards(each, CardKeys.NONE))),
-        Route.put(PATH + "/address", Access.SECRET, Endpoint.blocking(this::setAddress))
+        Route.put(PATH + "/address", RouteAccess.SECRET, Endpoint.blocking(this::setAddress))
             .forAllNodes(keys));
   }
 
-  private Answer setMail(Exchange exchange) throws InterruptedException {
+  private ApiResponse setMail(Exchange exchange) throws InterruptedException {
     MailAccount typed = exchange.body(MAIL);
     require(
         HOST.matcher(typed.host()).matches(),
@@ -91,26 +94,26 @@ final class ConnectionEndpoints {
         "Give the server's name alone, such as smtp.example.org.");
     String address = "Give one mail address, such as tickets@example.org.";
     require(typed.from().matches(MailSettings.ADDRESS), "/from", address);
-    String replyTo = ConnectionBook.text(typed.replyTo());
+    String replyTo = ConnectionStore.text(typed.replyTo());
     require(replyTo.isEmpty() || replyTo.matches(MailSettings.ADDRESS), "/replyTo", address);
     require(
-        ConnectionBook.text(typed.fromName()).matches(MailSettings.NAME),
+        ConnectionStore.text(typed.fromName()).matches(MailSettings.NAME),
         "/fromName",
         "Write the name in one line, without < > ( ) @ and quotes.");
     MailAccount account = typed.password() == null ? typed.with(passwordFor(typed)) : typed;
     require(
-        ConnectionBook.text(account.user()).isEmpty()
-            == ConnectionBook.text(account.password()).isEmpty(),
+        ConnectionStore.text(account.user()).isEmpty()
+            == ConnectionStore.text(account.password()).isEmpty(),
         "/password",
         "User and password go together: give both or none. Another server or user needs the"
             + " password again.");
-    requireUnfixed(ground.mail().isFixed(), "mail");
-    if (ground.mail().pages().isEmpty()) {
+    requireUnfixed(context.mail().isFixed(), "mail");
+    if (context.mail().pages().isEmpty()) {
       // Mails have links: they lead to where the owner is, until somebody says otherwise.
       keep(
           exchange,
-          book.address,
-          ConnectionBook.ADDRESS,
+          store.address,
+          ConnectionStore.ADDRESS,
           new WebAddress(exchange.buyersOrigin(), null));
     }
     return keepMail(exchange, account);
@@ -118,7 +121,7 @@ final class ConnectionEndpoints {
 
   /** The password is sent to nobody but the server that it was given for, and no less privately. */
   private @Nullable String passwordFor(MailAccount wanted) {
-    MailAccount kept = book.shared(book.mail, ConnectionBook.MAIL).record();
+    MailAccount kept = store.shared(store.mail, ConnectionStore.MAIL).record();
     boolean same =
         kept.host().equals(wanted.host())
             && kept.port() == wanted.port()
@@ -127,16 +130,16 @@ final class ConnectionEndpoints {
     return same ? kept.password() : null;
   }
 
-  private Answer keepMail(Exchange exchange, MailAccount account) throws InterruptedException {
-    requireUnfixed(ground.mail().isFixed(), "mail");
-    return keep(exchange, book.mail, ConnectionBook.MAIL, account);
+  private ApiResponse keepMail(Exchange exchange, MailAccount account) throws InterruptedException {
+    requireUnfixed(context.mail().isFixed(), "mail");
+    return keep(exchange, store.mail, ConnectionStore.MAIL, account);
   }
 
-  private Answer setCards(Exchange exchange) throws InterruptedException {
+  private ApiResponse setCards(Exchange exchange) throws InterruptedException {
     CardKeys typed = exchange.body(CARDS);
     StripeKeys keys;
     try {
-      keys = ConnectionBook.stripeKeys(typed);
+      keys = ConnectionStore.stripeKeys(typed);
     } catch (IllegalArgumentException e) {
       throw Problem.of(ProblemCode.VALUE_INVALID, String.valueOf(e.getMessage()))
           .at("/secret")
@@ -152,40 +155,41 @@ final class ConnectionEndpoints {
     return keepCards(exchange, typed);
   }
 
-  private Answer keepCards(Exchange exchange, CardKeys keys) throws InterruptedException {
-    requireUnfixed(ground.money().providers().isFixed(exchange.credential().mode()), "payments");
-    return keep(exchange, book.cards, ConnectionBook.CARDS, keys);
+  private ApiResponse keepCards(Exchange exchange, CardKeys keys) throws InterruptedException {
+    requireUnfixed(context.money().providers().isFixed(exchange.credential().mode()), "payments");
+    return keep(exchange, store.cards, ConnectionStore.CARDS, keys);
   }
 
-  private Answer setAddress(Exchange exchange) throws InterruptedException {
+  private ApiResponse setAddress(Exchange exchange) throws InterruptedException {
     WebAddress typed = exchange.body(ADDRESS);
     AcmeSettings acme = certificates.settings();
     String text = typed.address().strip();
     String address =
         typed.wantsCertificate()
             ? AcmeSettings.nameOf(text)
-            : TypedAddress.origin(text.contains("://") ? text : "https://" + text);
+            : UrlInput.origin(text.contains("://") ? text : "https://" + text);
     require(
         address != null, "/address", "Give the name of a site alone, such as tickets.example.org.");
     // Who names what the configuration names asks for another try.
     boolean again = typed.wantsCertificate() && acme.name().equals(address);
     requireUnfixed(!again && !acme.name().isEmpty(), "https");
     requireUnfixed(typed.wantsCertificate() && !acme.allowed(), "https' or 'http.tls");
-    requireUnfixed(!typed.wantsCertificate() && ground.mail().isFixed(), "mail.pages");
+    requireUnfixed(!typed.wantsCertificate() && context.mail().isFixed(), "mail.pages");
     return keep(
         exchange,
-        book.address,
-        ConnectionBook.ADDRESS,
+        store.address,
+        ConnectionStore.ADDRESS,
         new WebAddress(Objects.requireNonNull(address), typed.certificate()));
   }
 
   /** This node uses it before it answers; the others do within a second. */
-  private <T extends Record> Answer keep(
-      Exchange exchange, PaperFolder<T> folder, String name, T record) throws InterruptedException {
+  private <T extends Record> ApiResponse keep(
+      Exchange exchange, DocumentStore<T> folder, String name, T record)
+      throws InterruptedException {
     Reply reply =
         folder.store(exchange.credential().workspace(), name, PaperCommand.ANY_REVISION, record);
-    book.refresh();
-    return Sender.stamped(shown(exchange), reply);
+    store.refresh();
+    return CommandDispatcher.stamped(shown(exchange), reply);
   }
 
   private static void require(boolean right, String place, String sentence) {
@@ -205,10 +209,10 @@ final class ConnectionEndpoints {
     }
   }
 
-  private Answer shown(Exchange exchange) {
+  private ApiResponse shown(Exchange exchange) {
     Credential asking = exchange.credential();
-    boolean real = book.workspaces().stream().anyMatch(workspace -> workspace.mode() == Mode.LIVE);
-    return Answer.json(
+    boolean real = store.workspaces().stream().anyMatch(workspace -> workspace.mode() == Mode.LIVE);
+    return ApiResponse.json(
         200,
         Json.type(Connections.class),
         new Connections(
@@ -216,7 +220,7 @@ final class ConnectionEndpoints {
             cards(asking.mode()),
             address(),
             real,
-            move.isUnderWay(asking.workspace())));
+            endpoint.isUnderWay(asking.workspace())));
   }
 
   private static String setBy(boolean fixed, boolean set) {
@@ -224,9 +228,9 @@ final class ConnectionEndpoints {
   }
 
   private MailState mail(String workspace) {
-    MailSettings now = ground.mail().serves(workspace) ? ground.mail().settings() : null;
+    MailSettings now = context.mail().serves(workspace) ? context.mail().settings() : null;
     return new MailState(
-        setBy(ground.mail().isFixed(), now != null),
+        setBy(context.mail().isFixed(), now != null),
         now == null
             ? null
             : new MailAccount(
@@ -241,9 +245,9 @@ final class ConnectionEndpoints {
   }
 
   private CardState cards(Mode mode) {
-    CardForm form = ground.pageSale().cardForm(mode);
+    CardForm form = context.pageSale().cardForm(mode);
     return new CardState(
-        setBy(ground.money().providers().isFixed(mode), form != null),
+        setBy(context.money().providers().isFixed(mode), form != null),
         form == null ? null : form.key(),
         form == null ? null : form.script());
   }
@@ -251,10 +255,10 @@ final class ConnectionEndpoints {
   private AddressState address() {
     AcmeSettings acme = certificates.settings();
     String name = certificates.name();
-    String pages = ground.mail().pages();
+    String pages = context.mail().pages();
     String setBy =
         setBy(
-            !acme.name().isEmpty() || (name.isEmpty() && ground.mail().isFixed()),
+            !acme.name().isEmpty() || (name.isEmpty() && context.mail().isFixed()),
             !pages.isEmpty());
     if (name.isEmpty()) {
       return new AddressState(
@@ -264,7 +268,7 @@ final class ConnectionEndpoints {
     Instant until =
         issued != null
                 && issued.name().equals(name)
-                && issued.untilMillis() > ground.time().millis()
+                && issued.untilMillis() > context.time().millis()
             ? Instant.ofEpochMilli(issued.untilMillis())
             : null;
     Failure failure = certificates.failure();

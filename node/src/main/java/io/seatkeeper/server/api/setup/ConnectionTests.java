@@ -1,26 +1,26 @@
 package io.seatkeeper.server.api.setup;
 
 import io.seatkeeper.core.command.Command.Mode;
-import io.seatkeeper.server.api.ask.Ground;
-import io.seatkeeper.server.api.setup.SetupDocuments.TestMail;
-import io.seatkeeper.server.api.setup.SetupDocuments.TestPayment;
-import io.seatkeeper.server.api.setup.SetupDocuments.Tried;
-import io.seatkeeper.server.api.shows.ProfileBook;
-import io.seatkeeper.server.api.terms.PriceDocuments;
-import io.seatkeeper.server.auth.KeyRing;
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.salesrules.PriceBodies;
+import io.seatkeeper.server.api.setup.SetupBodies.TestMail;
+import io.seatkeeper.server.api.setup.SetupBodies.TestPayment;
+import io.seatkeeper.server.api.setup.SetupBodies.Tried;
+import io.seatkeeper.server.api.shows.OrganiserProfileStore;
+import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.WorkspaceKeys;
-import io.seatkeeper.server.exchange.Access;
-import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
-import io.seatkeeper.server.mail.Letter;
-import io.seatkeeper.server.mail.LetterText;
-import io.seatkeeper.server.mail.MailServer;
+import io.seatkeeper.server.mail.EmailBody;
+import io.seatkeeper.server.mail.EmailMessage;
 import io.seatkeeper.server.mail.MailSettings;
-import io.seatkeeper.server.page.MailWords;
+import io.seatkeeper.server.mail.SmtpClient;
+import io.seatkeeper.server.page.EmailTexts;
 import io.seatkeeper.server.page.PageTexts;
 import io.seatkeeper.server.payment.Card;
 import io.seatkeeper.server.payment.Charge;
@@ -46,63 +46,66 @@ final class ConnectionTests {
 
   private static final long PAY_MILLIS = 600_000;
 
-  private final Ground ground;
+  private final ApiContext context;
   private final PageTexts texts;
-  private final ProfileBook profiles;
+  private final OrganiserProfileStore profiles;
 
-  ConnectionTests(Ground ground, PageTexts texts, ProfileBook profiles) {
-    this.ground = ground;
+  ConnectionTests(ApiContext context, PageTexts texts, OrganiserProfileStore profiles) {
+    this.context = context;
     this.texts = texts;
     this.profiles = profiles;
   }
 
-  List<Route> routes(KeyRing keys) {
+  List<Route> routes(ApiKeyCache keys) {
     String path = ConnectionEndpoints.PATH;
     return List.of(
-        Route.ask(path + "/mail/tests", Access.SECRET, Endpoint.blocking(each -> told(mail(each))))
+        Route.ask(
+                path + "/mail/tests",
+                RouteAccess.SECRET,
+                Endpoint.blocking(each -> told(mail(each))))
             .forAllNodes(keys),
         Route.ask(
-            path + "/cards/tests", Access.SECRET, Endpoint.blocking(each -> told(pay(each)))));
+            path + "/cards/tests", RouteAccess.SECRET, Endpoint.blocking(each -> told(pay(each)))));
   }
 
-  private static Answer told(Tried tried) {
-    return Answer.json(200, Json.type(Tried.class), tried);
+  private static ApiResponse told(Tried tried) {
+    return ApiResponse.json(200, Json.type(Tried.class), tried);
   }
 
   private Tried mail(Exchange exchange) throws InterruptedException {
     TestMail wanted = exchange.body(MAIL);
-    MailSettings settings = ground.mail().settings();
+    MailSettings settings = context.mail().settings();
     if (settings == null) {
       throw Problem.of(
               ProblemCode.MAIL_NOT_POSSIBLE, "There is no mail server yet. Name one first.")
           .thrown();
     }
-    MailWords words = new MailWords(texts, ConnectionBook.text(wanted.language()));
-    LetterText text =
-        new LetterText()
+    EmailTexts emailTexts = new EmailTexts(texts, ConnectionStore.text(wanted.language()));
+    EmailBody body =
+        new EmailBody()
             .from(profiles.letterhead(exchange.credential().workspace()))
-            .link(words.test(), settings.pages());
+            .link(emailTexts.test(), settings.pages());
     String id = UUID.randomUUID() + settings.from().substring(settings.from().lastIndexOf('@'));
-    Letter letter =
-        new Letter(
+    EmailMessage email =
+        new EmailMessage(
             id,
             wanted.to().strip(),
-            words.testSubject(),
-            text,
-            words.language(),
+            emailTexts.testSubject(),
+            body,
+            emailTexts.language(),
             null,
             "",
             null,
             List.of());
-    try (MailServer server = new MailServer(settings)) {
-      MailServer.Answer answer = server.send(letter, MAIL_PATIENCE);
+    try (SmtpClient client = new SmtpClient(settings)) {
+      SmtpClient.Answer response = client.send(email, MAIL_PATIENCE);
       return new Tried(
-          switch (answer.delivery()) {
+          switch (response.delivery()) {
             case SENT -> "works";
             case AWAY -> "unreachable";
             case LATER, REFUSED -> "refused";
           },
-          answer.reason(),
+          response.reason(),
           null);
     }
   }
@@ -110,13 +113,13 @@ final class ConnectionTests {
   private Tried pay(Exchange exchange) throws InterruptedException {
     TestPayment wanted = exchange.body(PAYMENT);
     Mode mode = exchange.credential().mode();
-    PaymentProvider provider = ground.money().providers().of(mode);
+    PaymentProvider provider = context.money().providers().of(mode);
     if (provider == null) {
       throw Problem.of(
               ProblemCode.NO_PAYMENT_PROVIDER, "There are no card keys yet. Give them first.")
           .thrown();
     }
-    if (PriceDocuments.digits(wanted.currency()) < 0) {
+    if (PriceBodies.digits(wanted.currency()) < 0) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID, "Give the currency as ISO 4217 has it, such as EUR.")
           .at("/currency")

@@ -1,7 +1,7 @@
 package io.seatkeeper.server.api.setup;
 
 import io.seatkeeper.server.certificate.AcmeSettings;
-import io.seatkeeper.server.webhook.Destinations;
+import io.seatkeeper.server.webhook.WebhookUrlPolicy;
 
 /**
  * What the configuration says of the services that the owner connects in the box office.
@@ -10,8 +10,8 @@ import io.seatkeeper.server.webhook.Destinations;
  * @param acme how the nodes get a certificate
  * @param webhooks where they may lead
  */
-public record OutsideSettings(String stripeStandIn, AcmeSettings acme, Destinations webhooks) {
+public record OutsideSettings(String stripeStandIn, AcmeSettings acme, WebhookUrlPolicy webhooks) {
   /** Stripe and Let's Encrypt, once the owner asks for them. */
   public static final OutsideSettings DEFAULT =
-      new OutsideSettings("", AcmeSettings.DEFAULT, Destinations.PUBLIC);
+      new OutsideSettings("", AcmeSettings.DEFAULT, WebhookUrlPolicy.PUBLIC);
 }

@@ -2,11 +2,11 @@ package io.seatkeeper.server.api.shows;
 
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.server.api.shows.ShowRequests.StoredPicture;
-import io.seatkeeper.server.exchange.Access;
-import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
@@ -16,20 +16,20 @@ import java.util.List;
 
 /** Pictures of shows: sent once, shown to everybody. */
 public final class PictureEndpoints {
-  private final PictureBook pictures;
+  private final PictureStore pictures;
 
-  public PictureEndpoints(PictureBook pictures) {
+  public PictureEndpoints(PictureStore pictures) {
     this.pictures = pictures;
   }
 
   public List<Route> routes() {
     return List.of(
-        Route.ask("/v1/pictures", Access.SECRET, Endpoint.blocking(this::store))
-            .withPicture(PictureBook.MOST_BYTES),
-        Route.read("/v1/pictures/{picture}", Access.OPEN, Endpoint.blocking(this::read)));
+        Route.ask("/v1/pictures", RouteAccess.SECRET, Endpoint.blocking(this::store))
+            .withPicture(PictureStore.MOST_BYTES),
+        Route.read("/v1/pictures/{picture}", RouteAccess.OPEN, Endpoint.blocking(this::read)));
   }
 
-  private Answer store(Exchange exchange) throws IOException, InterruptedException {
+  private ApiResponse store(Exchange exchange) throws IOException, InterruptedException {
     byte[] bytes;
     try (InputStream body = exchange.body().open()) {
       bytes = body.readAllBytes();
@@ -38,17 +38,17 @@ public final class PictureEndpoints {
       throw Problem.of(ProblemCode.BODY_EMPTY, "The body is empty. Send a picture.").thrown();
     }
     String picture = pictures.store(exchange.credential().workspace(), bytes);
-    return Answer.json(
+    return ApiResponse.json(
         201, Json.type(StoredPicture.class), new StoredPicture(picture, bytes.length));
   }
 
-  private Answer read(Exchange exchange) {
+  private ApiResponse read(Exchange exchange) {
     String picture = exchange.param("picture");
     Bytes bytes = pictures.bytes(picture);
     if (bytes == null) {
       throw Problem.of(ProblemCode.PATH_UNKNOWN, "There is no such picture.").thrown();
     }
-    return Answer.of(200, PictureBook.typeOf(picture), bytes.toArray())
+    return ApiResponse.of(200, PictureStore.typeOf(picture), bytes.toArray())
         .with("cache-control", "public, max-age=31536000, immutable")
         .with("content-security-policy", "default-src 'none'");
   }

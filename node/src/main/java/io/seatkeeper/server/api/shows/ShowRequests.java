@@ -1,11 +1,11 @@
 package io.seatkeeper.server.api.shows;
 
 import io.avaje.jsonb.Json;
-import io.seatkeeper.server.api.ask.Requests;
-import io.seatkeeper.server.api.terms.SaleRequests;
-import io.seatkeeper.server.json.Answered;
-import io.seatkeeper.server.json.Bounds;
-import io.seatkeeper.server.json.Says;
+import io.seatkeeper.server.api.context.Requests;
+import io.seatkeeper.server.api.salesrules.SaleRequests;
+import io.seatkeeper.server.json.ApiDoc;
+import io.seatkeeper.server.json.FieldLimits;
+import io.seatkeeper.server.json.ResponseSchema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -20,30 +20,31 @@ public final class ShowRequests {
 
   /** What people read of a show besides its name. */
   @Json
-  @Says("Everything may be left out.")
+  @ApiDoc("Everything may be left out.")
   public record Show(
-      @Says("A line below the name.") @Bounds(most = LINE) @Nullable String subtitle,
-      @Says("When it begins, ISO 8601 with its offset.") @Bounds(least = 1, most = TIME)
+      @ApiDoc("A line below the name.") @FieldLimits(most = LINE) @Nullable String subtitle,
+      @ApiDoc("When it begins, ISO 8601 with its offset.") @FieldLimits(least = 1, most = TIME)
           @Nullable String startsAt,
-      @Says("When it ends.") @Bounds(least = 1, most = TIME) @Nullable String endsAt,
-      @Says("When the doors open.") @Bounds(least = 1, most = TIME) @Nullable String doorsAt,
-      @Says(
+      @ApiDoc("When it ends.") @FieldLimits(least = 1, most = TIME) @Nullable String endsAt,
+      @ApiDoc("When the doors open.") @FieldLimits(least = 1, most = TIME) @Nullable String doorsAt,
+      @ApiDoc(
               "The venue's time zone by its IANA name. When left out: that of the sale's schedule,"
                   + " or the one that startsAt has.")
-          @Bounds(most = 64)
+          @FieldLimits(most = 64)
           @Nullable String timeZone,
       @Nullable Place place,
-      @Says("What it is about; an empty line begins a paragraph.") @Nullable String text,
-      @Says("Who organises it.") @Bounds(most = LINE) @Nullable String organiser,
-      @Says("The organiser's page, with https://.") @Bounds(most = ADDRESS)
+      @ApiDoc("What it is about; an empty line begins a paragraph.") @Nullable String text,
+      @ApiDoc("Who organises it.") @FieldLimits(most = LINE) @Nullable String organiser,
+      @ApiDoc("The organiser's page, with https://.") @FieldLimits(most = ADDRESS)
           @Nullable String website,
-      @Says("The youngest age that is let in.") @Bounds(most = 99) @Nullable Integer ageLimit,
-      @Says("How people with disabilities get in, and whom they ask.") @Bounds(most = NOTES)
+      @ApiDoc("The youngest age that is let in.") @FieldLimits(most = 99)
+          @Nullable Integer ageLimit,
+      @ApiDoc("How people with disabilities get in, and whom they ask.") @FieldLimits(most = NOTES)
           @Nullable String access,
-      @Says("A picture, by the name that POST /v1/pictures gave it.") @Bounds(most = 80)
+      @ApiDoc("A picture, by the name that POST /v1/pictures gave it.") @FieldLimits(most = 80)
           @Nullable String picture,
-      @Says("Whether the page / lists it.") @Nullable Boolean listed,
-      @Says("When the sale ends by itself.") @Bounds(least = 1, most = TIME)
+      @ApiDoc("Whether the page / lists it.") @Nullable Boolean listed,
+      @ApiDoc("When the sale ends by itself.") @FieldLimits(least = 1, most = TIME)
           @Nullable String saleEndsAt) {
     /** Nothing is said. */
     public static final Show NONE =
@@ -70,25 +71,25 @@ public final class ShowRequests {
 
   /** Where a show takes place. */
   @Json
-  @Says
+  @ApiDoc
   public record Place(
-      @Says("What the venue is called.") @Bounds(least = 1, most = LINE) String name,
-      @Says("Street and number.") @Bounds(most = LINE) @Nullable String street,
-      @Says("The postal code.") @Bounds(most = 20) @Nullable String postalCode,
-      @Says("The town.") @Bounds(most = LINE) @Nullable String town,
-      @Says("The country's code of two letters, ISO 3166.") @Bounds(most = 2)
+      @ApiDoc("What the venue is called.") @FieldLimits(least = 1, most = LINE) String name,
+      @ApiDoc("Street and number.") @FieldLimits(most = LINE) @Nullable String street,
+      @ApiDoc("The postal code.") @FieldLimits(most = 20) @Nullable String postalCode,
+      @ApiDoc("The town.") @FieldLimits(most = LINE) @Nullable String town,
+      @ApiDoc("The country's code of two letters, ISO 3166.") @FieldLimits(most = 2)
           @Nullable String country) {}
 
   /** What a house says of itself. */
   @Json
-  @Says("Everything may be left out.")
+  @ApiDoc("Everything may be left out.")
   public record Profile(
-      @Says("What the house is called on lists, tickets and mails.") @Bounds(most = LINE)
+      @ApiDoc("What the house is called on lists, tickets and mails.") @FieldLimits(most = LINE)
           @Nullable String name,
-      @Says("A JPEG or PNG of up to 200 KB, by the name that POST /v1/pictures gave it.")
-          @Bounds(most = 80)
+      @ApiDoc("A JPEG or PNG of up to 200 KB, by the name that POST /v1/pictures gave it.")
+          @FieldLimits(most = 80)
           @Nullable String logo,
-      @Says("The country's code of two letters, ISO 3166.") @Bounds(most = 2)
+      @ApiDoc("The country's code of two letters, ISO 3166.") @FieldLimits(most = 2)
           @Nullable String country) {
     /** Nothing is said. */
     public static final Profile NONE = new Profile(null, null, null);
@@ -96,71 +97,72 @@ public final class ShowRequests {
 
   /** Further dates of a show. */
   @Json
-  @Says("Each date becomes an event with the same chart, prices, channels, blocks and rules.")
+  @ApiDoc("Each date becomes an event with the same chart, prices, channels, blocks and rules.")
   public record Copies(
-      @Says("One event each, at most 100 in a request.") @Bounds(least = 1, most = 100)
+      @ApiDoc("One event each, at most 100 in a request.") @FieldLimits(least = 1, most = 100)
           List<CopyDate> dates,
-      @Says(
+      @ApiDoc(
               "Whether they are on sale, or announced, as the event is that they are copied from;"
                   + " drafts when left out.")
           @Nullable Boolean sameSale,
-      @Says(
+      @ApiDoc(
               "Whether they belong to the event's placement group, so that buyers can be moved from"
                   + " date to date. One shard then sells them all.")
           @Nullable Boolean sameGroup) {}
 
   /** A date of a show. */
   @Json
-  @Says
+  @ApiDoc
   public record CopyDate(
-      @Says("When it begins, ISO 8601 with its offset.") @Bounds(least = 1, most = TIME)
+      @ApiDoc("When it begins, ISO 8601 with its offset.") @FieldLimits(least = 1, most = TIME)
           String startsAt,
-      @Says("The new event's key; made of the copied one's and the date when left out.")
-          @Bounds(least = 1, most = Requests.KEY)
+      @ApiDoc("The new event's key; made of the copied one's and the date when left out.")
+          @FieldLimits(least = 1, most = Requests.KEY)
           @Nullable String key) {}
 
   /** A show as it is kept, with the event that it belongs to. */
   @Json
-  @Answered
+  @ResponseSchema
   public record KeptShow(
-      @Says("The event's key.") String event,
-      @Says("The event's name.") String name,
-      @Says("Rises with each change; 0 when nobody has said anything.") long revision,
+      @ApiDoc("The event's key.") String event,
+      @ApiDoc("The event's name.") String name,
+      @ApiDoc("Rises with each change; 0 when nobody has said anything.") long revision,
       Show show,
-      @Says(
+      @ApiDoc(
               "Only when the show does not take place: the organiser's word to buyers, which may be"
                   + " empty.")
           @Nullable String calledOff,
-      @Says("What the house calls itself; absent where it has not said it.") @Nullable String house,
-      @Says("The name of the house's logo among the pictures.") @Nullable String logo,
-      @Says("The listed shows of the same name that are to come; absent when there are none.")
+      @ApiDoc("What the house calls itself; absent where it has not said it.")
+          @Nullable String house,
+      @ApiDoc("The name of the house's logo among the pictures.") @Nullable String logo,
+      @ApiDoc("The listed shows of the same name that are to come; absent when there are none.")
           @Nullable List<FurtherDate> otherDates) {}
 
   /** Another evening of the same show. */
   @Json
-  @Answered
+  @ResponseSchema
   public record FurtherDate(
-      @Says("The event's key.") String event,
-      @Says(value = "When it begins.", format = "date-time") String startsAt,
-      @Says("In which its time is told.") String timeZone,
-      @Says("Whether nothing is left.") boolean soldOut) {}
+      @ApiDoc("The event's key.") String event,
+      @ApiDoc(value = "When it begins.", format = "date-time") String startsAt,
+      @ApiDoc("In which its time is told.") String timeZone,
+      @ApiDoc("Whether nothing is left.") boolean soldOut) {}
 
   /** The events that were made of dates. */
   @Json
-  @Answered
+  @ResponseSchema
   public record Copied(
-      @Says("The new events, in the order of the dates.") List<CopiedEvent> items) {}
+      @ApiDoc("The new events, in the order of the dates.") List<CopiedEvent> items) {}
 
   /** An event that was made of a date. */
   @Json
-  @Answered
+  @ResponseSchema
   public record CopiedEvent(
-      @Says("The new event's key.") String key,
-      @Says(value = "When it begins.", format = "date-time") String startsAt) {}
+      @ApiDoc("The new event's key.") String key,
+      @ApiDoc(value = "When it begins.", format = "date-time") String startsAt) {}
 
   /** A picture that was stored. */
   @Json
-  @Answered
+  @ResponseSchema
   public record StoredPicture(
-      @Says("The picture's name.") String picture, @Says("Its length.") int bytes) {}
+      @ApiDoc("The picture's name.") String picture, @ApiDoc("Its length.") int bytes) {}
 }

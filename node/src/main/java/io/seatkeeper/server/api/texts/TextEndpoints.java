@@ -6,11 +6,11 @@ import static io.seatkeeper.core.command.KeyRole.READER;
 import io.seatkeeper.server.api.texts.TextRequests.PageText;
 import io.seatkeeper.server.api.texts.TextRequests.PageTextItems;
 import io.seatkeeper.server.api.texts.TextRequests.Wording;
-import io.seatkeeper.server.exchange.Access;
-import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.page.PageTexts;
@@ -26,25 +26,25 @@ public final class TextEndpoints {
   private static final String PATH = "/v1/texts/{language}/{text}";
   private static final JsonBody<Wording> WORDING = JsonBody.of(Wording.class);
 
-  private final TextBook book;
+  private final CustomTextStore store;
 
-  public TextEndpoints(TextBook book) {
-    this.book = book;
+  public TextEndpoints(CustomTextStore store) {
+    this.store = store;
   }
 
   public List<Route> routes() {
     return List.of(
-        Route.read("/v1/texts/{language}", Access.SECRET, Endpoint.blocking(this::list))
+        Route.read("/v1/texts/{language}", RouteAccess.SECRET, Endpoint.blocking(this::list))
             .allowing(READER, BOX_OFFICE),
-        Route.put(PATH, Access.SECRET, Endpoint.blocking(this::word)),
-        Route.delete(PATH, Access.SECRET, Endpoint.blocking(this::forget)));
+        Route.put(PATH, RouteAccess.SECRET, Endpoint.blocking(this::word)),
+        Route.delete(PATH, RouteAccess.SECRET, Endpoint.blocking(this::forget)));
   }
 
-  private Answer list(Exchange exchange) {
+  private ApiResponse list(Exchange exchange) {
     String language = exchange.param("language");
     NavigableMap<String, Map<String, String>> originals = originals(language);
-    NavigableMap<String, Wording> own = book.own(exchange.credential().workspace(), language);
-    return Answer.json(
+    NavigableMap<String, Wording> own = store.own(exchange.credential().workspace(), language);
+    return ApiResponse.json(
         200,
         Json.type(PageTextItems.class),
         new PageTextItems(
@@ -54,30 +54,30 @@ public final class TextEndpoints {
                     text ->
                         new PageText(
                             text.getKey(),
-                            WordingCheck.wording(text.getValue()),
+                            CustomTextCheck.wording(text.getValue()),
                             own.get(text.getKey())))
                 .toList()));
   }
 
-  private Answer word(Exchange exchange) throws InterruptedException {
+  private ApiResponse word(Exchange exchange) throws InterruptedException {
     Wording wording = exchange.body(WORDING);
     Map<String, String> original = original(exchange);
-    WordingCheck.check(wording, original);
+    CustomTextCheck.check(wording, original);
     keep(exchange, wording);
-    return Answer.json(
+    return ApiResponse.json(
         200,
         Json.type(PageText.class),
-        new PageText(exchange.param("text"), WordingCheck.wording(original), wording));
+        new PageText(exchange.param("text"), CustomTextCheck.wording(original), wording));
   }
 
-  private Answer forget(Exchange exchange) throws InterruptedException {
+  private ApiResponse forget(Exchange exchange) throws InterruptedException {
     original(exchange);
     keep(exchange, null);
-    return Answer.empty(204);
+    return ApiResponse.empty(204);
   }
 
   private void keep(Exchange exchange, @Nullable Wording wording) throws InterruptedException {
-    book.word(
+    store.word(
         exchange.credential().workspace(),
         exchange.param("language"),
         exchange.param("text"),

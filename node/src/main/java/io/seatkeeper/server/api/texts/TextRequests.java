@@ -1,9 +1,9 @@
 package io.seatkeeper.server.api.texts;
 
 import io.avaje.jsonb.Json;
-import io.seatkeeper.server.json.Answered;
-import io.seatkeeper.server.json.Bounds;
-import io.seatkeeper.server.json.Says;
+import io.seatkeeper.server.json.ApiDoc;
+import io.seatkeeper.server.json.FieldLimits;
+import io.seatkeeper.server.json.ResponseSchema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -15,25 +15,26 @@ public final class TextRequests {
 
   /** How something is said. */
   @Json
-  @Says("Either `text`, or `one` and `other` where the text has a form for one thing.")
+  @ApiDoc("Either `text`, or `one` and `other` where the text has a form for one thing.")
   public record Wording(
-      @Says("The text.") @Bounds(least = 1, most = LONGEST) @Nullable String text,
-      @Says("The text for one thing.") @Bounds(least = 1, most = LONGEST) @Nullable String one,
-      @Says("The text for any other number.") @Bounds(least = 1, most = LONGEST)
+      @ApiDoc("The text.") @FieldLimits(least = 1, most = LONGEST) @Nullable String text,
+      @ApiDoc("The text for one thing.") @FieldLimits(least = 1, most = LONGEST)
+          @Nullable String one,
+      @ApiDoc("The text for any other number.") @FieldLimits(least = 1, most = LONGEST)
           @Nullable String other) {}
 
   /** A text of the pages, and what the organiser says instead. */
   @Json
-  @Answered
+  @ResponseSchema
   public record PageText(
-      @Says("The text's name.") String name, Wording original, @Nullable Wording own) {}
+      @ApiDoc("The text's name.") String name, Wording original, @Nullable Wording own) {}
 
   /** All texts of a language. */
   @Json
-  @Answered
+  @ResponseSchema
   public record PageTextItems(
-      @Says("The language's two letters.") String language,
-      @Says("All texts, by name.") List<PageText> items) {}
+      @ApiDoc("The language's two letters.") String language,
+      @ApiDoc("All texts, by name.") List<PageText> items) {}
 
   /** An organiser's own texts in one language, as they are kept. */
   @Json

@@ -4,19 +4,19 @@ import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
 
 import io.seatkeeper.replication.ShardRouter;
-import io.seatkeeper.server.exchange.Access;
-import io.seatkeeper.server.exchange.Answer;
+import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.page.PageTexts;
-import io.seatkeeper.server.page.TicketWords;
+import io.seatkeeper.server.page.TicketTexts;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
-import io.seatkeeper.server.ticket.TicketDocuments.PublicTicketKey;
-import io.seatkeeper.server.ticket.TicketDocuments.Tickets;
-import io.seatkeeper.server.ticket.TicketPaper;
+import io.seatkeeper.server.ticket.TicketBodies.PublicTicketKey;
+import io.seatkeeper.server.ticket.TicketBodies.Tickets;
+import io.seatkeeper.server.ticket.TicketPdf;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
@@ -25,15 +25,15 @@ import java.util.Objects;
 public final class TicketEndpoints {
   private static final String ALGORITHM = "ECDSA P-256 SHA-256";
 
-  private final TicketBook book;
+  private final TicketService service;
   private final ShardRouter shards;
   private final PageTexts texts;
 
   /**
    * @param texts what is printed on tickets besides names
    */
-  public TicketEndpoints(TicketBook book, ShardRouter shards, PageTexts texts) {
-    this.book = book;
+  public TicketEndpoints(TicketService service, ShardRouter shards, PageTexts texts) {
+    this.service = service;
     this.shards = shards;
     this.texts = texts;
   }
@@ -42,23 +42,24 @@ public final class TicketEndpoints {
     return List.of(
         Route.read(
                 "/v1/events/{event}/orders/{order}/tickets",
-                Access.OPTIONAL,
+                RouteAccess.OPTIONAL,
                 Endpoint.blocking(
-                    exchange -> Answer.json(200, Json.type(Tickets.class), book.read(exchange))))
+                    exchange ->
+                        ApiResponse.json(200, Json.type(Tickets.class), service.read(exchange))))
             .allowing(READER, BOX_OFFICE)
             .taking("key", "ticket", Route.AFTER),
         Route.read(
                 "/v1/events/{event}/orders/{order}/tickets.pdf",
-                Access.OPTIONAL,
+                RouteAccess.OPTIONAL,
                 Endpoint.blocking(this::print))
             .allowing(BOX_OFFICE)
             .taking("key", "ticket", Route.AFTER, "lang", "paper"),
-        Route.get("/v1/ticket-key", Access.PUBLIC, Endpoint.blocking(this::publicKey))
+        Route.get("/v1/ticket-key", RouteAccess.PUBLIC, Endpoint.blocking(this::publicKey))
             .allowing(READER, BOX_OFFICE));
   }
 
-  private Answer print(Exchange exchange) {
-    Tickets tickets = book.read(exchange);
+  private ApiResponse print(Exchange exchange) {
+    Tickets tickets = service.read(exchange);
     if (!tickets.state().equals("valid")) {
       throw Problem.of(
               ProblemCode.TICKETS_NOT_READY,
@@ -71,16 +72,19 @@ public final class TicketEndpoints {
     }
     String language = Objects.requireNonNullElse(exchange.query("lang"), "en");
     byte[] paper =
-        new TicketPaper(new TicketWords(texts, language), book.letterhead(exchange))
+        new TicketPdf(new TicketTexts(texts, language), service.letterhead(exchange))
             .print(tickets.tickets(), isForRoll(exchange));
-    return Answer.of(200, "application/pdf", paper)
+    return ApiResponse.of(200, "application/pdf", paper)
         .with("content-disposition", "inline; filename=\"tickets.pdf\"");
   }
 
-  private Answer publicKey(Exchange exchange) {
+  private ApiResponse publicKey(Exchange exchange) {
     byte[] key =
-        book.keyOf(shards.catalogue(), exchange.credential().workspace()).publicKey().getEncoded();
-    return Answer.json(
+        service
+            .keyOf(shards.catalogue(), exchange.credential().workspace())
+            .publicKey()
+            .getEncoded();
+    return ApiResponse.json(
         200,
         Json.type(PublicTicketKey.class),
         new PublicTicketKey(ALGORITHM, Base64.getEncoder().encodeToString(key)));

@@ -32,7 +32,7 @@ record BundledFiles(Map<String, PageFile> alone, Map<String, PageFile> together)
     for (String name : names(new String(WebLibrary.read(FOLDER + CONTENTS), UTF_8), own)) {
       (name.startsWith(ALONE) ? files.alone : files.together)
           .put(
-              ShippedFiles.PAGE + name.substring(name.indexOf('/') + 1),
+              StaticFiles.PAGE + name.substring(name.indexOf('/') + 1),
               PageFile.of(PageFile.typeOf(name), WebLibrary.read(FOLDER + name), false));
     }
     return files;
@@ -52,7 +52,7 @@ record BundledFiles(Map<String, PageFile> alone, Map<String, PageFile> together)
         names.add(line);
         continue;
       }
-      PageFile module = own.get(ShippedFiles.PAGE + line.substring(0, end));
+      PageFile module = own.get(StaticFiles.PAGE + line.substring(0, end));
       if (module == null || !module.has(line.substring(end + 1))) {
         LOG.info("Browsers load the pages' modules one by one: the build had another {}", line);
         return List.of();

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param forever whether the content of its path never changes
  */
 public record PageFile(
-    String contentType, Buffer plain, Compressed gzip, String etag, boolean forever) {
+    String contentType, Buffer plain, GzippedFile gzip, String etag, boolean forever) {
   /** Begins the query of an address that names the content. */
   public static final String VERSION = "v=";
 
@@ -29,7 +29,7 @@ public record PageFile(
   public static PageFile of(String contentType, byte[] content, boolean forever) {
     String digest = Base64.getUrlEncoder().withoutPadding().encodeToString(sha256(content));
     Buffer plain = Buffer.buffer(content);
-    return new PageFile(contentType, plain, new Compressed(plain), etagOf(digest), forever);
+    return new PageFile(contentType, plain, new GzippedFile(plain), etagOf(digest), forever);
   }
 
   /** Names the content in an address. */

@@ -12,7 +12,7 @@ import io.seatkeeper.server.payment.Standing.Declined;
 import io.seatkeeper.server.payment.Standing.GivenUp;
 import io.seatkeeper.server.payment.Standing.Pending;
 import io.seatkeeper.server.payment.Standing.Taken;
-import io.seatkeeper.server.payment.stripe.KnownPayments.Known;
+import io.seatkeeper.server.payment.stripe.PaymentStatusCache.Known;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -54,8 +54,8 @@ final class StripeEvents {
   private static final int MOST_ORDERS = 10_000;
 
   private final boolean live;
-  private final StripeCalls calls;
-  private final KnownPayments known;
+  private final StripeApiClient client;
+  private final PaymentStatusCache known;
   private final List<PaymentNews> listeners = new CopyOnWriteArrayList<>();
   private final Semaphore slots = new Semaphore(MOST_AT_ONCE);
 
@@ -71,9 +71,9 @@ final class StripeEvents {
     }
   }
 
-  StripeEvents(boolean live, StripeCalls calls, KnownPayments known) {
+  StripeEvents(boolean live, StripeApiClient client, PaymentStatusCache known) {
     this.live = live;
-    this.calls = calls;
+    this.client = client;
     this.known = known;
   }
 
@@ -82,7 +82,9 @@ final class StripeEvents {
     return () -> listeners.remove(news);
   }
 
-  /** Takes an event and returns at once. What is lost here is found by {@link MissedEvents}. */
+  /**
+   * Takes an event and returns at once. What is lost here is found by {@link MissedWebhookPoller}.
+   */
   void take(StripeFields event) {
     if (!slots.tryAcquire()) {
       return;
@@ -124,7 +126,7 @@ final class StripeEvents {
     StripeFields metadata = intent.in("metadata");
     OrderName its = orderOf(metadata);
     OrderName order =
-        its == null ? null : its.withDifference(metadata.text(StripeCalls.DIFFERENCE));
+        its == null ? null : its.withDifference(metadata.text(StripeApiClient.DIFFERENCE));
     Standing seen = standing(intent);
     if (order == null || seen instanceof Pending) {
       return;
@@ -160,8 +162,8 @@ final class StripeEvents {
 
   /** Null for what is not ours: other shops may use the account, too. */
   private static @Nullable OrderName orderOf(StripeFields metadata) {
-    String event = metadata.text(StripeCalls.EVENT);
-    String order = metadata.text(StripeCalls.ORDER);
+    String event = metadata.text(StripeApiClient.EVENT);
+    String order = metadata.text(StripeApiClient.ORDER);
     return event.isEmpty() || order.isEmpty() ? null : new OrderName(event, order);
   }
 
@@ -194,7 +196,7 @@ final class StripeEvents {
     }
     Map<String, String> metadata;
     try {
-      metadata = calls.read(payment).getMetadata();
+      metadata = client.read(payment).getMetadata();
     } catch (InvalidRequestException e) {
       LOG.info("Stripe's events speak of {}, which it does not know: {}", payment, e.getCode());
       return null;

@@ -33,7 +33,7 @@ import io.seatkeeper.server.payment.Standing.Returned;
 import io.seatkeeper.server.payment.Standing.Taken;
 import io.seatkeeper.server.payment.Standing.Unknown;
 import io.seatkeeper.server.payment.UnansweredException;
-import io.seatkeeper.server.payment.stripe.KnownPayments.Known;
+import io.seatkeeper.server.payment.stripe.PaymentStatusCache.Known;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -68,13 +68,13 @@ public final class StripeProvider implements PaymentProvider {
   private final Mode mode;
   private final CardForm cardForm;
   private final TimeSource time;
-  private final ShopFaults faults;
-  private final StripeCalls calls;
+  private final AccountErrorCounter counter;
+  private final StripeApiClient client;
   private final StripeRefunds refunds;
-  private final KnownPayments known = new KnownPayments();
-  private final ReservedSweep sweep;
+  private final PaymentStatusCache known = new PaymentStatusCache();
+  private final StaleAuthorisationSweep sweep;
   private final StripeEvents events;
-  private final MissedEvents missed;
+  private final MissedWebhookPoller missed;
   private final List<String> signing;
   private volatile Lookout lookout = Lookout.ALWAYS;
 
@@ -86,15 +86,18 @@ public final class StripeProvider implements PaymentProvider {
   /** The same by another clock. */
   public StripeProvider(StripeSettings settings, Scheduler scheduler, PaymentClock clock) {
     this.time = scheduler.time();
-    this.faults = new ShopFaults(time);
+    this.counter = new AccountErrorCounter(time);
     this.mode = settings.keys().mode();
     this.cardForm = settings.cardForm();
-    this.calls =
-        new StripeCalls(settings.keys(), settings.api(), settings.callsPerSecond(), clock, faults);
-    this.refunds = new StripeRefunds(calls);
-    this.sweep = new ReservedSweep(calls, known, settings.sweepEvery(), () -> lookout, scheduler);
-    this.events = new StripeEvents(mode == Mode.LIVE, calls, known);
-    this.missed = new MissedEvents(calls, events, settings.eventsEvery(), () -> lookout, scheduler);
+    this.client =
+        new StripeApiClient(
+            settings.keys(), settings.api(), settings.callsPerSecond(), clock, counter);
+    this.refunds = new StripeRefunds(client);
+    this.sweep =
+        new StaleAuthorisationSweep(client, known, settings.sweepEvery(), () -> lookout, scheduler);
+    this.events = new StripeEvents(mode == Mode.LIVE, client, known);
+    this.missed =
+        new MissedWebhookPoller(client, events, settings.eventsEvery(), () -> lookout, scheduler);
     this.signing = settings.keys().signing();
   }
 
@@ -111,12 +114,13 @@ public final class StripeProvider implements PaymentProvider {
             ? new Providers(Providers.builtIn(scheduler.time()).test(), provider)
             : new Providers(provider, null);
     // A bank may take its time, and buyers approve with their phones.
-    return PaymentSettings.with(providers).answeredWithin(StripeCalls.ANSWER);
+    return PaymentSettings.with(providers).answeredWithin(StripeApiClient.ANSWER);
   }
 
   /** A provider with the keys that the owner has given. */
   public static ProviderChoice.Chosen chosen(StripeSettings settings, Scheduler scheduler) {
-    return new ProviderChoice.Chosen(new StripeProvider(settings, scheduler), StripeCalls.ANSWER);
+    return new ProviderChoice.Chosen(
+        new StripeProvider(settings, scheduler), StripeApiClient.ANSWER);
   }
 
   @Override
@@ -171,7 +175,7 @@ public final class StripeProvider implements PaymentProvider {
 
   private PaymentIntent make(Charge charge) throws StripeException, InterruptedException {
     try {
-      return calls.make(charge);
+      return client.make(charge);
     } catch (InvalidRequestException _) {
       throw NotDoneException.refused();
     }
@@ -184,14 +188,14 @@ public final class StripeProvider implements PaymentProvider {
 
   @Override
   public long refused() {
-    return faults.count();
+    return counter.count();
   }
 
   @Override
   public Standing authorise(Charge charge, Card card) throws InterruptedException {
     String fault = StripeAmount.fault(charge.currency(), charge.amount());
     if (fault != null) {
-      faults.price(charge.name(), fault);
+      counter.price(charge.name(), fault);
       throw NotDoneException.refused();
     }
     Known its = known.of(charge.name());
@@ -199,14 +203,14 @@ public final class StripeProvider implements PaymentProvider {
       return its.standing();
     }
     String begun = its == null ? "" : its.payment();
-    if (calls.waitMillis() > patienceMillis(charge)) {
+    if (client.waitMillis() > patienceMillis(charge)) {
       known.doubt(charge.name(), begun);
       return new Pending();
     }
     return order(
         charge,
         () -> {
-          PaymentIntent made = begun.isEmpty() ? make(charge) : calls.read(begun);
+          PaymentIntent made = begun.isEmpty() ? make(charge) : client.read(begun);
           known.doubt(charge.name(), made.getId());
           boolean fresh = made.getStatus().equals(UNPAID) && made.getLastPaymentError() == null;
           boolean mayEnd = charge.name().difference().isEmpty();
@@ -232,14 +236,14 @@ public final class StripeProvider implements PaymentProvider {
   private Standing pay(Charge charge, String payment, Card card)
       throws StripeException, InterruptedException {
     try {
-      return learn(charge, calls.confirm(payment, card.number()));
+      return learn(charge, client.confirm(payment, card.number()));
     } catch (CardException e) {
       LOG.debug("{} was declined: {}", charge.name(), e.getCode());
       return decline(charge, payment);
     } catch (InvalidRequestException e) {
       PaymentIntent told = intentIn(e);
       // Another node may have paid with the same token a moment ago.
-      PaymentIntent now = told == null ? calls.read(payment) : told;
+      PaymentIntent now = told == null ? client.read(payment) : told;
       if (told != null || !now.getStatus().equals(UNPAID)) {
         return learn(charge, now);
       }
@@ -266,7 +270,7 @@ public final class StripeProvider implements PaymentProvider {
 
   private Standing end(Charge charge, String payment) throws StripeException, InterruptedException {
     try {
-      return learn(charge, calls.cancel(payment));
+      return learn(charge, client.cancel(payment));
     } catch (InvalidRequestException e) {
       return learn(charge, intentOf(e, payment));
     }
@@ -279,7 +283,7 @@ public final class StripeProvider implements PaymentProvider {
     if (now == null && !UNEXPECTED.equals(late.getCode())) {
       throw late;
     }
-    return now == null ? calls.read(payment) : now;
+    return now == null ? client.read(payment) : now;
   }
 
   private static @Nullable PaymentIntent intentIn(InvalidRequestException late) {
@@ -318,11 +322,11 @@ public final class StripeProvider implements PaymentProvider {
         charge,
         () -> {
           try {
-            return learn(charge, calls.capture(charge.payment()));
+            return learn(charge, client.capture(charge.payment()));
           } catch (InvalidRequestException e) {
             return learn(charge, intentOf(e, charge.payment()));
           } catch (CardException e) {
-            return learn(charge, calls.read(charge.payment()));
+            return learn(charge, client.read(charge.payment()));
           }
         });
   }
@@ -351,7 +355,7 @@ public final class StripeProvider implements PaymentProvider {
     String payment = paymentOf(charge);
     return payment.isEmpty()
         ? new Unknown()
-        : ask(charge, () -> learn(charge, calls.read(payment)));
+        : ask(charge, () -> learn(charge, client.read(payment)));
   }
 
   @Override
@@ -362,7 +366,7 @@ public final class StripeProvider implements PaymentProvider {
 
   private Standing returned(Charge charge, String payment)
       throws StripeException, InterruptedException {
-    PaymentIntent intent = calls.read(payment);
+    PaymentIntent intent = client.read(payment);
     Standing standing = learn(charge, intent);
     if (!(standing instanceof Taken)) {
       return standing;
@@ -388,7 +392,7 @@ public final class StripeProvider implements PaymentProvider {
 
   @Override
   public Duration pace() {
-    return calls.pace();
+    return client.pace();
   }
 
   @Override
@@ -403,9 +407,9 @@ public final class StripeProvider implements PaymentProvider {
       return;
     }
     try {
-      PaymentIntent shown = calls.read(approval.substring(0, approval.indexOf("_secret_")));
+      PaymentIntent shown = client.read(approval.substring(0, approval.indexOf("_secret_")));
       Map<String, String> names = shown.getMetadata();
-      if (names != null && charge.idempotencyId().equals(names.get(StripeCalls.PAYMENT))) {
+      if (names != null && charge.idempotencyId().equals(names.get(StripeApiClient.PAYMENT))) {
         learn(charge, shown);
       }
     } catch (StripeException e) {

@@ -13,23 +13,23 @@ import org.jspecify.annotations.Nullable;
 
 /** Returns money with Stripe, each time after a look at what was returned before. */
 final class StripeRefunds {
-  private final StripeCalls calls;
+  private final StripeApiClient client;
 
-  StripeRefunds(StripeCalls calls) {
-    this.calls = calls;
+  StripeRefunds(StripeApiClient client) {
+    this.client = client;
   }
 
   /** Returns all that is left of a payment; null until all of it is with the buyer. */
   @Nullable String whole(Charge charge, PaymentIntent intent)
       throws StripeException, InterruptedException {
-    List<Refund> all = calls.refunds(intent.getId());
+    List<Refund> all = client.refunds(intent.getId());
     List<Refund> made =
         new ArrayList<>(all.stream().filter(one -> !is(one, "failed", "canceled")).toList());
     // Somebody may have returned a part in Stripe's Dashboard.
     if (made.stream().mapToLong(Refund::getAmount).sum() < intent.getAmount()) {
       int failed = all.size() - made.size();
       String key = charge.idempotencyId() + ":refund:" + failed;
-      made.addFirst(calls.refund(intent.getId(), key));
+      made.addFirst(client.refund(intent.getId(), key));
     }
     return made.stream().allMatch(refund -> is(refund, "succeeded"))
         ? made.getFirst().getId()
@@ -39,7 +39,7 @@ final class StripeRefunds {
   /** Returns a part, unless there is a refund that the order does not know. */
   PartRefund part(Charge charge, long amount, Set<String> known)
       throws StripeException, InterruptedException {
-    List<Refund> before = calls.refunds(charge.payment());
+    List<Refund> before = client.refunds(charge.payment());
     Refund refund =
         before.stream()
             .filter(one -> !is(one, "failed", "canceled") && !known.contains(one.getId()))
@@ -47,7 +47,7 @@ final class StripeRefunds {
             .orElse(null);
     if (refund == null) {
       String key = charge.idempotencyId() + ":part:" + before.size();
-      refund = calls.refund(charge.payment(), StripeAmount.of(charge.currency(), amount), key);
+      refund = client.refund(charge.payment(), StripeAmount.of(charge.currency(), amount), key);
     }
     return new PartRefund(
         refund.getId(),
@@ -58,7 +58,7 @@ final class StripeRefunds {
   /** All refunds of a payment as they stand. */
   List<MadeRefund> all(String payment, String currency)
       throws StripeException, InterruptedException {
-    return calls.refunds(payment).stream().map(refund -> made(refund, currency)).toList();
+    return client.refunds(payment).stream().map(refund -> made(refund, currency)).toList();
   }
 
   private static MadeRefund made(Refund refund, String currency) {

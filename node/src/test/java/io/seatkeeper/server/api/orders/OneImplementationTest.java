@@ -28,7 +28,8 @@ class OneImplementationTest {
       }
     }
 
-    // Behaviours only adapts a command to a shard of an older version.
-    assertThat(making).containsExactlyInAnyOrder("OrderOperations.java", "Behaviours.java");
+    // CommandVersionGuard only adapts a command to a shard of an older version.
+    assertThat(making)
+        .containsExactlyInAnyOrder("OrderOperations.java", "CommandVersionGuard.java");
   }
 }

@@ -1,0 +1,127 @@
+package io.seatkeeper.core.command;
+
+import java.util.stream.Stream;
+
+/** A feature that a shard has from some behaviour version on: old logs are read as ever. */
+public enum VersionedFeature {
+  /** The request log knows the placement groups of what it remembers, so that groups can move. */
+  MOVING(2),
+
+  /**
+   * Prices, sale states, orders and tokens that can be extended, at which wall time never falls.
+   */
+  SELLING(3),
+
+  /** Workspaces get further keys, and lose some. */
+  KEYS(4),
+
+  /** Charts have labels for buyers besides their own, and companions' seats. */
+  DISPLAYING(5),
+
+  /** A ticket that costs nothing has no fee. */
+  FREE_TICKETS(5),
+
+  /**
+   * An event with paid orders in it is deleted only when the organiser says that it is over, and
+   * orders know second payments and refunds of parts.
+   */
+  MONEY(5),
+
+  /** Nobody orders what was blocked or taken off sale while it was held. */
+  WITHDRAWING(5),
+
+  /** A sale can be stopped for the organiser, too. */
+  STOPPING(5),
+
+  /** A full request log forgets what may be forgotten early, instead of refusing what is new. */
+  FORGETTING(6),
+
+  /** Waiting rooms. */
+  WAITING(7),
+
+  /** The catalogue keeps what organisers write: drawings, shows, pictures. */
+  PAPERS(8),
+
+  /** Charts have places with a restricted view, and decorations of any shape. */
+  RESTRICTED_VIEW(8),
+
+  /** An event takes another version of its chart. */
+  RECHARTING(8),
+
+  /** A part of a paid order can be changed. */
+  CORRECTING(9),
+
+  /** Keys have roles. */
+  ROLES(9),
+
+  /** A cluster keeps personal data, in a log of its own. */
+  PEOPLE(9),
+
+  /**
+   * Orders have codes that make them cheaper, more time for a payment, numbered receipts, and
+   * refunds that came back.
+   */
+  MARKING(10),
+
+  /** Changes name the key that asked for them. */
+  NAMING(10),
+
+  /** Deleted events can be brought back, and none is deleted while it sells. */
+  KEEPING(11),
+
+  /**
+   * The first full payment pays an order, also under another reference than that of its
+   * authorisation, and a code saves less once places are given back.
+   */
+  CAPTURING(12),
+
+  /** An order can be without booking fees, as at a counter. */
+  WAIVING(13),
+
+  /** Orders have a shop's reference and metadata, and those of one basket are open at once. */
+  NOTING(13),
+
+  /** Several places get different statuses in one command. */
+  STEPPING(13),
+
+  /** A phone's scans say when each of them was stored. */
+  DATING_SCANS(13),
+
+  /**
+   * People inside get more time, a postponed sale has a further draw, a beacon is mixed into seeds,
+   * and a named buyer has one turn.
+   */
+  FAIR_WAITING(14),
+
+  /** A move neither replaces nor drops the cached outcome of ending or extending a token. */
+  TOKEN_RETRIES(15),
+
+  /** A frozen group is unfrozen only under the epoch that it is frozen for. */
+  UNFREEZE_FENCING(15),
+
+  /**
+   * A confirmed order can be corrected before it is paid. Its payment may then be of any amount.
+   */
+  UNPAID_CORRECTIONS(16);
+
+  private final int since;
+
+  VersionedFeature(int since) {
+    this.since = since;
+  }
+
+  /** The newest version there is. */
+  public static int newest() {
+    return Stream.of(values()).mapToInt(VersionedFeature::since).max().orElseThrow();
+  }
+
+  /** The first version that has it. */
+  public int since() {
+    return since;
+  }
+
+  /** Whether a shard of a version has it. */
+  public boolean isIn(int version) {
+    return version >= since;
+  }
+}

@@ -1,0 +1,73 @@
+package io.seatkeeper.core.engine;
+
+import io.seatkeeper.core.command.OrderCommand.NewPlace;
+import io.seatkeeper.core.command.OrderItem;
+import io.seatkeeper.core.command.Prices;
+import io.seatkeeper.core.command.Prices.Price;
+import io.seatkeeper.core.command.Prices.TicketType;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.EventState;
+import io.seatkeeper.core.state.OrderLine;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds out what a further place costs in an order: the event's price, or the one that is given.
+ */
+final class AddedSeatPricer {
+  private final SelectionCheck selectionCheck;
+  private final String currency;
+  private @Nullable OrderLine line;
+
+  AddedSeatPricer(SelectionCheck selectionCheck, String currency) {
+    this.selectionCheck = selectionCheck;
+    this.currency = currency;
+  }
+
+  /** Works the price out; null when the place can be had. */
+  @Nullable Refused refused(NewPlace place) {
+    OrderItem item = place.item();
+    EventState event = selectionCheck.event(item.event());
+    Prices prices = event.prices();
+    if (!prices.isFree() && !currency.isEmpty() && !currency.equals(prices.currency())) {
+      return new Refused(Rejection.CURRENCIES_DIFFER, event.key());
+    }
+    if (place.price() == NewPlace.CURRENT) {
+      OrderPricer maker = new OrderPricer(selectionCheck);
+      Refused refused = maker.add(List.of(item));
+      line = refused == null ? maker.quote().lines().getFirst() : null;
+      return refused;
+    }
+    List<String> types = prices.ticketTypes().stream().map(TicketType::key).toList();
+    String type =
+        item.ticketType().isEmpty() && !types.isEmpty() ? types.getFirst() : item.ticketType();
+    if (!type.isEmpty() && !types.contains(type)) {
+      return new Refused(
+          Rejection.TICKET_TYPE_NOT_OFFERED, SelectionCheck.label(event, item.object()));
+    }
+    line = new OrderLine(item.event(), item.object(), item.quantity(), type, place.price(), 0);
+    return null;
+  }
+
+  /** How much less a line cost than its places cost now: where prices stayed, by its code. */
+  static long savedBy(OrderLine line, EventState event) {
+    Prices prices = event.prices();
+    int category = event.venue().object(line.object()).category();
+    String key = event.venue().categories().get(category).key();
+    Price price = prices.price(key, line.ticketType());
+    if (price == null || price.amount() == 0) {
+      return 0;
+    }
+    long now = line.quantity() * (price.amount() + prices.feePerTicket());
+    return Math.max(0, now - line.amount());
+  }
+
+  /** The line that an order gets for a place that was not refused. */
+  OrderLine line() {
+    if (line == null) {
+      throw new IllegalStateException("the place has no price");
+    }
+    return line;
+  }
+}

@@ -1,0 +1,82 @@
+package io.seatkeeper.core.engine;
+
+import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.command.Command.RemovePaper;
+import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.VersionedFeature;
+import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.core.outcome.Outcome.PaperRemoved;
+import io.seatkeeper.core.outcome.Outcome.PaperStored;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.DocumentTable;
+import io.seatkeeper.core.state.ShardState;
+import io.seatkeeper.core.state.StoredDocument;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps what organisers write, so that nobody writes over what they have not seen. */
+final class DocumentHandler implements Handler<PaperCommand> {
+  private static final Pattern NAME =
+      Pattern.compile("[a-z]{1,32}/[A-Za-z0-9][A-Za-z0-9._-]{0,159}");
+
+  private final ShardState state;
+  private final DocumentTable papers;
+  private final SelectionCheck check;
+
+  DocumentHandler(ShardState state, SelectionCheck check) {
+    this.state = state;
+    this.papers = state.papers();
+    this.check = check;
+  }
+
+  @Override
+  public @Nullable Outcome check(PaperCommand command) {
+    Refused refused = check.behaviour(VersionedFeature.PAPERS);
+    if (refused != null) {
+      return refused;
+    }
+    if (!NAME.matcher(command.name()).matches()) {
+      return new Refused(Rejection.MALFORMED_COMMAND, "name");
+    }
+    if (state.catalogue().workspace(command.workspace()) == null) {
+      return new Refused(Rejection.WORKSPACE_UNKNOWN, command.workspace());
+    }
+    StoredDocument there = papers.paper(command.workspace(), command.name());
+    if (there == null && command instanceof RemovePaper) {
+      return new Refused(Rejection.PAPER_UNKNOWN, command.name());
+    }
+    long revision = there == null ? 0 : there.revision();
+    if (command.revision() != PaperCommand.ANY_REVISION && command.revision() != revision) {
+      return new Refused(Rejection.PAPER_CHANGED, command.name());
+    }
+    return command instanceof StorePaper store ? room(store, there) : null;
+  }
+
+  private @Nullable Refused room(StorePaper command, @Nullable StoredDocument there) {
+    int length = command.bytes().length();
+    if (length == 0 || length > Limits.PAPER_BYTES) {
+      return new Refused(Rejection.MALFORMED_COMMAND, "bytes");
+    }
+    long others = papers.bytes() - (there == null ? 0 : there.bytes().length());
+    boolean full = others + length > Limits.ALL_PAPER_BYTES;
+    return full || (there == null && papers.size() >= Limits.PAPERS)
+        ? new Refused(Rejection.TOO_MUCH_STATE, "papers")
+        : null;
+  }
+
+  @Override
+  public Outcome carryOut(PaperCommand command) {
+    return switch (command) {
+      case StorePaper(String workspace, String name, long _, var bytes) -> {
+        long revision = state.position();
+        papers.put(new StoredDocument(workspace, name, revision, state.wallMillis(), bytes));
+        yield new PaperStored(name, revision);
+      }
+      case RemovePaper(String workspace, String name, long _) -> {
+        papers.remove(workspace, name);
+        yield new PaperRemoved(name);
+      }
+    };
+  }
+}

@@ -1,0 +1,110 @@
+package io.seatkeeper.core.engine;
+
+import io.seatkeeper.core.command.OrderCode;
+import io.seatkeeper.core.command.OrderItem;
+import io.seatkeeper.core.command.Prices;
+import io.seatkeeper.core.command.Prices.Price;
+import io.seatkeeper.core.command.VersionedFeature;
+import io.seatkeeper.core.engine.OpenOrderHandler.Quote;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.EventState;
+import io.seatkeeper.core.state.OrderLine;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Works out what an order costs: each ticket its price and its event's fee, and the highest of the
+ * events' fees for the order itself. Fees are for what is sold: a ticket that costs nothing has
+ * none.
+ */
+final class OrderPricer {
+  private final SelectionCheck selectionCheck;
+  private final boolean feesOnFreeTickets;
+  private final boolean withoutFees;
+  private final OrderCode code;
+  private final int codeEvent;
+  private final List<OrderLine> lines = new ArrayList<>();
+  private String currency = "";
+  private long orderFee;
+  private long total;
+  private long orderFeeWithoutCode;
+  private long totalWithoutCode;
+
+  OrderPricer(SelectionCheck selectionCheck) {
+    this(selectionCheck, OrderCode.NONE, 0, false);
+  }
+
+  /** With a code, which makes the tickets of its event cheaper. */
+  OrderPricer(SelectionCheck selectionCheck, OrderCode code, int codeEvent, boolean withoutFees) {
+    this.withoutFees = withoutFees;
+    this.selectionCheck = selectionCheck;
+    this.code = code;
+    this.codeEvent = codeEvent;
+    this.feesOnFreeTickets = selectionCheck.behaviour(VersionedFeature.FREE_TICKETS) != null;
+  }
+
+  /** Adds items whose events and objects were checked. */
+  @Nullable Refused add(List<OrderItem> items) {
+    for (OrderItem item : items) {
+      EventState event = selectionCheck.event(item.event());
+      Refused refused = event.prices().isFree() ? free(event, item) : priced(event, item);
+      if (refused != null) {
+        return refused;
+      }
+    }
+    return null;
+  }
+
+  Quote quote() {
+    long saved = totalWithoutCode + orderFeeWithoutCode - total - orderFee;
+    return new Quote(currency, lines, orderFee, total + orderFee, saved);
+  }
+
+  private @Nullable Refused free(EventState event, OrderItem item) {
+    if (!item.ticketType().isEmpty()) {
+      return notOffered(event, item);
+    }
+    add(item, "", 0, 0);
+    return null;
+  }
+
+  private @Nullable Refused priced(EventState event, OrderItem item) {
+    Prices prices = event.prices();
+    if (!currency.isEmpty() && !currency.equals(prices.currency())) {
+      return new Refused(Rejection.CURRENCIES_DIFFER, event.key());
+    }
+    int category = event.venue().object(item.object()).category();
+    String type =
+        item.ticketType().isEmpty() ? prices.ticketTypes().getFirst().key() : item.ticketType();
+    Price price = prices.price(event.venue().categories().get(category).key(), type);
+    if (price == null) {
+      return notOffered(event, item);
+    }
+    currency = prices.currency();
+    long amount = item.event() == codeEvent ? code.reduced(price.amount(), type) : price.amount();
+    orderFee = Math.max(orderFee, hasFees(amount) ? prices.feePerOrder() : 0);
+    add(item, type, amount, hasFees(amount) ? prices.feePerTicket() : 0);
+
+    boolean fees = hasFees(price.amount());
+    orderFeeWithoutCode = Math.max(orderFeeWithoutCode, fees ? prices.feePerOrder() : 0);
+    totalWithoutCode += item.quantity() * (price.amount() + (fees ? prices.feePerTicket() : 0));
+    return null;
+  }
+
+  private boolean hasFees(long price) {
+    return !withoutFees && (price > 0 || feesOnFreeTickets);
+  }
+
+  private void add(OrderItem item, String type, long price, long fee) {
+    OrderLine line = new OrderLine(item.event(), item.object(), item.quantity(), type, price, fee);
+    lines.add(line);
+    total += line.amount();
+  }
+
+  private static Refused notOffered(EventState event, OrderItem item) {
+    return new Refused(
+        Rejection.TICKET_TYPE_NOT_OFFERED, SelectionCheck.label(event, item.object()));
+  }
+}

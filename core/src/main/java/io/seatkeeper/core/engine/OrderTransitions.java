@@ -1,0 +1,148 @@
+package io.seatkeeper.core.engine;
+
+import io.seatkeeper.core.command.VersionedFeature;
+import io.seatkeeper.core.outcome.Change.Reason;
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.state.EventState;
+import io.seatkeeper.core.state.OrderLine;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardState;
+import io.seatkeeper.core.state.TokenTable;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Moves what an order has, and says in which state it is afterwards. What it is asked to do must
+ * have been checked.
+ */
+final class OrderTransitions {
+  private final ShardState state;
+  private final TokenTable tokens;
+  private final OwnershipChanges transfers;
+  private final ChangeLog changes;
+  private final EventFence fence;
+
+  OrderTransitions(
+      ShardState state, OwnershipChanges transfers, ChangeLog changes, EventFence fence) {
+    this.state = state;
+    this.tokens = state.tokens();
+    this.transfers = transfers;
+    this.changes = changes;
+    this.fence = fence;
+  }
+
+  /**
+   * Books an open order's places, whose token must be known.
+   *
+   * @return how many places became booked
+   */
+  int book(OrderView order, String payment) {
+    int slot = tokens.slotOf(order.token());
+    int booked = 0;
+    for (OrderLine line : order.lines()) {
+      EventState event = state.event(line.event());
+      if (event != null) {
+        transfers.bookHeld(event, line.object(), line.quantity(), slot, order.reference());
+        booked++;
+      }
+    }
+    turn(order, OrderState.CONFIRMED, payment, "");
+    return booked;
+  }
+
+  /** Ends the open order that ends first: its time is over. */
+  void expireFirst() {
+    OrderView order = state.orders().firstToEnd();
+    freeHeld(order, Reason.EXPIRED);
+    turn(order, OrderState.EXPIRED, order.payment(), "");
+  }
+
+  /**
+   * Frees an order's places.
+   *
+   * @return how many became free; those of fenced events stay as they are
+   */
+  int free(OrderView order, OrderState next) {
+    int freed =
+        order.state() == OrderState.OPEN ? freeHeld(order, Reason.RELEASED) : freeBooked(order);
+    turn(order, next, order.payment(), "");
+    return freed;
+  }
+
+  /** Replaces what is known of an order, and tells so. */
+  void turn(OrderView order, OrderState next, String payment, String refund) {
+    put(order.paid(next, state.wallMillis(), payment, refund));
+  }
+
+  /** States that a confirmed order's money was taken; its receipt gets the next number. */
+  void capture(OrderView order, String payment) {
+    OrderView paid = order.paid(OrderState.CAPTURED, state.wallMillis(), payment, "");
+    boolean numbered = VersionedFeature.MARKING.isIn(state.behaviourVersion());
+    put(numbered ? paid.withReceipt(state.orders().lastReceipt(order.event()) + 1) : paid);
+  }
+
+  /**
+   * Frees and books what a correction changes.
+   *
+   * @param corrected the order afterwards
+   */
+  void correct(
+      OrderView order, List<OrderLine> returned, List<OrderLine> taken, OrderView corrected) {
+    for (OrderLine line : returned) {
+      EventState event = Objects.requireNonNull(state.event(line.event()));
+      transfers.releaseBooked(event, line.object(), line.quantity(), order.reference());
+    }
+    for (OrderLine line : taken) {
+      EventState event = Objects.requireNonNull(state.event(line.event()));
+      transfers.bookFree(
+          event,
+          line.object(),
+          line.quantity(),
+          PurchaseScope.EVERY,
+          order.reference(),
+          order.buyer());
+    }
+    put(corrected);
+  }
+
+  /** Replaces an order, and tells so. */
+  void put(OrderView turned) {
+    state.orders().put(turned);
+    for (int number : turned.events()) {
+      EventState event = state.event(number);
+      if (event != null) {
+        changes.order(event, turned);
+        return;
+      }
+    }
+  }
+
+  private int freeHeld(OrderView order, Reason reason) {
+    int slot = tokens.slotOf(order.token());
+    int freed = 0;
+    for (OrderLine line : order.lines()) {
+      EventState event = state.event(line.event());
+      if (event != null && !event.isFenced()) {
+        try {
+          transfers.releaseHeld(event, line.object(), line.quantity(), slot, reason);
+          freed++;
+        } catch (RuntimeException broken) {
+          fence.fence(event, broken);
+        }
+      }
+    }
+    return freed;
+  }
+
+  private int freeBooked(OrderView order) {
+    int freed = 0;
+    for (OrderLine line : order.lines()) {
+      EventState event = state.event(line.event());
+      if (event != null && !event.isFenced()) {
+        transfers.releaseBooked(event, line.object(), line.quantity(), order.reference());
+        freed++;
+      }
+    }
+    return freed;
+  }
+}

@@ -1,0 +1,84 @@
+package io.seatkeeper.core.engine;
+
+import io.seatkeeper.core.command.ChannelAccess;
+import io.seatkeeper.core.state.AreaState;
+import io.seatkeeper.core.state.EventState;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * The objects of an event that a caller may take at the moment.
+ *
+ * @param general whether what belongs to no channel
+ * @param everyChannel whether what belongs to any channel
+ * @param channels the channels open to the caller, in the order in which an area's allotments are
+ *     used up
+ */
+record PurchaseScope(boolean general, boolean everyChannel, List<String> channels) {
+  private static final int GENERAL_PLACE = 0;
+  private static final PurchaseScope GENERAL = new PurchaseScope(true, false, List.of());
+  static final PurchaseScope EVERY = new PurchaseScope(true, true, List.of());
+
+  /** What channels open, whatever the state of the sale. */
+  static PurchaseScope of(ChannelAccess access) {
+    if (access.everyChannel()) {
+      return EVERY;
+    }
+    return access.channels().isEmpty()
+        ? GENERAL
+        : new PurchaseScope(true, false, access.channels());
+  }
+
+  /** Whether an object belongs to what is open to the caller. */
+  boolean admits(EventState event, int object) {
+    int channel = event.objects().channel(object);
+    return channel == 0
+        ? general
+        : everyChannel || channels.contains(event.channels().name(channel));
+  }
+
+  /**
+   * The places of an area's allotments the caller may take from, in the order in which they are
+   * used up: the channels as the caller names them, then the general one if it is open; for whoever
+   * has every channel, the general one, then all in their own order.
+   */
+  int[] places(EventState event, AreaState area) {
+    int[] places = new int[area.places()];
+    int count = 0;
+    if (everyChannel) {
+      while (count < places.length) {
+        places[count] = count++;
+      }
+      return places;
+    }
+    for (String channel : channels) {
+      int number = event.channels().numberOf(channel);
+      int place = number < 0 ? -1 : area.placeOf(number);
+      if (place > GENERAL_PLACE && !contains(places, count, place)) {
+        places[count++] = place;
+      }
+    }
+    if (general) {
+      places[count++] = GENERAL_PLACE;
+    }
+    return Arrays.copyOf(places, count);
+  }
+
+  /** How many people of an area the caller could take. */
+  int room(EventState event, AreaState area) {
+    int room = 0;
+    for (int place : places(event, area)) {
+      room += area.room(place);
+    }
+    return room;
+  }
+
+  private static boolean contains(int[] places, int count, int place) {
+    for (int at = 0; at < count; at++) {
+      if (places[at] == place) {
+        return true;
+      }
+    }
+    return false;
+  }
+}

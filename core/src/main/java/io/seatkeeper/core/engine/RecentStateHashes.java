@@ -1,0 +1,45 @@
+package io.seatkeeper.core.engine;
+
+/**
+ * The state hashes after the latest commands, for checkpoints that name one of them. Not part of
+ * the state: after a restore it is empty.
+ */
+final class RecentStateHashes {
+  /** How many commands back a checkpoint may look. */
+  static final int REACH = 1 << 16;
+
+  /** Grows with what is remembered, up to the reach: many engines live for a few commands only. */
+  private long[] hashes = new long[1 << 8];
+
+  private long first = Long.MAX_VALUE;
+  private long last;
+
+  void remember(long position, long hash) {
+    first = Math.min(first, position);
+    last = position;
+    if (last - first >= hashes.length && hashes.length < REACH) {
+      grow();
+    }
+    hashes[slot(position)] = hash;
+  }
+
+  boolean knows(long position) {
+    return position >= first && position <= last && position > last - REACH;
+  }
+
+  long at(long position) {
+    return hashes[slot(position)];
+  }
+
+  private void grow() {
+    long[] old = hashes;
+    hashes = new long[2 * old.length];
+    for (long position = last - old.length; position < last; position++) {
+      hashes[slot(position)] = old[(int) (position & (old.length - 1))];
+    }
+  }
+
+  private int slot(long position) {
+    return (int) (position & (hashes.length - 1));
+  }
+}

@@ -1,0 +1,123 @@
+package io.seatkeeper.core.engine;
+
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.RoomCommand.RecordSeed;
+import io.seatkeeper.core.command.SaleState;
+import io.seatkeeper.core.command.VersionedFeature;
+import io.seatkeeper.core.outcome.Change.EventFact;
+import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.SeedRecorded;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.EventState;
+import io.seatkeeper.core.state.JoinBatch;
+import io.seatkeeper.core.state.QueueDraw;
+import io.seatkeeper.core.state.ShardState;
+import io.seatkeeper.core.state.WaitingRoomState;
+import io.seatkeeper.core.waitingroom.DrawHashes;
+import io.seatkeeper.core.waitingroom.DrawSeedChain;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Closes the draws of waiting rooms, and opens further ones. */
+final class WaitingRoomDraws {
+  private final ShardState state;
+  private final ChangeLog changes;
+  private final DrawHashes hashes = new DrawHashes();
+
+  WaitingRoomDraws(ShardState state, ChangeLog changes) {
+    this.state = state;
+    this.changes = changes;
+  }
+
+  /**
+   * Nobody gets into a draw once the sale has opened, however that came. Where it is postponed
+   * after a draw, those who join from now on get one of their own.
+   */
+  void followSale(EventState event) {
+    WaitingRoomState room = event.room();
+    if (room == null || !room.plan().on()) {
+      return;
+    }
+    if (!room.draw().closed() && event.sale().opened()) {
+      close(event, room);
+    } else if (room.draw().closed() && isPostponed(event, room)) {
+      // Where nobody has joined since it began, the draw opens again.
+      boolean isEmpty = room.draw().firstBatch() == room.batches().size();
+      int number = room.draws().size() - (isEmpty ? 1 : 0);
+      if (number < Limits.ROOM_DRAWS) {
+        state.setDraw(event, number, QueueDraw.openFrom(room.batches().size()));
+      }
+    }
+  }
+
+  private boolean isPostponed(EventState event, WaitingRoomState room) {
+    return VersionedFeature.FAIR_WAITING.isIn(state.behaviourVersion())
+        && event.sale().state() == SaleState.SCHEDULED
+        && event.sale().opensAtWallMillis() - room.plan().drawBeforeMillis() > state.wallMillis();
+  }
+
+  /** Why a seed is not taken, or the answer where it is known already; null when it is news. */
+  @Nullable Outcome check(RecordSeed command, EventState event) {
+    if (command.milestones().length() != DrawSeedChain.MILESTONES * DrawHashes.BYTES) {
+      return new Refused(Rejection.MALFORMED_COMMAND, "milestones");
+    }
+    if (command.beaconValue().length() > Limits.BEACON_BYTES) {
+      return new Refused(Rejection.MALFORMED_COMMAND, "beaconValue");
+    }
+    WaitingRoomState room = event.room();
+    int number = room == null ? -1 : numberOf(command.line(), room);
+    Refused differs = new Refused(Rejection.SEED_DIFFERS, event.key());
+    if (room == null || number < 0) {
+      return differs;
+    }
+    QueueDraw draw = room.draws().get(number);
+    if (draw.milestones().length() > 0) {
+      return draw.equals(draw.seeded(command.beaconValue(), command.milestones()))
+          ? new SeedRecorded(event.number())
+          : differs;
+    }
+    // An organiser may give up a beacon that is silent: the draw then says so for good.
+    boolean named = !draw.beacon().isEmpty();
+    boolean fits =
+        command.beaconValue().length() > 0 ? named : !named || room.plan().beacon().isEmpty();
+    return fits ? null : differs;
+  }
+
+  Outcome carryOut(RecordSeed command, EventState event) {
+    WaitingRoomState room = Objects.requireNonNull(event.room());
+    int number = numberOf(command.line(), room);
+    QueueDraw draw = room.draws().get(number);
+    state.setDraw(event, number, draw.seeded(command.beaconValue(), command.milestones()));
+    return new SeedRecorded(event.number());
+  }
+
+  /** The first draw that closed with a hash; -1 for none. */
+  private static int numberOf(Bytes line, WaitingRoomState room) {
+    for (int number = 0; number < room.draws().size(); number++) {
+      QueueDraw draw = room.draws().get(number);
+      if (draw.closed() && draw.line().equals(line)) {
+        return number;
+      }
+    }
+    return -1;
+  }
+
+  /** Closes the draw of an event that has one. */
+  void close(EventState event, WaitingRoomState room) {
+    byte[] line = hashes.line(event.key(), room.plan().puzzle().toArray());
+    for (JoinBatch batch : room.batches()) {
+      line = hashes.line(line, batch.root().toArray(), batch.people());
+    }
+    int first = room.draw().firstBatch();
+    int batches = room.batches().size();
+    long people = first == batches ? 0 : room.people() - room.peopleBefore(first);
+    long now =
+        VersionedFeature.FAIR_WAITING.isIn(state.behaviourVersion()) ? state.wallMillis() : 0;
+    state.setDraw(
+        event,
+        room.draws().size() - 1,
+        room.draw().closedWith(batches, people, Bytes.copyOf(line), now, room.plan().beacon()));
+    changes.event(event, EventFact.DRAW_CLOSED, event.key());
+  }
+}

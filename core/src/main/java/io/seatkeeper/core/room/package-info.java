@@ -1,5 +1,0 @@
-/** The arithmetic of a waiting room's draw, which anybody can do again. */
-@NullMarked
-package io.seatkeeper.core.room;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,96 @@
+package io.seatkeeper.core.state;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The stored documents of all workspaces. */
+public final class DocumentTable {
+  private final StateHash hash;
+  private final TreeMap<PaperName, Paper> papers = new TreeMap<>();
+  private long bytes;
+  private long highestRevision;
+
+  /** What a paper is found by, in the order of workspaces, then names. */
+  private record PaperName(String workspace, String name) implements Comparable<PaperName> {
+    @Override
+    public int compareTo(PaperName other) {
+      int byWorkspace = workspace.compareTo(other.workspace);
+      return byWorkspace == 0 ? name.compareTo(other.name) : byWorkspace;
+    }
+  }
+
+  /** A paper, with its part of the state hash: its bytes are only read once for it. */
+  private record Paper(StoredDocument view, long term) {
+    static Paper of(StoredDocument view) {
+      return new Paper(view, StateHashTerms.paper(view));
+    }
+  }
+
+  DocumentTable(StateHash hash) {
+    this.hash = hash;
+  }
+
+  /** The paper with a name, or null. */
+  public @Nullable StoredDocument paper(String workspace, String name) {
+    Paper paper = papers.get(new PaperName(workspace, name));
+    return paper == null ? null : paper.view;
+  }
+
+  /** How many papers there are. */
+  public int size() {
+    return papers.size();
+  }
+
+  /** Bytes of all papers. */
+  public long bytes() {
+    return bytes;
+  }
+
+  /** No paper has a higher one. Nothing is decided by it: a snapshot forgets removed papers. */
+  long highestRevision() {
+    return highestRevision;
+  }
+
+  /** Stores a paper, in place of the one with its name. */
+  public void put(StoredDocument view) {
+    remove(view.workspace(), view.name());
+    Paper paper = Paper.of(view);
+    papers.put(new PaperName(view.workspace(), view.name()), paper);
+    bytes += view.bytes().length();
+    hash.add(paper.term);
+    highestRevision = Math.max(highestRevision, view.revision());
+  }
+
+  /** Forgets a paper, if it is there. */
+  public void remove(String workspace, String name) {
+    Paper paper = papers.remove(new PaperName(workspace, name));
+    if (paper != null) {
+      bytes -= paper.view.bytes().length();
+      hash.remove(paper.term);
+    }
+  }
+
+  /** A workspace's papers whose names begin with a text, by name. */
+  List<StoredDocument> papers(String workspace, String beginning) {
+    List<StoredDocument> found = new ArrayList<>();
+    for (Paper paper : papers.tailMap(new PaperName(workspace, beginning)).values()) {
+      StoredDocument view = paper.view;
+      if (!view.workspace().equals(workspace) || !view.name().startsWith(beginning)) {
+        break;
+      }
+      found.add(view);
+    }
+    return found;
+  }
+
+  List<StoredDocument> image() {
+    return papers.values().stream().map(Paper::view).toList();
+  }
+
+  /** The sum of all terms, from the content. */
+  long terms() {
+    return papers.values().stream().mapToLong(paper -> StateHashTerms.paper(paper.view)).sum();
+  }
+}

@@ -1,0 +1,11 @@
+package io.seatkeeper.core.state;
+
+import io.seatkeeper.core.chart.SeatIndex;
+import io.seatkeeper.core.chart.Venue;
+
+/**
+ * A venue with what is worked out from it once for all its events.
+ *
+ * @param seatIndex what best available knows of the venue
+ */
+public record IndexedVenue(Venue venue, SeatIndex seatIndex) {}

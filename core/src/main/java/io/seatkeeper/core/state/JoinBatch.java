@@ -1,0 +1,11 @@
+package io.seatkeeper.core.state;
+
+import io.seatkeeper.core.command.Bytes;
+
+/**
+ * People who joined a waiting room together.
+ *
+ * @param root of the tree of their slips
+ * @param people how many they are
+ */
+public record JoinBatch(Bytes root, int people) {}

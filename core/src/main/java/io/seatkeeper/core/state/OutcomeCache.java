@@ -1,0 +1,276 @@
+package io.seatkeeper.core.state;
+
+import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.core.outcome.Outcome.Entered;
+import io.seatkeeper.core.outcome.Outcome.ObjectsHeld;
+import io.seatkeeper.core.outcome.Outcome.OrderOpened;
+import io.seatkeeper.core.outcome.Outcome.TokenExtended;
+import org.agrona.collections.IntArrayList;
+
+/**
+ * Caches the outcomes of requests with idempotency keys, for a window of log time: packed, in the
+ * order of remembering, with an index by the requests' identity.
+ *
+ * <p>Light outcomes may be forgotten before their time, the oldest first, to make room; firm ones
+ * never are. Each outcome is known to belong to a placement group, or to none, so that a group can
+ * leave with what was answered about it.
+ */
+public final class OutcomeCache {
+  /** Outcomes remembered at most, unless configured. */
+  public static final int DEFAULT_CAPACITY = 2_000_000;
+
+  /** How long an outcome is remembered in log time, unless configured: a day. */
+  public static final long DEFAULT_WINDOW_MILLIS = 24L * 60 * 60 * 1000;
+
+  /**
+   * Light outcomes that one new outcome drives out at most: where a capacity became smaller, no
+   * command waits until all that is too much is forgotten.
+   */
+  public static final int DRIVEN_OUT_AT_ONCE = 16;
+
+  /**
+   * Light outcomes that are looked at when a group leaves: the newest. Of the others no retry is to
+   * be expected, and a long sale has too many of them to be sent anywhere.
+   */
+  private static final int TOLD_ELSEWHERE = 500_000;
+
+  private final StateHash hash;
+  private final RequestIndex index = new RequestIndex(new Identities());
+  private RequestRows rows = new RequestRows();
+
+  /** The sum of all terms, which the state hash has in it. */
+  private long sum;
+
+  OutcomeCache(StateHash hash) {
+    this.hash = hash;
+  }
+
+  public int size() {
+    return rows.size();
+  }
+
+  /** How many are remembered for the whole window, whatever else is to be. */
+  public int firmSize() {
+    return rows.firmSize();
+  }
+
+  /** What is known of a request's identity: a number to ask about, or -1. */
+  public int find(RequestKey key) {
+    return index.find(key.identityHigh(), key.identityLow());
+  }
+
+  /** Whether the request with a number had the same method, path and body. */
+  public boolean hasDigestOf(int number, RequestKey key) {
+    return rows.chunk(number).hasDigestOf(RequestRow.in(number), key);
+  }
+
+  /** The outcome remembered under a number {@link #find} gave. */
+  public Outcome outcome(int number) {
+    return rows.get(number).outcome();
+  }
+
+  /** Forgets light outcomes until there is room for one more, or as many as one may drive out. */
+  public void makeRoom(int capacity) {
+    int left = DRIVEN_OUT_AT_ONCE;
+    while (left > 0 && size() >= capacity && rows.lightSize() > 0) {
+      forget(rows.walk(true).next());
+      left--;
+    }
+  }
+
+  /** Remembers an outcome; the key must not be known yet. */
+  public void remember(CachedOutcome request) {
+    index.add(rows.add(request));
+    changeSum(sum + StateHashTerms.request(request));
+  }
+
+  /** Forgets what was remembered at or before a log time. */
+  public void forgetUntil(long lastLogMillis) {
+    forgetUntil(false, lastLogMillis);
+    forgetUntil(true, lastLogMillis);
+  }
+
+  private void forgetUntil(boolean light, long lastLogMillis) {
+    int oldest = rows.walk(light).next();
+    while (oldest != RequestRows.NONE && rows.logMillis(oldest) <= lastLogMillis) {
+      forget(oldest);
+      oldest = rows.walk(light).next();
+    }
+  }
+
+  private void forget(int number) {
+    changeSum(sum - StateHashTerms.request(rows.get(number)));
+    index.remove(number);
+    rows.remove(number);
+  }
+
+  private void changeSum(long newSum) {
+    hash.replace(sum, newSum);
+    sum = newSum;
+  }
+
+  /** The sum of all terms, from the content. */
+  long terms() {
+    return terms(rows);
+  }
+
+  private static long terms(RequestRows rows) {
+    long terms = 0;
+    for (CachedOutcome request : new RequestsImage(rows)) {
+      terms += StateHashTerms.request(request);
+    }
+    return terms;
+  }
+
+  /** A copy, which costs next to nothing: it shares what can change no more. */
+  RequestsImage image() {
+    return new RequestsImage(rows.copy());
+  }
+
+  /**
+   * What was answered about a group, and about none.
+   *
+   * @param sinceLogMillis the time that all others in the image are given from
+   */
+  RequestsImage about(String group, long sinceLogMillis) {
+    RequestsImage about = new RequestsImage();
+    addAbout(group, sinceLogMillis, false, about);
+    addAbout(group, sinceLogMillis, true, about);
+    return about;
+  }
+
+  private void addAbout(String group, long sinceLogMillis, boolean light, RequestsImage about) {
+    int untold = light ? rows.lightSize() - TOLD_ELSEWHERE : 0;
+    RequestRows.Walk walk = rows.walk(light);
+    for (int number = walk.next(); number != RequestRows.NONE; number = walk.next()) {
+      String other = rows.group(number);
+      if (untold-- <= 0 && (other.isEmpty() || other.equals(group))) {
+        CachedOutcome request = rows.get(number);
+        about.add(
+            new CachedOutcome(
+                request.key(),
+                sinceLogMillis - request.logMillis(),
+                other,
+                light,
+                postponed(request.outcome(), -sinceLogMillis)));
+      }
+    }
+  }
+
+  /** Forgets what was answered about a group. */
+  void forgetGroup(String group) {
+    if (group.isEmpty()) {
+      return;
+    }
+    IntArrayList leaving = new IntArrayList();
+    rows.each(group, leaving::addInt);
+    if (leaving.size() + rows.emptied() <= rows.size() - leaving.size()) {
+      leaving.forEachInt(this::forget);
+    } else {
+      keepAllBut(group);
+    }
+  }
+
+  /** Begins anew with what stays, where that is less than what leaves. */
+  private void keepAllBut(String group) {
+    RequestRows staying = new RequestRows();
+    for (boolean light : new boolean[] {false, true}) {
+      RequestRows.Walk walk = rows.walk(light);
+      for (int number = walk.next(); number != RequestRows.NONE; number = walk.next()) {
+        if (!rows.group(number).equals(group)) {
+          staying.add(rows, number);
+        }
+      }
+    }
+    restore(staying);
+  }
+
+  /** How many of those that {@link #about} gave would be firm here, and are not yet. */
+  public int firmAmong(RequestsImage others) {
+    int more = 0;
+    for (CachedOutcome request : others) {
+      int known = request.light() ? RequestRows.NONE : find(request.key());
+      more += !request.light() && (known < 0 || rows.isLight(known)) ? 1 : 0;
+    }
+    return more;
+  }
+
+  /**
+   * Remembers what {@link #about} gave, each as long ago as it was then; of two with one identity
+   * the later one stays.
+   *
+   * @param keepOwn whether an outcome of no group never replaces one that is here: it is only a
+   *     copy, and a retry on this shard must get this shard's first outcome
+   */
+  void merge(RequestsImage others, long nowLogMillis, boolean keepOwn) {
+    RequestsImage arriving = new RequestsImage();
+    for (CachedOutcome told : others) {
+      long logMillis = nowLogMillis - Math.max(0, told.logMillis());
+      int known = find(told.key());
+      boolean mayReplace = !keepOwn || !told.group().isEmpty();
+      if (known >= 0 && mayReplace && rows.logMillis(known) < logMillis) {
+        forget(known);
+        known = RequestRows.NONE;
+      }
+      if (known < 0) {
+        arriving.add(
+            new CachedOutcome(
+                told.key(),
+                logMillis,
+                told.group(),
+                told.light(),
+                postponed(told.outcome(), nowLogMillis)));
+      }
+    }
+    if (arriving.size() > 0) {
+      rows.arrive(arriving.rows(), index::remove, index::add);
+      changeSum(sum + terms(arriving.rows()));
+    }
+  }
+
+  void restore(RequestsImage image) {
+    restore(image.rows().copy());
+  }
+
+  private void restore(RequestRows restored) {
+    rows = restored;
+    changeSum(terms(rows));
+    index.clear();
+    for (boolean light : new boolean[] {false, true}) {
+      RequestRows.Walk walk = rows.walk(light);
+      for (int number = walk.next(); number != RequestRows.NONE; number = walk.next()) {
+        index.add(number);
+      }
+    }
+  }
+
+  /** What becomes of an outcome's deadline when it is told in another time. */
+  private static Outcome postponed(Outcome outcome, long millis) {
+    return switch (outcome) {
+      case ObjectsHeld held ->
+          new ObjectsHeld(held.token(), held.deadlineLogMillis() + millis, held.selections());
+      case Entered entered ->
+          new Entered(entered.event(), entered.token(), entered.deadlineLogMillis() + millis);
+      case TokenExtended extended ->
+          new TokenExtended(extended.token(), extended.deadlineLogMillis() + millis);
+      case OrderOpened opened ->
+          new OrderOpened(
+              opened.order(), opened.payByLogMillis() + millis, opened.currency(), opened.total());
+      default -> outcome;
+    };
+  }
+
+  /** Tells the index of the requests that it has entered. */
+  private final class Identities implements RequestIndex.Requests {
+    @Override
+    public long identityHigh(int number) {
+      return rows.chunk(number).identityHigh(RequestRow.in(number));
+    }
+
+    @Override
+    public long identityLow(int number) {
+      return rows.chunk(number).identityLow(RequestRow.in(number));
+    }
+  }
+}

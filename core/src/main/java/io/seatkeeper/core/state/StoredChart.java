@@ -1,0 +1,20 @@
+package io.seatkeeper.core.state;
+
+/**
+ * One version of a chart as the catalogue stores it.
+ *
+ * @param version counts from 1
+ * @param contentHash the hash of the bytes it was stored from
+ */
+public record StoredChart(
+    String workspace, String chart, int version, StoredVenue drawing, long contentHash) {
+  /** The version with its venue. */
+  public ChartVersion open() {
+    return new ChartVersion(this, drawing.open());
+  }
+
+  /** What readers see of it. */
+  public ChartView view() {
+    return new ChartView(workspace, chart, version, drawing.facts(), () -> drawing.open().venue());
+  }
+}

@@ -1,0 +1,14 @@
+package io.seatkeeper.core.state;
+
+import io.seatkeeper.core.command.Bytes;
+
+/**
+ * A small document that the engine stores and does not interpret: a drawing on its way, what a show
+ * is about, a picture.
+ *
+ * @param name what sort of paper it is, and its name among them: {@code drawing/theatre}
+ * @param revision the position of the command that stored it: rises with each change, and is never
+ *     used again for the same name
+ */
+public record StoredDocument(
+    String workspace, String name, long revision, long storedWallMillis, Bytes bytes) {}

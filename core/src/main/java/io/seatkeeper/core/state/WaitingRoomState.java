@@ -1,0 +1,226 @@
+package io.seatkeeper.core.state;
+
+import io.seatkeeper.core.command.AdmissionPolicy;
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.WaitingRoomSettings;
+import java.util.ArrayList;
+import java.util.List;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.collections.LongArrayList;
+import org.agrona.collections.Object2ObjectHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An event's waiting room, for the engine: nothing in it is a person's who only waits, but a root
+ * for each batch of people who joined, and those who were let in.
+ */
+public final class WaitingRoomState {
+  private final StateHash hash;
+  private final long salt;
+  private final WaitingRoomView view = new WaitingRoomReader(this);
+  private final List<JoinBatch> batches = new ArrayList<>();
+  private final LongArrayList peopleBefore = new LongArrayList();
+  private final List<AdmittedVisitor> entries = new ArrayList<>();
+  private final Object2ObjectHashMap<Bytes, AdmittedVisitor> entryOfSlip =
+      new Object2ObjectHashMap<>();
+  private final Long2ObjectHashMap<AdmittedVisitor> entryOfToken = new Long2ObjectHashMap<>();
+  private WaitingRoomSettings plan = WaitingRoomSettings.NONE;
+  private AdmissionPolicy rule = AdmissionPolicy.MEASURED;
+  private List<QueueDraw> draws = WaitingRoomImage.NONE.draws();
+  private long called;
+  private long admitted;
+  private long people;
+  private int guests;
+
+  /** Whether it says no more than that there is none. */
+  private boolean unused = true;
+
+  /** The waiting room of an event that has had none. */
+  WaitingRoomState(StateHash hash, long salt) {
+    this.hash = hash;
+    this.salt = salt;
+  }
+
+  public WaitingRoomView view() {
+    return view;
+  }
+
+  boolean isUnused() {
+    return unused;
+  }
+
+  public WaitingRoomSettings plan() {
+    return plan;
+  }
+
+  public AdmissionPolicy rule() {
+    return rule;
+  }
+
+  public List<QueueDraw> draws() {
+    return draws;
+  }
+
+  /** The latest draw. */
+  public QueueDraw draw() {
+    return draws.getLast();
+  }
+
+  public long called() {
+    return called;
+  }
+
+  public long admitted() {
+    return admitted;
+  }
+
+  public long people() {
+    return people;
+  }
+
+  public List<JoinBatch> batches() {
+    return batches;
+  }
+
+  public long peopleBefore(int batch) {
+    return peopleBefore.getLong(batch);
+  }
+
+  public List<AdmittedVisitor> entries() {
+    return entries;
+  }
+
+  public int guests() {
+    return guests;
+  }
+
+  /** How a slip was let in; null when it was not. */
+  public @Nullable AdmittedVisitor entryOf(Bytes slip) {
+    return entryOfSlip.get(slip);
+  }
+
+  /** How a hold token was let in; null when it was not. */
+  public @Nullable AdmittedVisitor entryOf(long token) {
+    return entryOfToken.get(token);
+  }
+
+  void setPlan(WaitingRoomSettings newPlan) {
+    change(() -> plan = newPlan);
+  }
+
+  public void setRule(AdmissionPolicy newRule) {
+    change(() -> rule = newRule);
+  }
+
+  /** Replaces a draw, or adds one after the last. */
+  void setDraw(int number, QueueDraw draw) {
+    List<QueueDraw> changed = new ArrayList<>(draws);
+    if (number == changed.size()) {
+      changed.add(draw);
+    } else {
+      changed.set(number, draw);
+    }
+    change(() -> draws = List.copyOf(changed));
+  }
+
+  public void moveDoor(long newCalled, long newAdmitted) {
+    change(
+        () -> {
+          called = newCalled;
+          admitted = newAdmitted;
+        });
+  }
+
+  /** Lets people join. */
+  public void add(JoinBatch batch) {
+    hash.add(WaitingRoomHashTerms.batch(salt, batches.size(), batch));
+    enlist(batches, batch);
+    peopleBefore.addLong(people);
+    people += batch.people();
+  }
+
+  /** Lets somebody in. */
+  public void add(AdmittedVisitor entry) {
+    hash.add(WaitingRoomHashTerms.entry(salt, entries.size(), entry));
+    enlist(entries, entry);
+    index(entry);
+    guests += entry.isGuest() ? 1 : 0;
+  }
+
+  /** Gives everybody who was let in so much more time. */
+  void delay(long millis) {
+    for (int at = 0; at < entries.size(); at++) {
+      setDeadline(at, entries.get(at).deadlineLogMillis() + millis);
+    }
+  }
+
+  /** Changes until when somebody is inside. */
+  public void setDeadline(int entry, long deadlineLogMillis) {
+    AdmittedVisitor before = entries.get(entry);
+    AdmittedVisitor after = before.until(deadlineLogMillis);
+    hash.replace(
+        WaitingRoomHashTerms.entry(salt, entry, before),
+        WaitingRoomHashTerms.entry(salt, entry, after));
+    entries.set(entry, after);
+    index(after);
+  }
+
+  WaitingRoomImage image() {
+    return new WaitingRoomImage(plan, rule, draws, called, admitted, batches, entries);
+  }
+
+  void restore(WaitingRoomImage image) {
+    setPlan(image.plan());
+    setRule(image.rule());
+    change(() -> draws = image.draws());
+    moveDoor(image.called(), image.admitted());
+    image.batches().forEach(this::add);
+    image.entries().forEach(this::add);
+  }
+
+  /** The sum of the room's terms, from its content. */
+  long terms() {
+    long sum = ownTerm();
+    for (int at = 0; at < batches.size(); at++) {
+      sum += WaitingRoomHashTerms.batch(salt, at, batches.get(at));
+    }
+    for (int at = 0; at < entries.size(); at++) {
+      sum += WaitingRoomHashTerms.entry(salt, at, entries.get(at));
+    }
+    return sum;
+  }
+
+  private void index(AdmittedVisitor entry) {
+    if (!entry.isGuest()) {
+      entryOfSlip.put(entry.slip(), entry);
+    }
+    entryOfToken.put(entry.token(), entry);
+  }
+
+  /** The first of either makes a room used, also one that is switched off: its own term counts. */
+  private <T> void enlist(List<T> list, T one) {
+    if (unused) {
+      change(() -> list.add(one));
+    } else {
+      list.add(one);
+    }
+  }
+
+  private void change(Runnable made) {
+    long before = ownTerm();
+    made.run();
+    unused =
+        plan.equals(WaitingRoomSettings.NONE)
+            && rule.equals(AdmissionPolicy.MEASURED)
+            && draws.equals(WaitingRoomImage.NONE.draws())
+            && called == 0
+            && admitted == 0
+            && batches.isEmpty()
+            && entries.isEmpty();
+    hash.replace(before, ownTerm());
+  }
+
+  private long ownTerm() {
+    return unused ? 0 : WaitingRoomHashTerms.room(salt, view);
+  }
+}

@@ -1,0 +1,65 @@
+package io.seatkeeper.core.waitingroom;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * The Merkle tree of a batch of queue entries: its root stands for all of them, and a path proves
+ * one. A hash without a neighbour goes up as it is.
+ */
+public final class MerkleTree {
+  private final List<byte[]> levels = new ArrayList<>();
+
+  /**
+   * The tree of a batch.
+   *
+   * @param slips at least one
+   */
+  public MerkleTree(DrawHashes hashes, List<byte[]> slips) {
+    byte[] level = new byte[slips.size() * DrawHashes.BYTES];
+    for (int at = 0; at < slips.size(); at++) {
+      System.arraycopy(
+          hashes.leaf(slips.get(at)), 0, level, at * DrawHashes.BYTES, DrawHashes.BYTES);
+    }
+    levels.add(level);
+    while (level.length > DrawHashes.BYTES) {
+      level = above(hashes, level);
+      levels.add(level);
+    }
+  }
+
+  private static byte[] above(DrawHashes hashes, byte[] level) {
+    int width = level.length / DrawHashes.BYTES;
+    byte[] above = new byte[(width + 1) / 2 * DrawHashes.BYTES];
+    for (int at = 0; at + 1 < width; at += 2) {
+      hashes.pair(level, at * DrawHashes.BYTES, above, at / 2 * DrawHashes.BYTES);
+    }
+    if (width % 2 == 1) {
+      int last = (width - 1) * DrawHashes.BYTES;
+      System.arraycopy(level, last, above, above.length - DrawHashes.BYTES, DrawHashes.BYTES);
+    }
+    return above;
+  }
+
+  /** What stands for all slips. */
+  public byte[] root() {
+    return levels.getLast().clone();
+  }
+
+  /** The hashes beside a slip's way up, as {@link DrawHashes#root} takes them. */
+  public byte[] path(int leaf) {
+    byte[] path = new byte[(levels.size() - 1) * DrawHashes.BYTES];
+    int used = 0;
+    int at = leaf;
+    for (byte[] level : levels.subList(0, levels.size() - 1)) {
+      int neighbour = (at ^ 1) * DrawHashes.BYTES;
+      if (neighbour < level.length) {
+        System.arraycopy(level, neighbour, path, used, DrawHashes.BYTES);
+        used += DrawHashes.BYTES;
+      }
+      at /= 2;
+    }
+    return used == path.length ? path : Arrays.copyOf(path, used);
+  }
+}

@@ -1,0 +1,36 @@
+package io.seatkeeper.server.api;
+
+import io.seatkeeper.core.command.KeyRole;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import org.jspecify.annotations.Nullable;
+
+/** The API's names for the roles of secret keys. */
+final class KeyRoleNames {
+  private KeyRoleNames() {}
+
+  static String word(KeyRole role) {
+    return switch (role) {
+      case OWNER -> "owner";
+      case BOX_OFFICE -> "box-office";
+      case DOOR -> "door";
+      case READER -> "reader";
+    };
+  }
+
+  /** The role of a word; everything when none is said. */
+  static KeyRole of(@Nullable String word) {
+    if (word == null) {
+      return KeyRole.OWNER;
+    }
+    for (KeyRole role : KeyRole.values()) {
+      if (word(role).equals(word)) {
+        return role;
+      }
+    }
+    throw Problem.of(
+            ProblemCode.VALUE_INVALID, "A key's role is owner, box-office, door or reader.")
+        .at("/role")
+        .thrown();
+  }
+}

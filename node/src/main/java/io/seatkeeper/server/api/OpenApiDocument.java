@@ -1,0 +1,172 @@
+package io.seatkeeper.server.api;
+
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.server.api.buyers.PersonExportBodies;
+import io.seatkeeper.server.api.changes.ChangeBodies;
+import io.seatkeeper.server.api.changes.WebhookBodies;
+import io.seatkeeper.server.api.charts.ChartResponses;
+import io.seatkeeper.server.api.context.ClasspathFile;
+import io.seatkeeper.server.api.context.CommonResponses;
+import io.seatkeeper.server.api.context.Requests;
+import io.seatkeeper.server.api.events.DeletionBodies;
+import io.seatkeeper.server.api.events.EventRequests;
+import io.seatkeeper.server.api.events.EventResponses;
+import io.seatkeeper.server.api.imports.ListImportBodies;
+import io.seatkeeper.server.api.orders.BasketBodies;
+import io.seatkeeper.server.api.orders.CorrectionBodies;
+import io.seatkeeper.server.api.orders.OrderBodies;
+import io.seatkeeper.server.api.payments.DisputeBodies;
+import io.seatkeeper.server.api.payments.PaymentMethodRequests;
+import io.seatkeeper.server.api.payments.TillRequests;
+import io.seatkeeper.server.api.payments.WebhookEndpoint;
+import io.seatkeeper.server.api.receipts.SellerRequests;
+import io.seatkeeper.server.api.salesrules.PriceBodies;
+import io.seatkeeper.server.api.salesrules.PromoCodeRequests;
+import io.seatkeeper.server.api.salesrules.SaleBodies;
+import io.seatkeeper.server.api.salesrules.SaleRequests;
+import io.seatkeeper.server.api.seats.SeatRequests;
+import io.seatkeeper.server.api.seats.SeatResponses;
+import io.seatkeeper.server.api.settlements.SettlementBodies;
+import io.seatkeeper.server.api.setup.SetupBodies;
+import io.seatkeeper.server.api.shows.EventCancellationBodies;
+import io.seatkeeper.server.api.shows.ShowRequests;
+import io.seatkeeper.server.api.texts.TextRequests;
+import io.seatkeeper.server.api.tickets.CheckInBodies;
+import io.seatkeeper.server.api.waitingroom.DrawEndpoints;
+import io.seatkeeper.server.api.waitingroom.QueueBodies;
+import io.seatkeeper.server.api.waitingroom.QueueEndpoints;
+import io.seatkeeper.server.api.waitingroom.QueueJoinEndpoint;
+import io.seatkeeper.server.api.waitingroom.QueueRequests;
+import io.seatkeeper.server.api.waitingroom.RegistrationEndpoints;
+import io.seatkeeper.server.api.waitingroom.WaitingRoomEndpoints;
+import io.seatkeeper.server.charts.ListSample;
+import io.seatkeeper.server.cluster.BackupResponses;
+import io.seatkeeper.server.cluster.ClusterResponses;
+import io.seatkeeper.server.json.BodySchemas;
+import io.seatkeeper.server.personaldata.BuyerMail;
+import io.seatkeeper.server.personaldata.MailRequests;
+import io.seatkeeper.server.personaldata.PersonalDataRequests;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.receipt.ReceiptBodies;
+import io.seatkeeper.server.receipt.TaxRequests;
+import io.seatkeeper.server.ticket.TicketBodies;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+
+/**
+ * The OpenAPI document: what all its parts share, a file for each part, and the schemas that are
+ * made of records.
+ */
+final class OpenApiDocument {
+  /** The files in {@code openapi}, most of them called like the package that has the routes. */
+  static final List<String> PARTS =
+      List.of(
+          "seats",
+          "room",
+          "prices",
+          "orders",
+          "events",
+          "houses",
+          "shows",
+          "money",
+          "tickets",
+          "receipts",
+          "books",
+          "buyers",
+          "mails",
+          "lists",
+          "changes",
+          "baskets",
+          "texts",
+          "setup",
+          "api",
+          "cluster");
+
+  private OpenApiDocument() {}
+
+  /** The whole document, made of its shared part. */
+  static byte[] bytes(byte[] shared) {
+    OpenApiMerger merger = new OpenApiMerger(json(shared));
+    PARTS.forEach(part -> merger.add(part, json(ClasspathFile.read("openapi/" + part + ".json"))));
+    merger.add(
+        BodySchemas.in(
+            Requests.class,
+            SeatRequests.class,
+            EventRequests.class,
+            KeyRequests.class,
+            PromoCodeRequests.class,
+            SaleRequests.class,
+            EventCancellationBodies.class,
+            DeletionBodies.class,
+            ShowRequests.class,
+            PersonalDataRequests.class,
+            QueueRequests.class,
+            OrderBodies.class,
+            BasketBodies.class,
+            ChangeBodies.class,
+            WebhookBodies.class,
+            CheckInBodies.class,
+            CorrectionBodies.class,
+            PaymentMethodRequests.class,
+            SellerRequests.class,
+            SetupBodies.class,
+            SettlementBodies.class,
+            TaxRequests.class,
+            TillRequests.class,
+            PriceBodies.class,
+            ClusterResponses.class,
+            CommonResponses.class,
+            SeatResponses.class,
+            ChartResponses.class,
+            EventResponses.class,
+            KeyResponses.class,
+            PersonExportBodies.class,
+            DisputeBodies.class,
+            TextRequests.class,
+            ListSample.class,
+            ListImportBodies.class,
+            BackupResponses.class,
+            BuyerMail.class,
+            MailRequests.class,
+            ReceiptBodies.class,
+            TicketBodies.class,
+            DrawEndpoints.class,
+            QueueBodies.class,
+            QueueEndpoints.class,
+            QueueJoinEndpoint.class,
+            RegistrationEndpoints.class,
+            WaitingRoomEndpoints.class,
+            SaleBodies.class,
+            WebhookEndpoint.class));
+    JsonObject document = merger.whole().put("x-problems", problems());
+    ExtensibleSchemas.in(document);
+    ExampleCompleter.in(document);
+    return document.toBuffer().getBytes();
+  }
+
+  /** Every reason for a refusal: the edge's, then the engine's with their numbers. */
+  private static JsonArray problems() {
+    JsonArray problems = new JsonArray();
+    for (ProblemCode code : ProblemCode.values()) {
+      problems.add(problem(code.name(), code.status()).put("meaning", code.title()));
+    }
+    for (Rejection rejection : Rejection.values()) {
+      problems.add(
+          problem(rejection.name(), Problem.statusOf(rejection.kind()))
+              .put("number", rejection.number())
+              .put("meaning", rejection.explain("…")));
+    }
+    return problems;
+  }
+
+  private static JsonObject problem(String code, int status) {
+    return new JsonObject().put("code", code).put("status", status);
+  }
+
+  private static JsonObject json(byte[] file) {
+    return new JsonObject(Buffer.buffer(file));
+  }
+}

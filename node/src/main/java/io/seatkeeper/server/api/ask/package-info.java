@@ -1,8 +1,0 @@
-/**
- * What every endpoint needs: events and their shards, who asks, bodies and answers, documents
- * beside an event.
- */
-@NullMarked
-package io.seatkeeper.server.api.ask;
-
-import org.jspecify.annotations.NullMarked;

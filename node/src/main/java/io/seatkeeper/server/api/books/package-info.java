@@ -1,5 +1,0 @@
-/** What bookkeepers get: the settlement of an evening or of a period. */
-@NullMarked
-package io.seatkeeper.server.api.books;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,32 @@
+package io.seatkeeper.server.api.buyers;
+
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.ApiFeature;
+import io.seatkeeper.server.api.mails.MailsFeature;
+import io.seatkeeper.server.api.orders.OrderService;
+import io.seatkeeper.server.api.orders.OrdersFeature;
+import io.seatkeeper.server.api.receipts.ReceiptsFeature;
+import io.seatkeeper.server.api.tickets.TicketsFeature;
+import io.seatkeeper.server.personaldata.PersonalDataStore;
+
+/** Buyers' personal data. */
+public final class BuyersFeature extends ApiFeature {
+  public BuyersFeature(
+      ApiContext context,
+      OrdersFeature feature,
+      ReceiptsFeature receipts,
+      TicketsFeature tickets,
+      MailsFeature mails) {
+    OrderService orders = feature.orders;
+    PersonalDataStore people = context.people();
+    addRoutes(new BuyerEndpoints(orders, people, feature.times, mails.desk).routes());
+    addRoutes(new ConfirmationEndpoint(orders, people, mails.desk).route());
+    addRoutes(
+        new LostOrderEndpoint(mails.lost, mails.desk, context.proxies(), context.time()).route());
+    OrderCheckIns ins = new OrderCheckIns(context.past(), tickets.scans);
+    addRoutes(new PersonEndpoint(people, orders, receipts.receipts, ins).route());
+    schedule(
+        new BuyerRetentionTask(context.shards(), orders, people, feature.times, context.time())
+            ::start);
+  }
+}

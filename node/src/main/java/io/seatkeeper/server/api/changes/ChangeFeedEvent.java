@@ -1,0 +1,10 @@
+package io.seatkeeper.server.api.changes;
+
+import io.seatkeeper.core.state.EventView;
+
+/** An event whose audit log feeds the change feed: one that lives, is deleted, or is forgotten. */
+record ChangeFeedEvent(int number, String workspace, String key) {
+  static ChangeFeedEvent of(EventView event) {
+    return new ChangeFeedEvent(event.event(), event.workspace(), event.key());
+  }
+}

@@ -1,0 +1,43 @@
+package io.seatkeeper.server.api.changes;
+
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.ApiFeature;
+import io.seatkeeper.server.api.shows.ShowsFeature;
+import io.seatkeeper.server.api.tickets.TicketsFeature;
+import io.seatkeeper.server.webhook.WebhookClient;
+import io.seatkeeper.server.webhook.WebhookUrlPolicy;
+
+/** Changes that shops follow, and their webhooks. */
+public final class ChangesFeature extends ApiFeature {
+  private final WebhookEndpoints webhooks;
+
+  public ChangesFeature(
+      ApiContext context,
+      ShowsFeature shows,
+      TicketsFeature tickets,
+      WebhookUrlPolicy webhookUrlPolicy) {
+    ChangeFeed feed =
+        new ChangeFeed(
+            context.shards(),
+            new DocumentChangeSource.Books(
+                context.catalogue(), context.events(), shows.book, shows.calledOff, tickets.scans),
+            new ChangeMapper(context.past(), context.trail()));
+    ChangeEndpoints changes = new ChangeEndpoints(feed, context.events(), context.time());
+    onClose(changes::close);
+    addRoutes(changes.routes());
+    WebhookClient webhookClient = new WebhookClient(webhookUrlPolicy, context.time());
+    onClose(webhookClient::close);
+    WebhookStore book = new WebhookStore(context, webhookClient);
+    webhooks = new WebhookEndpoints(book, feed, webhookUrlPolicy, context.time());
+    addRoutes(webhooks.routes());
+    WebhookDispatcher dispatcher =
+        new WebhookDispatcher(book, feed, context.catalogue(), context.meters(), context.time());
+    onClose(dispatcher::close);
+    schedule(dispatcher::start);
+  }
+
+  /** Gives the live workspace the webhooks of the trial. */
+  public void carryOver(String trial, String live) throws InterruptedException {
+    webhooks.carryOver(trial, live);
+  }
+}

@@ -1,0 +1,197 @@
+package io.seatkeeper.server.api.changes;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.EventView.AreaShareView;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.StoredDocument;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.changes.ChangeBodies.ChangeData;
+import io.seatkeeper.server.api.changes.ChangeBodies.ChangedPlace;
+import io.seatkeeper.server.api.changes.ChangeBodies.WorkspaceChange;
+import io.seatkeeper.server.api.changes.ChangeFeedCursor.Position;
+import io.seatkeeper.server.api.context.EventDirectory;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.shows.EventCancellationStore;
+import io.seatkeeper.server.api.shows.ShowStore;
+import io.seatkeeper.server.api.tickets.ScanStore;
+import io.seatkeeper.server.api.tickets.ScanStore.Stored;
+import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.ticket.TicketCode;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.Locale;
+import java.util.PriorityQueue;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Changes that come from stored documents and not from audit logs: scans, the dates of shows, and
+ * that they are called off.
+ */
+final class DocumentChangeSource implements ChangeSource {
+  private final EventDirectory events;
+  private final ChangeFilter filter;
+  private final long lastRevision;
+  private final PriorityQueue<Entry> entries =
+      new PriorityQueue<>(Comparator.comparing(Entry::position));
+  private Position position;
+
+  /** Where such papers are. */
+  record Books(
+      Shard catalogue,
+      EventDirectory events,
+      ShowStore shows,
+      EventCancellationStore calledOff,
+      ScanStore scans) {}
+
+  private record Entry(
+      Position position, long wallMillis, String event, String type, @Nullable Stored scan) {}
+
+  DocumentChangeSource(Books books, Position after, ChangeFilter filter) {
+    this.events = books.events;
+    this.filter = filter;
+    this.position = after;
+    this.lastRevision = books.catalogue.read(ShardView::paperRevision);
+    if (lastRevision < after.index()) {
+      return;
+    }
+    papers(books.catalogue, books.shows.folder(), "event.show-changed");
+    papers(books.catalogue, books.calledOff.folder(), "event.called-off");
+    for (Stored scan : books.scans.since(filter.workspace(), after.index())) {
+      String type = "scan." + scan.scan().step().name().toLowerCase(Locale.ROOT);
+      add(
+          new Entry(
+              new Position(scan.revision(), 0, scan.number() + 1L),
+              scan.wallMillis(),
+              scan.event(),
+              type,
+              scan));
+    }
+  }
+
+  private void papers(Shard catalogue, String folder, String type) {
+    for (StoredDocument document :
+        catalogue.read(view -> view.papers(filter.workspace(), folder))) {
+      String event = document.name().substring(folder.length());
+      add(
+          new Entry(
+              new Position(document.revision(), 0, 1),
+              document.storedWallMillis(),
+              event,
+              type,
+              null));
+    }
+  }
+
+  private void add(Entry entry) {
+    if (entry.position.isAfter(position)
+        && entry.position.index() <= lastRevision
+        && filter.types().has(entry.type)
+        && filter.isIn(filter.workspace(), entry.event)) {
+      entries.add(entry);
+    }
+  }
+
+  @Override
+  public long nextWallMillis() {
+    Entry next = entries.peek();
+    if (next == null) {
+      position = position.orLater(Position.before(lastRevision + 1));
+      return NEVER;
+    }
+    return next.wallMillis;
+  }
+
+  @Override
+  public WorkspaceChange take() {
+    Entry entry = entries.remove();
+    position = entry.position;
+    Stored scan = entry.scan;
+    if (scan == null) {
+      return new WorkspaceChange(
+          "chg_p%d_%s".formatted(position.index(), Long.toString(entry.wallMillis, 36)),
+          entry.type,
+          Instant.ofEpochMilli(entry.wallMillis).toString(),
+          new ChangeData(entry.event, null, null, null, null, null, null, null, null));
+    }
+    // By its content: a sheet of an earlier behaviour version brings its older scans again.
+    String content =
+        String.join(
+            "/", scan.event(), scan.phone(), Integer.toString(scan.number()), scan.scan().text());
+    return new WorkspaceChange(
+        "chg_s"
+            + HexFormat.of()
+                .formatHex(WorkspaceKeys.sha256().digest(content.getBytes(UTF_8)), 0, 12),
+        entry.type,
+        Instant.ofEpochSecond(scan.scan().seconds()).toString(),
+        scanned(scan));
+  }
+
+  private ChangeData scanned(Stored stored) {
+    ChangeData bare =
+        new ChangeData(stored.event(), null, null, null, null, null, null, null, stored.entrance());
+    EventMetadata event;
+    try {
+      event = events.findKept(WorkspaceScope.of(filter.workspace()), stored.event());
+    } catch (ProblemException e) {
+      if (e.problem().status() != 404) {
+        throw e;
+      }
+      return bare;
+    }
+    return event
+        .shard()
+        .read(
+            view -> {
+              EventView seen = view.event(event.number());
+              // A phone can name any place.
+              return seen == null || stored.scan().object() >= seen.venue().objectCount()
+                  ? bare
+                  : scanned(view, seen, stored);
+            });
+  }
+
+  /** A scan names its order by a hash: that is found among those who have the place. */
+  private static ChangeData scanned(ShardView view, EventView event, Stored stored) {
+    int object = stored.scan().object();
+    Stream<String> owners =
+        event.venue().areaOf(object) < 0
+            ? Stream.of(event.order(object))
+            : event.areaShares(object).stream().map(AreaShareView::order);
+    String owner =
+        owners
+            .filter(each -> TicketCode.orderNumber(each) == stored.scan().order())
+            .findFirst()
+            .orElse(null);
+    OrderView order = owner == null ? null : view.order(event.event(), owner);
+    ChangedPlace place =
+        new ChangedPlace(
+            event.venue().object(object).label(),
+            1,
+            null,
+            null,
+            null,
+            order == null ? owner : null);
+    return new ChangeData(
+        event.key(),
+        null,
+        null,
+        order == null ? null : owner,
+        ChangeMapper.reference(order),
+        null,
+        null,
+        place,
+        stored.entrance());
+  }
+
+  @Override
+  public Position position() {
+    return position;
+  }
+}

@@ -1,0 +1,174 @@
+package io.seatkeeper.server.api.changes;
+
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.changes.ChangeBodies.ChangeData;
+import io.seatkeeper.server.api.changes.ChangeBodies.ChangePage;
+import io.seatkeeper.server.api.changes.ChangeBodies.WorkspaceChange;
+import io.seatkeeper.server.api.changes.WebhookProgress.Parcel;
+import io.seatkeeper.server.api.changes.WebhookStore.Hook;
+import io.seatkeeper.server.api.context.DocumentStore.Kept;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.webhook.WebhookClient;
+import io.seatkeeper.server.webhook.WebhookSecret;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Sends one webhook's changes, round after round, while this node leads the catalogue. */
+final class WebhookDeliveryLoop {
+  /** A cursor that only passed what nobody wants is worth an entry in the log that seldom. */
+  private static final long STORE_EVERY_MILLIS = Duration.ofMinutes(10).toMillis();
+
+  /** After a restore, logs may stand at moments that are some time apart. */
+  private static final long OVERLAP_MILLIS = Duration.ofHours(1).toMillis();
+
+  private final TimeSource time;
+  private final WebhookStore store;
+  private final ChangeFeed feed;
+  private final ExecutorService threads;
+  private final LongAdder failed;
+
+  /** The stored cursor, and where this node has come to from it without finding anything. */
+  private String stored = "";
+
+  private String passed = "";
+
+  WebhookDeliveryLoop(
+      WebhookStore store,
+      ChangeFeed feed,
+      ExecutorService threads,
+      LongAdder failed,
+      TimeSource time) {
+    this.time = time;
+    this.store = store;
+    this.feed = feed;
+    this.threads = threads;
+    this.failed = failed;
+  }
+
+  /** Sends what is due and what is new; says whether there may be more at once. */
+  boolean goRound(Kept<Hook> hook) throws InterruptedException {
+    Kept<WebhookProgress> kept = store.progress.of(hook.workspace(), hook.name());
+    WebhookProgress before = kept.record();
+    if (before.cursor().isEmpty() || hook.record().paused()) {
+      return false;
+    }
+    if (!feed.knows(ChangeFeedCursor.of(before.cursor()))) {
+      long since = before.reachedMillis() - OVERLAP_MILLIS;
+      store.note(
+          hook,
+          now ->
+              new WebhookProgress(
+                  feed.start().text(), since, now.failures(), now.parcels(), Map.of()));
+      return true;
+    }
+    if (!stored.equals(before.cursor())) {
+      stored = before.cursor();
+      passed = stored;
+    }
+    ChangeFilter filter = interest(hook);
+    if (!before.unblocked(filter).equals(before)) {
+      store.note(hook, now -> now.unblocked(filter));
+      return true;
+    }
+    long nowMillis = time.millis();
+    List<Parcel> parcels = new ArrayList<>(before.due(nowMillis));
+    ChangePage page =
+        read(filter.of(before.undeferred(filter.types().wanted())), passed, before, parcels);
+    Map<String, String> deferred = new HashMap<>();
+    boolean moved = false;
+    for (Map.Entry<String, String> lane : before.deferred().entrySet()) {
+      ChangePage its = read(filter.of(Set.of(lane.getKey())), lane.getValue(), before, parcels);
+      // A type that has caught up goes by the main cursor again. That was read first, and skips
+      // none.
+      if (its.more() || page.more()) {
+        deferred.put(lane.getKey(), its.cursor());
+      }
+      moved |= !its.cursor().equals(lane.getValue()) && its.more();
+    }
+    boolean worthStoring =
+        moved
+            || deferred.size() < before.deferred().size()
+            || nowMillis - kept.storedWallMillis() >= STORE_EVERY_MILLIS;
+    if (parcels.isEmpty() && !worthStoring) {
+      boolean advanced = !passed.equals(page.cursor());
+      passed = page.cursor();
+      return advanced && page.more();
+    }
+    List<Parcel> tried = send(hook, parcels);
+    // Where another node has gone on meanwhile, its word stands.
+    store.note(
+        hook,
+        now ->
+            now.cursor().equals(before.cursor()) && now.deferred().equals(before.deferred())
+                ? now.after(tried, page.cursor(), deferred)
+                : now);
+    return tried.stream().anyMatch(Parcel::isDelivered);
+  }
+
+  /** Adds new changes to a round's parcels, as far as the round and their retry queue have room. */
+  private ChangePage read(
+      ChangeFilter filter, String cursor, WebhookProgress progress, List<Parcel> parcels) {
+    int room = Math.min(progress.batch() - parcels.size(), progress.room(filter.types().wanted()));
+    if (room <= 0) {
+      return new ChangePage(List.of(), cursor, true);
+    }
+    ChangePage page = feed.read(filter, ChangeFeedCursor.of(cursor), room);
+    page.items().stream().filter(progress::isFor).map(Parcel::of).forEach(parcels::add);
+    return page;
+  }
+
+  private static ChangeFilter interest(Kept<Hook> hook) {
+    return new ChangeFilter(
+        hook.workspace(),
+        Set.copyOf(hook.record().events()),
+        ChangeTypeFilter.of(
+            hook.record().types(), sentence -> Problem.of(ProblemCode.VALUE_INVALID, sentence)));
+  }
+
+  /** Sends several at once, but those of one order or place one after the other. */
+  private List<Parcel> send(Kept<Hook> hook, List<Parcel> parcels) throws InterruptedException {
+    WebhookSecret secret = store.secret(hook);
+    Parcel[] tried = new Parcel[parcels.size()];
+    Map<Integer, List<Integer>> lanes =
+        IntStream.range(0, tried.length)
+            .boxed()
+            .collect(Collectors.groupingBy(at -> lane(parcels.get(at).change())));
+    List<Callable<Boolean>> work = new ArrayList<>();
+    for (List<Integer> lane : lanes.values()) {
+      work.add(
+          () -> {
+            for (int at : lane) {
+              tried[at] = store.send(hook.record(), secret, parcels.get(at));
+              failed.add(tried[at].isDelivered() ? 0 : 1);
+            }
+            return true;
+          });
+    }
+    for (Future<Boolean> lane : threads.invokeAll(work)) {
+      if (lane.state() != Future.State.SUCCESS) {
+        throw new IllegalStateException("a webhook was not sent", lane.exceptionNow());
+      }
+    }
+    return List.of(tried);
+  }
+
+  private static int lane(WorkspaceChange change) {
+    ChangeData data = change.data();
+    String subject =
+        data.place() != null
+            ? data.place().label()
+            : data.order() != null ? data.order() : data.event();
+    return Math.floorMod(subject.hashCode(), WebhookClient.AT_ONCE);
+  }
+}

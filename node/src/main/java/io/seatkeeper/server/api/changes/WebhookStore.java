@@ -1,0 +1,88 @@
+package io.seatkeeper.server.api.changes;
+
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.WorkspaceView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.changes.ChangeBodies.WorkspaceChange;
+import io.seatkeeper.server.api.changes.WebhookProgress.Parcel;
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.DocumentStore;
+import io.seatkeeper.server.api.context.DocumentStore.Kept;
+import io.seatkeeper.server.auth.HoldTokenSigner;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.webhook.WebhookClient;
+import io.seatkeeper.server.webhook.WebhookSecret;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/** Stores the webhooks of all workspaces with their progress: two papers under its name. */
+final class WebhookStore {
+  private final TimeSource time;
+  private final Shard catalogue;
+  private final WebhookClient webhookClient;
+  final DocumentStore<Hook> hooks;
+  final DocumentStore<WebhookProgress> progress;
+
+  /**
+   * A webhook as it is kept.
+   *
+   * @param salt makes its secret one of its own, also when it has the name of an earlier one
+   */
+  @io.avaje.jsonb.Json
+  record Hook(String url, List<String> types, List<String> events, boolean paused, String salt) {
+    static final Hook NONE = new Hook("", List.of(), List.of(), true, "");
+  }
+
+  WebhookStore(ApiContext context, WebhookClient webhookClient) {
+    this.time = context.time();
+    this.catalogue = context.catalogue();
+    this.webhookClient = webhookClient;
+    this.hooks = context.papers("webhook/", Hook.class, Hook.NONE);
+    this.progress = context.papers("deliveries/", WebhookProgress.class, WebhookProgress.NONE);
+  }
+
+  /** It follows from the workspace's secret: nothing more has to be kept safe. */
+  WebhookSecret secret(Kept<Hook> hook) {
+    WorkspaceView workspace =
+        catalogue.read(ShardView::workspaces).stream()
+            .filter(each -> each.workspace().equals(hook.workspace()))
+            .findFirst()
+            .orElseThrow();
+    HoldTokenSigner signer =
+        new HoldTokenSigner(hook.workspace(), workspace.tokenSecret().toArray());
+    return new WebhookSecret(signer.derive("webhook " + hook.record().salt()));
+  }
+
+  /** Sends a change once. */
+  Parcel send(Hook hook, WebhookSecret secret, Parcel parcel) throws InterruptedException {
+    byte[] body = Json.type(WorkspaceChange.class).toJsonBytes(parcel.change());
+    return parcel.tried(
+        webhookClient.send(hook.url(), secret, parcel.change().id(), body), time.millis());
+  }
+
+  /**
+   * Notes something in a webhook's progress, on top of whatever others note at the same time.
+   *
+   * @param change gives the same progress to note nothing
+   */
+  void note(Kept<Hook> hook, UnaryOperator<WebhookProgress> change) throws InterruptedException {
+    while (true) {
+      Kept<WebhookProgress> kept = progress.of(hook.workspace(), hook.name());
+      WebhookProgress next = change.apply(kept.record());
+      if (kept.revision() == 0 || next.equals(kept.record())) {
+        return;
+      }
+      try {
+        progress.store(hook.workspace(), hook.name(), kept.revision(), next);
+        return;
+      } catch (ProblemException refused) {
+        if (!refused.problem().is(Rejection.PAPER_CHANGED)) {
+          throw refused;
+        }
+      }
+    }
+  }
+}

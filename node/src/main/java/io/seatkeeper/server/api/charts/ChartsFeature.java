@@ -1,0 +1,20 @@
+package io.seatkeeper.server.api.charts;
+
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.ApiFeature;
+
+/** Charts and their drawings. */
+public final class ChartsFeature extends ApiFeature {
+  public final ChartEndpoints charts;
+  public final DraftDrawingStore drawings;
+  public final ImportLimiter imports = new ImportLimiter();
+
+  public ChartsFeature(ApiContext context) {
+    charts =
+        new ChartEndpoints(
+            context.shards(), context.events(), context.sender(), context.setups(), imports);
+    addRoutes(charts.routes());
+    drawings = new DraftDrawingStore(context.shards(), context.sender());
+    addRoutes(new DrawingEndpoints(context.shards(), drawings, imports).routes());
+  }
+}

@@ -1,0 +1,27 @@
+package io.seatkeeper.server.api.charts;
+
+import io.seatkeeper.server.api.charts.ChartResponses.Reading;
+import io.seatkeeper.server.charts.ImportResult.Imported;
+import io.seatkeeper.server.charts.SeatkeeperWriter;
+import io.seatkeeper.server.json.Json;
+import java.io.ByteArrayOutputStream;
+
+/** The preview of an import: the drawing, which is JSON already, with what is said of it. */
+final class ImportPreview {
+  private static final byte[] BEGINNING = {'{', '"', 'd', 'r', 'a', 'w', 'i', 'n', 'g', '"', ':'};
+
+  private ImportPreview() {}
+
+  static byte[] of(Imported imported) {
+    byte[] drawing = SeatkeeperWriter.write(imported.venue());
+    byte[] rest =
+        Json.type(Reading.class).toJsonBytes(new Reading(imported.notes(), imported.list()));
+    ByteArrayOutputStream bytes =
+        new ByteArrayOutputStream(BEGINNING.length + drawing.length + rest.length);
+    bytes.writeBytes(BEGINNING);
+    bytes.writeBytes(drawing);
+    bytes.write(',');
+    bytes.write(rest, 1, rest.length - 1);
+    return bytes.toByteArray();
+  }
+}

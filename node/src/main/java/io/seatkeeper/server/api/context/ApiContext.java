@@ -1,0 +1,90 @@
+package io.seatkeeper.server.api.context;
+
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.exchange.AllowedOrigins;
+import io.seatkeeper.server.exchange.TrustedProxies;
+import io.seatkeeper.server.mail.ActiveMailServer;
+import io.seatkeeper.server.metrics.MetricRegistry;
+import io.seatkeeper.server.payment.PageSalePolicy;
+import io.seatkeeper.server.payment.PaymentSettings;
+import io.seatkeeper.server.personaldata.PersonalDataStore;
+
+/**
+ * Dependencies shared by all API features.
+ *
+ * @param people what is kept about buyers
+ * @param setups hears how charts and events come to be
+ * @param money who takes buyers' money, and how
+ * @param mail how buyers get mail
+ * @param proxies whose word is taken for the address behind them
+ * @param origins the shops' sites
+ * @param signedBuyers whether live workspaces sell to those only whom their shops have signed
+ */
+public record ApiContext(
+    ShardRouter shards,
+    PersonalDataStore people,
+    MetricRegistry meters,
+    SetupListener setups,
+    PaymentSettings money,
+    ActiveMailServer mail,
+    PageSalePolicy pageSale,
+    EventDirectory events,
+    EventArchive past,
+    EventAuditLog trail,
+    CommandDispatcher sender,
+    TokenLeaseConverter leases,
+    TrustedProxies proxies,
+    AllowedOrigins origins,
+    boolean signedBuyers,
+    Scheduler scheduler) {
+
+  /** The ground over a node's shards. */
+  public static ApiContext over(
+      ShardRouter shards,
+      PersonalDataStore people,
+      MetricRegistry meters,
+      SetupListener setups,
+      PaymentSettings money,
+      ActiveMailServer mail,
+      TrustedProxies proxies,
+      AllowedOrigins origins,
+      boolean signedBuyers,
+      Scheduler scheduler) {
+    PageSalePolicy pageSale = new PageSalePolicy(money.providers(), signedBuyers);
+    EventDirectory events = new EventDirectory(shards, pageSale);
+    return new ApiContext(
+        shards,
+        people,
+        meters,
+        setups,
+        money,
+        mail,
+        pageSale,
+        events,
+        new EventArchive(shards, events),
+        new EventAuditLog(shards.ofEvents()),
+        new CommandDispatcher(events, meters, scheduler.time()),
+        new TokenLeaseConverter(shards),
+        proxies,
+        origins,
+        signedBuyers,
+        scheduler);
+  }
+
+  /** The node's time source. */
+  public TimeSource time() {
+    return scheduler.time();
+  }
+
+  public Shard catalogue() {
+    return shards.catalogue();
+  }
+
+  /** Papers of one kind, each a record under an event's key or another name. */
+  public <T extends Record> DocumentStore<T> papers(String folder, Class<T> type, T none) {
+    return new DocumentStore<>(catalogue(), sender, folder, type, none);
+  }
+}

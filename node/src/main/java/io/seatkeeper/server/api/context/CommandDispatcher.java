@@ -1,0 +1,387 @@
+package io.seatkeeper.server.api.context;
+
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.BookObjects;
+import io.seatkeeper.core.command.Command.HoldBestAvailable;
+import io.seatkeeper.core.command.Command.HoldObjects;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.command.TokenLease;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.CancellationCheck;
+import io.seatkeeper.replication.CausalToken;
+import io.seatkeeper.replication.OutcomeUnknownException;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardException;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.auth.CurrentApiKey;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.RequestPipeline;
+import io.seatkeeper.server.metrics.MetricRegistry;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.scheduling.PeriodicTask;
+import io.seatkeeper.server.telemetry.CurrentTrace;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Sends commands to their shard, and turns replies into responses or problems. */
+public final class CommandDispatcher {
+  private static final String TOKEN_HEADER = RequestPipeline.SEATKEEPER_TOKEN.toString();
+
+  /** Marks the response to a request that was repeated. */
+  public static final String REPEATED_HEADER = "seatkeeper-repeated";
+
+  private static final Duration CATCH_UP = Duration.ofSeconds(5);
+
+  /** For so long a caller is not told that what it asks for is moving. */
+  private static final long PATIENCE_NANOS = Duration.ofSeconds(3).toNanos();
+
+  private static final long PAUSE_MILLIS = 20;
+
+  private final TimeSource time;
+  private final EventDirectory events;
+  private final MetricRegistry metricRegistry;
+  private final CommandVersionGuard commandVersionGuard = new CommandVersionGuard();
+  private final List<BeforeCommand> listeners = new CopyOnWriteArrayList<>();
+
+  /** Runs before a command is sent by a caller that waits. */
+  @FunctionalInterface
+  public interface BeforeCommand {
+    /** Returns null to let the command go, or the refusal that it would get. */
+    @Nullable Refused before(Shard shard, Command command) throws InterruptedException;
+  }
+
+  public CommandDispatcher(EventDirectory events, MetricRegistry metricRegistry, TimeSource time) {
+    this.time = time;
+    this.events = events;
+    this.metricRegistry = metricRegistry;
+  }
+
+  /**
+   * Sends a command and answers when its reply comes, back on the exchange's loop. While the events
+   * move to another shard it waits, and asks there.
+   *
+   * @param about the events the command names; at least one
+   * @param asking makes the command for the events' shard
+   */
+  public void send(
+      Exchange exchange,
+      List<EventMetadata> about,
+      Function<Shard, Request> asking,
+      Function<Reply, ApiResponse> then) {
+    submit(new Ask(exchange, about, asking, then, time.nanos()));
+  }
+
+  /** Adds a listener. It does not hear the commands of {@link #send}, which are about places. */
+  public void listen(BeforeCommand listener) {
+    listeners.add(listener);
+  }
+
+  /** A command that may have to be asked again somewhere else. */
+  private record Ask(
+      Exchange exchange,
+      List<EventMetadata> about,
+      Function<Shard, Request> asking,
+      Function<Reply, ApiResponse> then,
+      long sentNanos) {
+    Ask at(List<EventMetadata> relocated) {
+      return new Ask(exchange, relocated, asking, then, sentNanos);
+    }
+
+    boolean mayWait(long nowNanos) {
+      return nowNanos - sentNanos < PATIENCE_NANOS;
+    }
+  }
+
+  private void submit(Ask ask) {
+    Shard shard = ask.about().getFirst().shard();
+    String key = CurrentApiKey.nameOf(ask.exchange().credentialOrNull());
+    Request request = commandVersionGuard.fitting(shard, ask.asking().apply(shard).by(key));
+    ask.exchange().sentTo(shard.name(), shard.isLedHere());
+    long sentNanos = time.nanos();
+    var _ =
+        shard
+            .submit(
+                request,
+                ask.exchange().trace(),
+                wanted(ask.exchange(), shard, request),
+                ask.exchange().loop())
+            .whenComplete(
+                (reply, failure) -> {
+                  if (reply != null && isMoving(reply) && ask.mayWait(time.nanos())) {
+                    PeriodicTask.after(time, PAUSE_MILLIS, () -> submitWhereItIs(ask));
+                    return;
+                  }
+                  count(shard, request, reply, failure, sentNanos);
+                  countAttempt(ask.about(), request.command(), reply);
+                  ask.exchange()
+                      .loop()
+                      .post(() -> finish(ask.exchange(), ask.about(), reply, failure, ask.then()));
+                });
+  }
+
+  /**
+   * Whether a hold is worth its place in the log when its turn comes: not when its caller has gone,
+   * or its hold token has ended meanwhile. What the shard knows of, it answers for itself.
+   */
+  private static CancellationCheck wanted(Exchange exchange, Shard shard, Request request) {
+    TokenLease lease =
+        switch (request.command()) {
+          case HoldObjects hold -> hold.lease();
+          case HoldBestAvailable best -> best.lease();
+          default -> null;
+        };
+    return lease == null
+        ? CancellationCheck.ALWAYS
+        : () ->
+            !exchange.isLeft()
+                && (shard.leastLogMillis() < lease.deadlineLogMillis()
+                    || isKnown(shard, lease, request.key()));
+  }
+
+  private static boolean isKnown(Shard shard, TokenLease lease, @Nullable RequestKey key) {
+    try {
+      return shard.read(
+          view ->
+              view.token(lease.token()) != null || (key != null && view.outcomeOf(key) != null));
+    } catch (ShardException _) {
+      return true;
+    }
+  }
+
+  /** Looks where the events are by now; as long as they are known to be frozen nobody is asked. */
+  private void submitWhereItIs(Ask ask) {
+    try {
+      List<EventMetadata> about = ask.about().stream().map(events::findAgain).toList();
+      if (EventDirectory.isFrozen(about.getFirst()) && ask.mayWait(time.nanos())) {
+        PeriodicTask.after(time, PAUSE_MILLIS, () -> submitWhereItIs(ask));
+      } else {
+        submit(ask.at(about));
+      }
+    } catch (RuntimeException e) {
+      ask.exchange().loop().post(() -> ask.exchange().refuse(e));
+    }
+  }
+
+  private static boolean isMoving(Reply reply) {
+    return reply.outcome() instanceof Refused refused && isMoving(refused.rejection().number());
+  }
+
+  private static boolean isMoving(@Nullable Integer rejection) {
+    return rejection != null
+        && (rejection == Rejection.GROUP_FROZEN.number()
+            || rejection == Rejection.GROUP_MOVED.number());
+  }
+
+  /** Something that is refused while what it is about moves. */
+  @FunctionalInterface
+  public interface Attempt<T> {
+    T make() throws InterruptedException;
+  }
+
+  /**
+   * Does something, and again while it is refused because of a move. Not for event loops.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException when it is refused
+   */
+  public <T> T whileMoving(Attempt<T> attempt) throws InterruptedException {
+    long beganNanos = time.nanos();
+    while (true) {
+      try {
+        return attempt.make();
+      } catch (ProblemException refused) {
+        if (!isMoving(refused.problem().number()) || time.nanos() - beganNanos > PATIENCE_NANOS) {
+          throw refused;
+        }
+        time.sleep(Duration.ofMillis(PAUSE_MILLIS));
+      }
+    }
+  }
+
+  /**
+   * Sends a command and waits for its reply. Not for event loops.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException when it is refused
+   */
+  public Reply sendAndWait(Shard shard, @Nullable EventMetadata about, Request request)
+      throws InterruptedException {
+    Reply reply = replyOf(shard, request);
+    if (reply.outcome() instanceof Refused refused) {
+      throw refusal(refused, about == null ? List.of() : List.of(about)).thrown();
+    }
+    awaitHere(shard, reply);
+    return reply;
+  }
+
+  /**
+   * Sends a command about an event and waits for its reply, which may be a refusal; while the event
+   * moves it asks where the event is by then. Not for event loops.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException when there is no reply
+   */
+  public Reply ask(WorkspaceScope scope, String event, Function<EventMetadata, Request> asking)
+      throws InterruptedException {
+    return ask(() -> events.find(scope, event), asking);
+  }
+
+  /** The same about an event that is looked up each time. */
+  public Reply ask(Supplier<EventMetadata> event, Function<EventMetadata, Request> asking)
+      throws InterruptedException {
+    long beganNanos = time.nanos();
+    while (true) {
+      EventMetadata about = event.get();
+      Reply reply = replyOf(about.shard(), asking.apply(about));
+      if (!isMoving(reply)) {
+        awaitHere(about.shard(), reply);
+        return reply;
+      }
+      events.forget(about);
+      if (time.nanos() - beganNanos > PATIENCE_NANOS) {
+        return reply;
+      }
+      time.sleep(Duration.ofMillis(PAUSE_MILLIS));
+    }
+  }
+
+  private Reply replyOf(Shard shard, Request wanted) throws InterruptedException {
+    Request request = commandVersionGuard.fitting(shard, wanted.by(CurrentApiKey.name()));
+    for (BeforeCommand listener : listeners) {
+      Refused refused = listener.before(shard, request.command());
+      if (refused != null) {
+        return new Reply(
+            shard.read(ShardView::index),
+            shard.logMillis(),
+            refused,
+            false,
+            shard.status().token());
+      }
+    }
+    long sentNanos = time.nanos();
+    try {
+      Reply reply = shard.submit(request, CurrentTrace.get()).get();
+      count(shard, request, reply, null, sentNanos);
+      return reply;
+    } catch (ExecutionException e) {
+      count(shard, request, null, e, sentNanos);
+      throw Problems.of(e).thrown();
+    }
+  }
+
+  /**
+   * Waits until this node has applied all that the shards' leaders have. Not for event loops.
+   *
+   * @throws ProblemException when a shard does not answer within the time
+   */
+  public static void catchUp(List<Shard> shards, Duration within) {
+    try {
+      shards.stream()
+          .map(shard -> shard.awaitLatest(within))
+          .toList()
+          .forEach(CompletableFuture::join);
+    } catch (CompletionException e) {
+      throw Problems.of(e).thrown();
+    }
+  }
+
+  /** Whoever waited for a reply reads what it did, on this node. */
+  private static void awaitHere(Shard shard, Reply reply) throws InterruptedException {
+    try {
+      shard.await(reply.token(), CATCH_UP).get();
+    } catch (ExecutionException _) {
+      throw Problems.of(
+              new OutcomeUnknownException(
+                  "It was carried out, but this node does not show it yet. Ask again with the same"
+                      + " key."))
+          .thrown();
+    }
+  }
+
+  /** An answer that carries a causal token. */
+  public static ApiResponse stamped(ApiResponse response, CausalToken token) {
+    return response.with(TOKEN_HEADER, token.toString());
+  }
+
+  /** An answer that carries the reply's causal token. */
+  public static ApiResponse stamped(ApiResponse response, Reply reply) {
+    ApiResponse stamped = stamped(response, reply.token());
+    return reply.repeated() ? stamped.with(REPEATED_HEADER, "true") : stamped;
+  }
+
+  private void finish(
+      Exchange exchange,
+      List<EventMetadata> about,
+      @Nullable Reply reply,
+      @Nullable Throwable failure,
+      Function<Reply, ApiResponse> then) {
+    if (reply == null) {
+      exchange.refuse(failure == null ? new IllegalStateException("no reply") : failure);
+    } else if (reply.outcome() instanceof Refused refused) {
+      exchange.refuse(refusal(refused, about));
+    } else {
+      try {
+        exchange.answer(stamped(then.apply(reply), reply));
+      } catch (RuntimeException e) {
+        exchange.refuse(e);
+      }
+    }
+  }
+
+  private Problem refusal(Refused refused, List<EventMetadata> about) {
+    if (isMoving(refused.rejection().number())) {
+      about.forEach(events::forget);
+    }
+    if (refused.rejection() == Rejection.EVENT_UNKNOWN && !about.isEmpty()) {
+      about.forEach(events::forget);
+      for (EventMetadata event : about) {
+        if (refused.subject().equals(Integer.toString(event.number()))) {
+          return Problems.eventUnknown(event.key());
+        }
+      }
+    }
+    return Problem.of(refused);
+  }
+
+  /** Counts who asked for places, for the figures of each event. */
+  private void countAttempt(List<EventMetadata> about, Command command, @Nullable Reply reply) {
+    if (command instanceof HoldObjects
+        || command instanceof HoldBestAvailable
+        || command instanceof BookObjects) {
+      boolean refused = reply == null || reply.outcome() instanceof Refused;
+      for (int index = 0; index < about.size(); index++) {
+        metricRegistry.attempted(about.get(index).number(), refused);
+      }
+    }
+  }
+
+  private void count(
+      Shard shard,
+      Request request,
+      @Nullable Reply reply,
+      @Nullable Throwable failure,
+      long sentNanos) {
+    if (reply != null) {
+      metricRegistry.replied(
+          shard.name(),
+          request.command(),
+          reply.outcome(),
+          reply.repeated(),
+          time.nanos() - sentNanos);
+    } else if (failure != null) {
+      Throwable cause = failure.getCause() == null ? failure : failure.getCause();
+      metricRegistry.unanswered(shard.name(), request.command(), cause.getClass().getSimpleName());
+    }
+  }
+}

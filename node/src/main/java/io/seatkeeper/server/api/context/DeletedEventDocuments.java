@@ -1,0 +1,174 @@
+package io.seatkeeper.server.api.context;
+
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.command.Command.RemovePaper;
+import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.StoredDocument;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.server.scheduling.PeriodicTask;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Archives the documents of deleted events under the event's number: another event may get its key.
+ * So {@code show/gala} of event 17 becomes {@code deleted/17.show}, and is back with its event.
+ */
+public final class DeletedEventDocuments {
+  private static final String ASIDE = "deleted/";
+
+  /** Events have no capital letters in their keys: none begins as another one's papers do. */
+  public static final String PART = ".P";
+
+  private static final long EVERY_MILLIS = Duration.ofMinutes(10).toMillis();
+  private static final Duration CATCH_UP = Duration.ofSeconds(5);
+
+  private final ShardRouter shards;
+  private final Shard catalogue;
+  private final EventDirectory events;
+  private final CommandDispatcher dispatcher;
+  private final List<EventAttachedData> papers;
+
+  public DeletedEventDocuments(
+      ShardRouter shards,
+      EventDirectory events,
+      CommandDispatcher dispatcher,
+      List<EventAttachedData> papers) {
+    this.shards = shards;
+    this.catalogue = shards.catalogue();
+    this.events = events;
+    this.dispatcher = dispatcher;
+    this.papers = List.copyOf(papers);
+  }
+
+  public ScheduledTask start(Scheduler scheduler) {
+    return PeriodicTask.every(scheduler, EVERY_MILLIS, "deleted-papers", this::tidyUp);
+  }
+
+  /**
+   * Refuses to delete an event whose papers somebody still needs.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException when there is one
+   */
+  public void requireDone(EventMetadata event) {
+    papers.forEach(each -> each.requireDone(event));
+  }
+
+  /** An event was deleted: what there is about it waits for it, or is forgotten with it. */
+  public void leave(EventMetadata event) throws InterruptedException {
+    if (!EventDirectory.isDeleted(event)) {
+      for (EventAttachedData each : papers) {
+        each.forget(event);
+      }
+      return;
+    }
+    for (EventAttachedData each : papers) {
+      String folder = each.folder();
+      for (StoredDocument document :
+          folder.isEmpty() ? List.<StoredDocument>of() : of(event, folder)) {
+        String part = document.name().substring(folder.length() + event.key().length());
+        String kind = folder.substring(0, folder.length() - 1);
+        move(document, aside(event.number(), kind) + part);
+      }
+    }
+  }
+
+  /** A new event is to have none of the papers that one of its key had. */
+  public void makeWay(EventMetadata created) throws InterruptedException {
+    // A node that died while it deleted that one has left them.
+    List<EventMetadata> deleted = events.deleted(WorkspaceScope.of(created), created.key());
+    leave(deleted.isEmpty() ? created : deleted.getFirst());
+  }
+
+  /** An event was brought back: so is what there is about it. */
+  public void bringBack(EventMetadata event) throws InterruptedException {
+    for (StoredDocument document : aside(event.workspace(), event.number())) {
+      String name = document.name().substring(document.name().indexOf('.') + 1);
+      int end = name.indexOf('.');
+      String kind = end < 0 ? name : name.substring(0, end);
+      move(document, kind + "/" + event.key() + (end < 0 ? "" : name.substring(end)));
+    }
+  }
+
+  private List<StoredDocument> of(EventMetadata event, String folder) {
+    String name = folder + event.key();
+    return catalogue.read(view -> view.papers(event.workspace(), name)).stream()
+        .filter(document -> document.name().equals(name) || document.name().startsWith(name + PART))
+        .toList();
+  }
+
+  /** What the names of a deleted event's papers of a kind begin with. */
+  public static String aside(int event, String kind) {
+    return ASIDE + event + "." + kind;
+  }
+
+  private List<StoredDocument> aside(String workspace, int event) {
+    return catalogue.read(view -> view.papers(workspace, ASIDE + event + "."));
+  }
+
+  private void move(StoredDocument document, String name) throws InterruptedException {
+    Bytes bytes = document.bytes();
+    send(new StorePaper(document.workspace(), name, PaperCommand.ANY_REVISION, bytes));
+    forget(document);
+  }
+
+  private void forget(StoredDocument document) throws InterruptedException {
+    send(new RemovePaper(document.workspace(), document.name(), PaperCommand.ANY_REVISION));
+  }
+
+  private void send(PaperCommand command) throws InterruptedException {
+    dispatcher.sendAndWait(catalogue, null, Request.unkeyed(command));
+  }
+
+  /**
+   * Forgets the papers of events that are forgotten by now, and gives those back to their events
+   * that a node left here when it died.
+   */
+  private void tidyUp() throws InterruptedException {
+    if (!catalogue.status().leader()) {
+      return;
+    }
+    List<StoredDocument> all = DocumentStore.list(catalogue, ASIDE);
+    if (all.isEmpty()) {
+      return;
+    }
+    catchUp();
+    for (StoredDocument document : all) {
+      int number =
+          Integer.parseInt(document.name(), ASIDE.length(), document.name().indexOf('.'), 10);
+      String key = keyOf(number);
+      if (key == null) {
+        forget(document);
+      } else if (events.numberOf(WorkspaceScope.of(document.workspace()), key) == number) {
+        bringBack(events.find(WorkspaceScope.of(document.workspace()), key));
+      }
+    }
+  }
+
+  /** The key of the event with a number, deleted or not; null when it is forgotten. */
+  private @Nullable String keyOf(int event) {
+    for (Shard shard : shards.ofEvents()) {
+      String key =
+          shard.read(
+              view -> {
+                EventView seen = view.event(event);
+                return seen == null ? null : seen.key();
+              });
+      if (key != null) {
+        return key;
+      }
+    }
+    return null;
+  }
+
+  /** An event that moves may not be known yet where it comes. */
+  private void catchUp() {
+    CommandDispatcher.catchUp(shards.ofEvents(), CATCH_UP);
+  }
+}

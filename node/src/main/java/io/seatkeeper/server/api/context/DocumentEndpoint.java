@@ -1,0 +1,88 @@
+package io.seatkeeper.server.api.context;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+
+import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.context.DocumentStore.Kept;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Endpoint;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
+import io.seatkeeper.server.json.JsonBody;
+import java.util.List;
+
+/**
+ * The routes that read and write a document under an event's key: a paper under the event's key.
+ * The record has the bounds of its values.
+ */
+public final class DocumentEndpoint<T extends Record> {
+  private final TimeSource time;
+  private final EventDirectory events;
+  private final DocumentStore<T> folder;
+  private final JsonBody<T> body;
+  private final Check<T> check;
+  private final View<T> view;
+
+  /** What no bounds can say. */
+  @FunctionalInterface
+  public interface Check<T> {
+    /**
+     * What is kept of what was typed.
+     *
+     * @throws io.seatkeeper.server.problem.ProblemException when it cannot be right
+     */
+    T checked(EventMetadata metadata, T typed);
+  }
+
+  /** What somebody reads of a paper. */
+  @FunctionalInterface
+  public interface View<T> {
+    ApiResponse shown(Exchange exchange, EventMetadata metadata, Kept<T> kept);
+  }
+
+  public DocumentEndpoint(
+      EventDirectory events,
+      DocumentStore<T> folder,
+      Class<T> type,
+      Check<T> check,
+      View<T> view,
+      TimeSource time) {
+    this.time = time;
+    this.events = events;
+    this.folder = folder;
+    this.body = JsonBody.of(type);
+    this.check = check;
+    this.view = view;
+  }
+
+  /**
+   * Its routes.
+   *
+   * @param path with {@code {event}} in it
+   * @param readers who may read it; it is written with a secret key
+   */
+  public List<Route> routes(String path, RouteAccess readers) {
+    return List.of(
+        Route.read(path, readers, Endpoint.blocking(this::read)).allowing(READER, BOX_OFFICE),
+        Route.put(path, RouteAccess.SECRET, Endpoint.blocking(this::set)));
+  }
+
+  private ApiResponse read(Exchange exchange) {
+    EventMetadata metadata = events.find(exchange);
+    return view.shown(exchange, metadata, folder.of(metadata.workspace(), metadata.key()));
+  }
+
+  private ApiResponse set(Exchange exchange) throws InterruptedException {
+    T typed = exchange.body(body);
+    EventMetadata metadata = events.find(exchange);
+    T record = check.checked(metadata, typed);
+    Reply reply =
+        folder.store(metadata.workspace(), metadata.key(), PaperCommand.ANY_REVISION, record);
+    Kept<T> kept = Kept.of(metadata, DocumentStore.revisionOf(reply), time.millis(), record);
+    return CommandDispatcher.stamped(view.shown(exchange, metadata, kept), reply);
+  }
+}

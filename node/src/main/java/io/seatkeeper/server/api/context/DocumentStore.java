@@ -1,0 +1,241 @@
+package io.seatkeeper.server.api.context;
+
+import static java.util.Comparator.comparingLong;
+import static java.util.function.BinaryOperator.maxBy;
+import static java.util.stream.Collectors.toMap;
+import static java.util.stream.Collectors.toSet;
+
+import io.avaje.json.JsonException;
+import io.avaje.jsonb.JsonType;
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.command.Command.RemovePaper;
+import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.outcome.Outcome.PaperStored;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.StoredDocument;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.problem.ProblemException;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Stores JSON documents of one kind in the catalogue, by workspace and name. */
+public final class DocumentStore<T extends Record> implements EventAttachedData {
+  private static final Logger LOG = LoggerFactory.getLogger(DocumentStore.class);
+
+  private static final int MOST_TRIES = 10;
+
+  private final Shard catalogue;
+  private final CommandDispatcher dispatcher;
+  private final String folder;
+  private final JsonType<T> written;
+  private final JsonType<T> lenient;
+  private final T none;
+  private final Map<String, Kept<T>> parsed = new ConcurrentHashMap<>();
+  private final AtomicLong stores = new AtomicLong();
+
+  /**
+   * A folder in the catalogue.
+   *
+   * @param folder what the papers' names begin with
+   * @param none stands for a paper that is not there
+   */
+  public DocumentStore(
+      Shard catalogue, CommandDispatcher dispatcher, String folder, Class<T> type, T none) {
+    this.catalogue = catalogue;
+    this.dispatcher = dispatcher;
+    this.folder = folder;
+    this.written = Json.type(type);
+    this.lenient = Json.lenient(type);
+    this.none = none;
+  }
+
+  /**
+   * A record as it was stored.
+   *
+   * @param revision 0 when nothing was
+   * @param storedWallMillis when that was; 0 for never
+   */
+  public record Kept<T>(
+      String workspace, String name, long revision, long storedWallMillis, T record) {
+    /** What was just stored about an event. */
+    static <T> Kept<T> of(EventMetadata event, long revision, long nowMillis, T record) {
+      return new Kept<>(event.workspace(), event.key(), revision, nowMillis, record);
+    }
+  }
+
+  /** The record with a name. */
+  public Kept<T> of(String workspace, String name) {
+    StoredDocument document = catalogue.read(view -> view.paper(workspace, folder + name));
+    return document == null ? new Kept<>(workspace, name, 0, 0, none) : read(document);
+  }
+
+  /** The record that waits with a deleted event. */
+  public T ofDeleted(String workspace, int event) {
+    String name = DeletedEventDocuments.aside(event, folder.substring(0, folder.length() - 1));
+    StoredDocument document = catalogue.read(view -> view.paper(workspace, name));
+    return document == null ? none : parse(document);
+  }
+
+  /** All of a workspace, by their names. */
+  public Map<String, Kept<T>> all(String workspace) {
+    Map<String, Kept<T>> all = new TreeMap<>();
+    for (StoredDocument document : catalogue.read(view -> view.papers(workspace, folder))) {
+      all.put(nameOf(document), read(document));
+    }
+    return all;
+  }
+
+  /** All of every workspace. */
+  public List<Kept<T>> all() {
+    List<StoredDocument> papers = list(catalogue, folder);
+    // Those that went with their events are not to stay here.
+    parsed.keySet().retainAll(papers.stream().map(DocumentStore::place).collect(toSet()));
+    return papers.stream().map(this::read).toList();
+  }
+
+  /** A folder's papers in every workspace, as they are stored. */
+  public static List<StoredDocument> list(Shard catalogue, String folder) {
+    return catalogue.read(
+        view ->
+            view.workspaces().stream()
+                .flatMap(each -> view.papers(each.workspace(), folder).stream())
+                .toList());
+  }
+
+  /**
+   * Papers of all workspaces by their names. A node that dies while it deletes an event can leave
+   * its papers: when another workspace then takes the name, the later paper counts.
+   */
+  public static <T> Map<String, Kept<T>> byName(List<Kept<T>> papers) {
+    return papers.stream()
+        .collect(
+            toMap(Kept::name, document -> document, maxBy(comparingLong(Kept::storedWallMillis))));
+  }
+
+  private static String place(StoredDocument document) {
+    return document.workspace() + "/" + document.name();
+  }
+
+  private String nameOf(StoredDocument document) {
+    return document.name().substring(folder.length());
+  }
+
+  /**
+   * What a newer build wrote may have more in it; what cannot be read is as if it was not there.
+   */
+  private Kept<T> read(StoredDocument document) {
+    String place = place(document);
+    Kept<T> known = parsed.get(place);
+    if (known != null && known.revision == document.revision()) {
+      return known;
+    }
+    Kept<T> read =
+        new Kept<>(
+            document.workspace(),
+            nameOf(document),
+            document.revision(),
+            document.storedWallMillis(),
+            parse(document));
+    parsed.put(place, read);
+    return read;
+  }
+
+  private T parse(StoredDocument document) {
+    try {
+      return lenient.fromJson(document.bytes().toArray());
+    } catch (JsonException | IllegalStateException e) {
+      LOG.warn("The paper {} cannot be read", document.name(), e);
+      return none;
+    }
+  }
+
+  /**
+   * Stores a record in place of one that was read, or of whatever is there.
+   *
+   * @param revision of what was read; {@link PaperCommand#ANY_REVISION} for whatever is there
+   * @throws io.seatkeeper.server.problem.ProblemException when it is refused
+   */
+  public Reply store(String workspace, String name, long revision, T record)
+      throws InterruptedException {
+    Bytes bytes = Bytes.copyOf(written.toJsonBytes(record));
+    Reply reply =
+        dispatcher.sendAndWait(
+            catalogue,
+            null,
+            Request.unkeyed(new StorePaper(workspace, folder + name, revision, bytes)));
+    stores.incrementAndGet();
+    return reply;
+  }
+
+  /** A record that was stored, with the log's answer. */
+  public record Changed<T>(T record, Reply reply) {}
+
+  /**
+   * Changes a record, again if somebody else has just done so.
+   *
+   * @throws ProblemException when it is refused
+   */
+  public Changed<T> change(String workspace, String name, UnaryOperator<T> change)
+      throws InterruptedException {
+    for (int attempt = 1; ; attempt++) {
+      Kept<T> kept = of(workspace, name);
+      T record = change.apply(kept.record);
+      try {
+        return new Changed<>(record, store(workspace, name, kept.revision, record));
+      } catch (ProblemException refused) {
+        if (attempt == MOST_TRIES || !refused.problem().is(Rejection.PAPER_CHANGED)) {
+          throw refused;
+        }
+      }
+    }
+  }
+
+  /** How many records were stored through this node. Does not block. */
+  public long stores() {
+    return stores.get();
+  }
+
+  /** The revision under which something was stored. */
+  public static long revisionOf(Reply reply) {
+    return ((PaperStored) reply.outcome()).revision();
+  }
+
+  /** Removes a record, if there is one. */
+  public void forget(String workspace, String name) throws InterruptedException {
+    if (of(workspace, name).revision != 0) {
+      parsed.remove(workspace + "/" + folder + name);
+      dispatcher.sendAndWait(
+          catalogue,
+          null,
+          Request.unkeyed(new RemovePaper(workspace, folder + name, PaperCommand.ANY_REVISION)));
+    }
+  }
+
+  @Override
+  public String folder() {
+    return folder;
+  }
+
+  @Override
+  public void copy(EventMetadata event, NewDate date) throws InterruptedException {
+    Kept<T> kept = of(event.workspace(), event.key());
+    if (kept.revision != 0) {
+      store(event.workspace(), date.key(), PaperCommand.ANY_REVISION, kept.record);
+    }
+  }
+
+  @Override
+  public void forget(EventMetadata event) throws InterruptedException {
+    forget(event.workspace(), event.key());
+  }
+}

@@ -1,0 +1,117 @@
+package io.seatkeeper.server.api.context;
+
+import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.core.chart.VenueObject;
+import io.seatkeeper.core.command.Selection;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.server.api.context.CommonResponses.TakenObject;
+import io.seatkeeper.server.api.context.Requests.EventObjects;
+import io.seatkeeper.server.api.context.Requests.ObjectRef;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.problem.Problem;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The objects that a request names, event by event.
+ *
+ * @param across whether the request could have named several events; its answer then names them too
+ */
+public record RequestedObjects(List<EventObjects> selections, boolean across) {
+  private static final int MOST_OBJECTS = 100;
+
+  /** Objects of the event in the path. */
+  public static RequestedObjects of(Exchange exchange, List<ObjectRef> objects) {
+    return new RequestedObjects(List.of(new EventObjects(exchange.param("event"), objects)), false);
+  }
+
+  /** Objects of the events in the body. */
+  public static RequestedObjects across(List<EventObjects> selections) {
+    return new RequestedObjects(selections, true);
+  }
+
+  /** The placement group of the first event; empty when no event is named. */
+  public String group() {
+    return selections.isEmpty() ? "" : EventDirectory.groupOf(selections.getFirst().event());
+  }
+
+  /** The events' keys, in the request's order. */
+  public List<String> events() {
+    return selections.stream().map(EventObjects::event).toList();
+  }
+
+  /**
+   * Refuses what no command can be made of.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException when nothing is named, or too much
+   */
+  public void check() {
+    if (selections.isEmpty()) {
+      throw Problem.of(Rejection.NOTHING_SELECTED, "").at("/selections").thrown();
+    }
+    int objects = 0;
+    for (EventObjects one : selections) {
+      objects += one.objects().size();
+      if (one.objects().isEmpty()) {
+        throw Problem.of(Rejection.NOTHING_SELECTED, "").thrown();
+      }
+    }
+    if (objects > MOST_OBJECTS) {
+      throw Problem.of(Rejection.TOO_MANY_OBJECTS, Integer.toString(MOST_OBJECTS)).thrown();
+    }
+  }
+
+  /** Whether every object is named just as it is labelled. */
+  public boolean isExact(List<EventMetadata> about) {
+    for (int index = 0; index < about.size(); index++) {
+      Venue venue = about.get(index).venue();
+      for (ObjectRef ref : selections.get(index).objects()) {
+        if (venue.indexOf(ref.label()) < 0) {
+          return false;
+        }
+      }
+    }
+    return true;
+  }
+
+  /** What the request named, as its answer shows it. */
+  public List<TakenObject> named(List<EventMetadata> about) {
+    List<TakenObject> objects = new ArrayList<>();
+    for (int index = 0; index < about.size(); index++) {
+      EventMetadata metadata = about.get(index);
+      for (ObjectRef ref : selections.get(index).objects()) {
+        objects.add(taken(metadata, metadata.labels().indexOf(ref.label()), ref.count(), across));
+      }
+    }
+    return objects;
+  }
+
+  /** What an outcome selected, as the answer shows it. */
+  public static List<TakenObject> taken(
+      List<EventMetadata> about, List<Selection> selections, boolean across) {
+    List<TakenObject> objects = new ArrayList<>();
+    for (Selection selection : selections) {
+      for (EventMetadata metadata : about) {
+        if (metadata.number() == selection.event()) {
+          for (int position = 0; position < selection.size(); position++) {
+            objects.add(
+                taken(metadata, selection.object(position), selection.quantity(position), across));
+          }
+          break;
+        }
+      }
+    }
+    return objects;
+  }
+
+  private static TakenObject taken(
+      EventMetadata metadata, int object, int quantity, boolean across) {
+    Venue venue = metadata.venueWith(object);
+    VenueObject drawn = venue.object(object);
+    return new TakenObject(
+        across ? metadata.key() : null,
+        drawn.label(),
+        quantity,
+        venue.categories().get(drawn.category()).key());
+  }
+}

@@ -1,0 +1,100 @@
+package io.seatkeeper.server.api.events;
+
+import io.seatkeeper.core.state.MoneyView;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.events.EventResponses.Money;
+import io.seatkeeper.server.api.salesrules.PriceBodies;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The money of events by currency. A shard has one sum for each event; where the organiser has
+ * changed the currency since somebody ordered, it is a sum of different things, and the orders are
+ * counted.
+ *
+ * <p>Counting takes longer the more orders there are: it is done again when {@value #REST} times as
+ * long has passed as it took. Safe for concurrent use.
+ */
+final class EventRevenue {
+  private static final int REST = 50;
+
+  private final TimeSource time;
+  private final Map<Integer, Counted> events = new ConcurrentHashMap<>();
+
+  EventRevenue(TimeSource time) {
+    this.time = time;
+  }
+
+  private record Counted(long againNanos, Map<String, MoneyView> byCurrency) {}
+
+  /**
+   * An event's money: in its own currency first, then in those that orders have besides.
+   *
+   * @param currency the event's; empty for a free one
+   * @param sum the shard's
+   */
+  List<Money> of(Shard shard, int event, String currency, MoneyView sum) {
+    if (sum.equals(MoneyView.NONE)) {
+      return List.of(document(currency, sum));
+    }
+    Map<String, MoneyView> counted = counted(shard, event).byCurrency;
+    if (counted.keySet().stream().allMatch(currency::equals)) {
+      return List.of(document(currency, sum));
+    }
+    List<Money> money = new ArrayList<>();
+    money.add(document(currency, counted.getOrDefault(currency, MoneyView.NONE)));
+    counted.forEach(
+        (other, amounts) -> {
+          if (!other.equals(currency)) {
+            money.add(document(other, amounts));
+          }
+        });
+    return money;
+  }
+
+  private Counted counted(Shard shard, int event) {
+    Counted known = events.get(event);
+    if (known == null || time.nanos() - known.againNanos >= 0) {
+      known = count(shard, event);
+      events.put(event, known);
+    }
+    return known;
+  }
+
+  private Counted count(Shard shard, int event) {
+    long begun = time.nanos();
+    Map<String, MoneyView> byCurrency = new TreeMap<>();
+    for (OrderView order : shard.read(view -> view.orders(event))) {
+      if (!order.currency().isEmpty()) {
+        MoneyView before = byCurrency.getOrDefault(order.currency(), MoneyView.NONE);
+        byCurrency.put(order.currency(), before.plus(order, event));
+      }
+    }
+    byCurrency.values().removeIf(MoneyView.NONE::equals);
+    long ended = time.nanos();
+    return new Counted(ended + REST * (ended - begun), byCurrency);
+  }
+
+  private static Money document(String currency, MoneyView money) {
+    return new Money(
+        currency,
+        PriceBodies.digits(currency),
+        money.open(),
+        money.authorised(),
+        money.captured(),
+        money.refundDue(),
+        money.refunded(),
+        orNull(money.kept()),
+        orNull(money.owed()));
+  }
+
+  private static @Nullable Long orNull(long amount) {
+    return amount == 0 ? null : amount;
+  }
+}

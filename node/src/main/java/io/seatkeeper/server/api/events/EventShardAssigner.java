@@ -1,0 +1,121 @@
+package io.seatkeeper.server.api.events;
+
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.core.command.Command.PlaceGroup;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.outcome.Outcome.GroupPlaced;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.ChartView;
+import io.seatkeeper.core.state.PlacementView;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.EventDirectory;
+import io.seatkeeper.server.api.context.SetupListener;
+import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.rebalance.IdempotentCommandSender;
+import io.seatkeeper.server.rebalance.ShardProvisioner;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Finds a shard for a placement group and takes there what its events need. Every step may be
+ * repeated: an event that is not created in the end leaves nothing that anybody sees.
+ */
+public final class EventShardAssigner {
+  private final ShardRouter shards;
+  private final EventDirectory events;
+  private final IdempotentCommandSender commandSender;
+  private final ShardProvisioner provisioner;
+
+  public EventShardAssigner(
+      ShardRouter shards,
+      EventDirectory events,
+      CommandDispatcher dispatcher,
+      SetupListener setups) {
+    this.shards = shards;
+    this.events = events;
+    this.commandSender = (shard, command) -> send(dispatcher, setups, shard, command);
+    this.provisioner = new ShardProvisioner(commandSender);
+  }
+
+  /** Sends commands that repeat harmlessly. */
+  IdempotentCommandSender asker() {
+    return commandSender;
+  }
+
+  /** Where an event is to be created, pinned to a version of its chart. */
+  public record Place(Shard shard, int chartVersion) {}
+
+  /**
+   * The place for a new event with a key; its shard has workspace and chart from now on.
+   *
+   * @param version the chart's version; 0 for the newest
+   * @throws io.seatkeeper.server.problem.ProblemException when the chart is unknown, or the key is
+   *     reserved
+   */
+  public Place prepare(String workspace, String key, String chart, int version)
+      throws InterruptedException {
+    // A deleted live event needs its key to be restored.
+    if (events.deleted(WorkspaceScope.any(), key).stream()
+        .anyMatch(event -> event.mode() == Mode.LIVE && !event.workspace().equals(workspace))) {
+      throw Problem.of(Rejection.EVENT_EXISTS, key).thrown();
+    }
+    if (shards.shards().size() == 1) {
+      return new Place(shards.catalogue(), version);
+    }
+    ChartView wanted = shards.catalogue().read(view -> view.chart(workspace, chart, version));
+    if (wanted == null) {
+      throw Problem.of(Rejection.CHART_UNKNOWN, chart).thrown();
+    }
+    Shard shard = place(EventDirectory.groupOf(key));
+    provisioner.workspace(shards.catalogue(), shard, workspace);
+    provisioner.chart(shard, wanted);
+    return new Place(shard, wanted.version());
+  }
+
+  /** The group's shard; a new group goes where the fewest are. */
+  private Shard place(String group) throws InterruptedException {
+    PlacementView placed = shards.catalogue().read(view -> view.placement(group));
+    String name = placed == null ? null : placed.shard();
+    if (name == null) {
+      Reply reply = commandSender.ask(shards.catalogue(), new PlaceGroup(group, emptiest()));
+      name = ((GroupPlaced) reply.outcome()).shard();
+    }
+    Shard shard = shards.named(name);
+    if (shard == null) {
+      throw new IllegalStateException("the catalogue has group " + group + " on " + name);
+    }
+    return shard;
+  }
+
+  private String emptiest() {
+    Map<String, Integer> groups = new HashMap<>();
+    shards
+        .catalogue()
+        .<Void>read(
+            view -> {
+              view.placements().forEach(each -> groups.merge(each.shard(), 1, Integer::sum));
+              return null;
+            });
+    String emptiest = shards.ofEvents().getFirst().name();
+    for (Shard shard : shards.ofEvents()) {
+      if (groups.getOrDefault(shard.name(), 0) < groups.getOrDefault(emptiest, 0)) {
+        emptiest = shard.name();
+      }
+    }
+    return emptiest;
+  }
+
+  /** These commands repeat harmlessly by nature; they have no keys. */
+  private static Reply send(
+      CommandDispatcher dispatcher, SetupListener setups, Shard shard, Command command)
+      throws InterruptedException {
+    Reply reply = dispatcher.sendAndWait(shard, null, Request.unkeyed(command));
+    setups.carriedOut(command);
+    return reply;
+  }
+}

@@ -1,0 +1,68 @@
+package io.seatkeeper.server.api.events;
+
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.ApiFeature;
+import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.DeletedEventDocuments;
+import io.seatkeeper.server.api.context.EventAttachedData;
+import io.seatkeeper.server.api.context.EventDirectory;
+import io.seatkeeper.server.api.context.SetupListener;
+import io.seatkeeper.server.api.orders.OrdersFeature;
+import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
+import io.seatkeeper.server.api.shows.ShowsFeature;
+import java.util.List;
+
+/** Events as a whole, with all that other features store about them. */
+public final class EventsFeature extends ApiFeature {
+  public final EventCopier copier;
+  public final DeletedEventDocuments deleted;
+
+  /**
+   * @param others all parts below: what they keep about events is copied and goes with them
+   */
+  public EventsFeature(
+      ApiContext context,
+      SalesRulesFeature terms,
+      ShowsFeature shows,
+      OrdersFeature feature,
+      List<ApiFeature> others) {
+    ShardRouter shards = context.shards();
+    EventDirectory events = context.events();
+    CommandDispatcher dispatcher = context.sender();
+    SetupListener setups = context.setups();
+    List<EventAttachedData> papers =
+        others.stream().flatMap(each -> each.papers().stream()).toList();
+    deleted = new DeletedEventDocuments(shards, events, dispatcher, papers);
+    schedule(deleted::start);
+    addRoutes(
+        new EventEndpoints(
+                shards,
+                events,
+                dispatcher,
+                setups,
+                context.meters().witness(),
+                deleted,
+                feature.asked,
+                shows)
+            .routes());
+    addRoutes(
+        new DeletionEndpoints(shards, events, dispatcher, shows.book, deleted, context.time())
+            .routes());
+    addRoutes(new SaleEndpoints(events, dispatcher, terms.sales).routes());
+    copier =
+        new EventCopier(
+            new EventShardAssigner(shards, events, dispatcher, setups),
+            dispatcher,
+            setups,
+            shows.book,
+            terms.codes,
+            papers);
+    addRoutes(new ShowEndpoints(events, shows, copier, context.time()).routes());
+    addRoutes(
+        new RebookingOptions(shards, feature.orders, shows.book, shows.calledOff, context.time())
+            .route());
+    addRoutes(new ReportEndpoint(context.past()).routes());
+    addRoutes(new AuditEndpoint(events, shards).routes());
+  }
+}

@@ -1,0 +1,107 @@
+package io.seatkeeper.server.api.export;
+
+import io.seatkeeper.server.charts.ListOptions;
+import io.seatkeeper.server.charts.SeatListImporter;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The query parameters of a seat list's upload. */
+public final class SeatListQuery {
+  private static final String ENCODING = "encoding";
+  private static final String SHEET = "sheet";
+  private static final String COLUMNS = "columns";
+  private static final String ASK = "ask";
+  private static final String ORDER = "order";
+  private static final String VENUE = "venue";
+  private static final int MOST_COLUMNS = 200;
+
+  private SeatListQuery() {}
+
+  /** Its parameters. */
+  public static String[] names() {
+    return new String[] {ENCODING, SHEET, COLUMNS, ASK, ORDER, VENUE};
+  }
+
+  /**
+   * Reads them.
+   *
+   * @param asks whether the list is to be clear where nobody says otherwise
+   */
+  public static ListOptions read(Exchange exchange, boolean asks) {
+    return new ListOptions(
+        encoding(exchange),
+        given(exchange, SHEET),
+        columns(exchange),
+        flag(exchange, ASK, asks),
+        order(exchange),
+        given(exchange, VENUE));
+  }
+
+  /** The encoding that a request names for its list; empty for none. */
+  public static String encoding(Exchange exchange) {
+    String encoding = given(exchange, ENCODING);
+    if (!encoding.isEmpty() && !SeatListImporter.isEncoding(encoding)) {
+      throw invalid(ENCODING, "Name an encoding such as windows-1252, shift_jis or utf-8.");
+    }
+    return encoding;
+  }
+
+  /** A parameter that says yes or no. */
+  public static boolean flag(Exchange exchange, String name, boolean otherwise) {
+    String said = given(exchange, name);
+    if (!Set.of("", "true", "false").contains(said)) {
+      throw invalid(name, "Say " + name + "=true or " + name + "=false.");
+    }
+    return said.isEmpty() ? otherwise : said.equals("true");
+  }
+
+  private static ListOptions.@Nullable Order order(Exchange exchange) {
+    String given = given(exchange, ORDER);
+    return given.isEmpty()
+        ? null
+        : Stream.of(ListOptions.Order.values())
+            .filter(order -> order.word().equalsIgnoreCase(given))
+            .findFirst()
+            .orElseThrow(() -> invalid(ORDER, "Say order=listed, order=counted or order=sides."));
+  }
+
+  private static List<String> columns(Exchange exchange) {
+    String given = given(exchange, COLUMNS);
+    List<String> columns =
+        exchange.query(COLUMNS) == null
+            ? List.of()
+            : Stream.of(given.toLowerCase(Locale.ROOT).split(",", MOST_COLUMNS))
+                .map(String::strip)
+                .toList();
+    Set<String> once = new HashSet<>();
+    for (String column : columns) {
+      boolean isKnown = column.isEmpty() || ListOptions.COLUMNS.contains(column);
+      if (!isKnown || !(column.isEmpty() || column.equals("section") || once.add(column))) {
+        throw invalid(
+            COLUMNS,
+            "Say what each column has, from the left, as in columns=section,row,seat. Leave a"
+                + " column that nobody needs empty; all but section stand once. The words are "
+                + String.join(", ", ListOptions.COLUMNS)
+                + ".");
+      }
+    }
+    return columns;
+  }
+
+  /** What a parameter says; empty for nothing. */
+  public static String given(Exchange exchange, String name) {
+    String value = exchange.query(name);
+    return value == null ? "" : value.strip();
+  }
+
+  private static RuntimeException invalid(String name, String detail) {
+    return Problem.of(ProblemCode.QUERY_INVALID, detail).about(name).thrown();
+  }
+}

@@ -1,0 +1,5 @@
+/** Tables as people download them: lists, CSV and spreadsheets. */
+@NullMarked
+package io.seatkeeper.server.api.export;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,234 @@
+package io.seatkeeper.server.api.imports;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.seatkeeper.core.command.Caller;
+import io.seatkeeper.core.command.ChannelAccess;
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.HoldObjects;
+import io.seatkeeper.core.command.OrderCommand.OpenOrder;
+import io.seatkeeper.core.command.OrderCommand.ShopNote;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.command.Selection;
+import io.seatkeeper.core.command.TokenLease;
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.state.OrderLine;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.personaldata.PersonalDataChange;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.mails.NotificationService;
+import io.seatkeeper.server.api.orders.BuyerRetentionPolicy;
+import io.seatkeeper.server.api.orders.ExternallyPaidOrders;
+import io.seatkeeper.server.api.orders.OrderOperations;
+import io.seatkeeper.server.api.orders.OrderService;
+import io.seatkeeper.server.api.orders.OrdersFeature;
+import io.seatkeeper.server.auth.OrderKeys;
+import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.personaldata.Buyer;
+import io.seatkeeper.server.personaldata.BuyerMail;
+import io.seatkeeper.server.personaldata.PersonalDataStore;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.text.NormalizedText;
+import java.nio.ByteBuffer;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Books the order of one party, by the steps that a buyer takes. Its reference follows from who and
+ * where they are, not how many, so a list that comes again books only what is missing. Not for
+ * event loops.
+ */
+final class GuestBooker {
+  private static final long HOLD_MILLIS = 120_000;
+  private static final int MOST_ATTEMPTS = 50;
+
+  private final TimeSource time;
+  private final CommandDispatcher dispatcher;
+  private final PersonalDataStore people;
+  private final OrderService orders;
+  private final OrderOperations operations;
+  private final BuyerRetentionPolicy times;
+  private final NotificationService service;
+  private final SecureRandom random = new SecureRandom();
+
+  GuestBooker(ApiContext context, OrdersFeature feature, NotificationService service) {
+    this.time = context.time();
+    this.dispatcher = context.sender();
+    this.people = context.people();
+    this.orders = feature.orders;
+    this.operations = feature.operations;
+    this.times = feature.times;
+    this.service = service;
+  }
+
+  /**
+   * A party with its order.
+   *
+   * @param state null where there is none yet
+   * @param people for how many its order is; 0 for none
+   */
+  record Listed(GuestParty party, OrderKeys.Naming naming, @Nullable OrderState state, int people) {
+    /** Whether it is still to be booked; an open one was cut off half way. */
+    boolean isMissing() {
+      return state == null || state == OrderState.OPEN;
+    }
+  }
+
+  /**
+   * Finds what has become of a party. One whose order ran out gets the next reference.
+   *
+   * @param twin tells it from other parts of its party in the same area
+   */
+  Listed look(EventMetadata metadata, GuestParty party, int twin) {
+    String who =
+        party.reference().isEmpty()
+            ? NormalizedText.fold(party.name() + "\n" + party.mail())
+            : party.reference();
+    String whole = metadata.key() + "\n" + who + "\n" + party.peopleByObject().keySet() + twin;
+    ByteBuffer hash = ByteBuffer.wrap(WorkspaceKeys.sha256().digest(whole.getBytes(UTF_8)));
+    RequestKey identity = new RequestKey(hash.getLong(), hash.getLong(), 0, 0);
+    for (int attempt = 0; ; attempt++) {
+      OrderKeys.Naming naming = orders.keysOf(metadata).naming(metadata.group(), identity, attempt);
+      OrderView order =
+          metadata.shard().read(view -> view.order(metadata.number(), naming.reference()));
+      boolean isTaken =
+          order != null
+              && (order.state() == OrderState.EXPIRED
+                  || !order.idempotencyId().equals(naming.idempotencyId()));
+      if (!isTaken || attempt == MOST_ATTEMPTS) {
+        return order == null || isTaken
+            ? new Listed(party, naming, null, 0)
+            : new Listed(
+                party,
+                naming,
+                order.state(),
+                order.lines().stream().mapToInt(OrderLine::quantity).sum());
+      }
+    }
+  }
+
+  /**
+   * Books a party that is missing.
+   *
+   * @param mails whether it gets its tickets by mail
+   * @param longestMillis how long the event lets places be held
+   * @return why it could not be booked; null when it is
+   */
+  @Nullable Problem book(EventMetadata metadata, Listed listed, boolean mails, long longestMillis)
+      throws InterruptedException {
+    String reference = listed.naming().reference();
+    Refused refused =
+        listed.state() == null
+            ? open(metadata, listed, Math.min(HOLD_MILLIS, longestMillis))
+            : null;
+    if (refused != null) {
+      return Problem.of(refused);
+    }
+    // Before it is booked: whoever sends mails looks at the order then.
+    keep(metadata, listed, mails);
+    try {
+      operations.confirm(orders.find(metadata, reference), "", null);
+      return null;
+    } catch (ProblemException e) {
+      if (e.problem().number() == null) {
+        throw e;
+      }
+      return e.problem();
+    }
+  }
+
+  private @Nullable Refused open(EventMetadata metadata, Listed listed, long holdMillis)
+      throws InterruptedException {
+    GuestParty party = listed.party();
+    long token = random.nextLong() | 1;
+    SortedMap<Integer, Integer> wanted = party.peopleByObject();
+    int[] objects = wanted.keySet().stream().mapToInt(Integer::intValue).toArray();
+    int[] quantities = wanted.values().stream().mapToInt(Integer::intValue).toArray();
+    Refused refused =
+        refusal(
+            metadata,
+            at ->
+                new HoldObjects(
+                    new TokenLease(
+                        token, at.workspace(), at.shard().leastLogMillis() + holdMillis, ""),
+                    List.of(Selection.withQuantities(at.number(), objects, quantities)),
+                    ChannelAccess.EVERY));
+    return refused != null
+        ? refused
+        : refusal(
+            metadata,
+            at ->
+                new OpenOrder(
+                    at.number(),
+                    listed.naming().reference(),
+                    token,
+                    party.items(at.number()),
+                    at.shard().leastLogMillis() + holdMillis,
+                    listed.naming().idempotencyId(),
+                    Caller.ORGANISER,
+                    ExternallyPaidOrders.CODE,
+                    true,
+                    new ShopNote(party.reference(), "", "")));
+  }
+
+  private @Nullable Refused refusal(
+      EventMetadata metadata, Function<EventMetadata, Command> command)
+      throws InterruptedException {
+    Reply reply =
+        dispatcher.ask(
+            WorkspaceScope.of(metadata), metadata.key(), at -> Request.unkeyed(command.apply(at)));
+    return reply.outcome() instanceof Refused refused ? refused : null;
+  }
+
+  private void keep(EventMetadata metadata, Listed listed, boolean mails)
+      throws InterruptedException {
+    GuestParty party = listed.party();
+    if (party.name().isEmpty() && party.mail().isEmpty()) {
+      return;
+    }
+    List<BuyerMail> before =
+        mails || party.mail().isEmpty()
+            ? List.of()
+            : List.of(NotificationService.ticketsHeldBack(time.instant()));
+    people.keep(
+        metadata.workspace(),
+        metadata.group(),
+        PersonalDataChange.ANY_REVISION,
+        times.endWallMillis(metadata.workspace(), metadata.key(), true),
+        new Buyer(
+            metadata.key(),
+            listed.naming().reference(),
+            party.name(),
+            party.mail(),
+            party.language(),
+            true,
+            before,
+            false,
+            null));
+  }
+
+  /** Whether a party that is booked has an address, and its tickets were not sent. */
+  boolean awaitsTickets(EventMetadata metadata, Listed listed) {
+    PersonalDataStore.Kept kept =
+        people.buyer(metadata.workspace(), metadata.group(), listed.naming().reference());
+    return listed.state() != null
+        && listed.state().isBooked()
+        && kept != null
+        && NotificationService.areTicketsHeldBack(kept.buyer());
+  }
+
+  void sendTickets(EventMetadata metadata, Listed listed) throws InterruptedException {
+    service.sendTickets(orders.find(metadata, listed.naming().reference()));
+  }
+}

@@ -1,0 +1,88 @@
+package io.seatkeeper.server.api.imports;
+
+import io.seatkeeper.server.cells.ExampleCollector;
+import io.seatkeeper.server.cells.ListColumns;
+import io.seatkeeper.server.cells.SheetRow;
+import io.seatkeeper.server.charts.ImportError;
+import io.seatkeeper.server.charts.ListQuestion;
+import io.seatkeeper.server.charts.ListSample;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.Problem.DrawingFault;
+import io.seatkeeper.server.problem.ProblemCode;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Collects a bounded number of errors, and the notes, of one list's import. */
+final class ListImportReport {
+  private static final int MOST_FAULTS = 200;
+
+  private final List<DrawingFault> faults = new ArrayList<>();
+  private final List<String> notes = new ArrayList<>();
+  private int count;
+
+  /** What is wrong with a line; a label says of what, and may be empty. */
+  void fault(int line, String label, ImportError.Code code, String message) {
+    if (count++ < MOST_FAULTS) {
+      faults.add(
+          new DrawingFault("line " + line, ExampleCollector.cut(label), message, code.name()));
+    }
+  }
+
+  void note(String sentence) {
+    notes.add(sentence);
+  }
+
+  List<String> notes() {
+    return notes;
+  }
+
+  /**
+   * Refuses the list as a whole if a line has a fault.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException then
+   */
+  void requireNoFault() {
+    if (count > 0) {
+      throw Problem.of(
+              ProblemCode.LIST_FAULTY,
+              "Nothing of the list was taken. Its faults (%d%s) are listed with their lines: correct them, and send it again."
+                  .formatted(
+                      count, count > MOST_FAULTS ? ", the first " + MOST_FAULTS + " here" : ""))
+          .with(faults)
+          .thrown();
+    }
+  }
+
+  /** The refusal of a list that cannot be read as a whole. */
+  static RuntimeException refusal(
+      String place, ImportError.Code code, String message, @Nullable ListQuestion question) {
+    return Problem.of(
+            code == ImportError.Code.TOO_LARGE
+                ? ProblemCode.BODY_TOO_LARGE
+                : ProblemCode.LIST_FAULTY,
+            message)
+        .with(List.of(new DrawingFault(place, "", message, code.name())))
+        .asking(question)
+        .thrown();
+  }
+
+  /** The refusal of a list that has several things, of which a query parameter is to name one. */
+  static RuntimeException whichOne(
+      ListQuestion.Code code, String option, Collection<String> names, List<SheetRow> lines) {
+    List<String> offered = names.stream().limit(MOST_FAULTS * 5L).toList();
+    return refusal(
+        "",
+        ImportError.Code.UNCLEAR,
+        "Say which %s of the list is meant, as in %s=%s. It has %d."
+            .formatted(option, option, ExampleCollector.cut(offered.getFirst()), names.size()),
+        new ListQuestion(
+            code,
+            option,
+            offered.getFirst(),
+            List.of(),
+            offered.stream().map(name -> new ListQuestion.Choice(name, "")).toList(),
+            ListSample.of(lines, 0, ListColumns.chosen(List.of()))));
+  }
+}

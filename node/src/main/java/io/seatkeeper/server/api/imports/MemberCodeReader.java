@@ -1,0 +1,270 @@
+package io.seatkeeper.server.api.imports;
+
+import static io.seatkeeper.server.api.imports.ListColumnKind.CODE;
+import static io.seatkeeper.server.api.imports.ListColumnKind.COUNT;
+import static io.seatkeeper.server.api.imports.ListColumnKind.FIRST_NAME;
+import static io.seatkeeper.server.api.imports.ListColumnKind.FROM;
+import static io.seatkeeper.server.api.imports.ListColumnKind.LAST_NAME;
+import static io.seatkeeper.server.api.imports.ListColumnKind.MEMBER;
+import static io.seatkeeper.server.api.imports.ListColumnKind.NAME;
+import static io.seatkeeper.server.api.imports.ListColumnKind.UNTIL;
+import static io.seatkeeper.server.api.imports.ListColumnKind.USES;
+
+import io.seatkeeper.core.engine.Limits;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.salesrules.EventPromoCodes;
+import io.seatkeeper.server.api.salesrules.ImportedCodes;
+import io.seatkeeper.server.api.salesrules.ImportedCodes.OwnCode;
+import io.seatkeeper.server.api.salesrules.ImportedCodes.OwnLimit;
+import io.seatkeeper.server.api.salesrules.SaleRequests;
+import io.seatkeeper.server.cells.CorruptedCellDetector;
+import io.seatkeeper.server.cells.ExampleCollector;
+import io.seatkeeper.server.cells.HeaderNormalizer;
+import io.seatkeeper.server.cells.ListDateParser;
+import io.seatkeeper.server.cells.SeatRangeCell;
+import io.seatkeeper.server.cells.SheetRow;
+import io.seatkeeper.server.charts.ImportError;
+import io.seatkeeper.server.personaldata.CodeHolderStore;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the codes that members have already, with what the lines say of each. */
+final class MemberCodeReader {
+  static final int MOST_CODES = 50_000;
+
+  static final UploadedList.Form FORM =
+      new UploadedList.Form(
+          List.of(CODE, MEMBER, USES, COUNT, FROM, UNTIL, FIRST_NAME, LAST_NAME, NAME),
+          List.of(CODE, MEMBER));
+
+  /** What Excel leaves of a long number in CSV. */
+  private static final Pattern SHORTENED = Pattern.compile("\\d([.,]\\d+)?E\\+\\d\\d");
+
+  private static final Set<String> ANY_NUMBER =
+      Set.of("unlimited", "any", "unbegrenzt", "illimite", "ilimitado", "illimitato");
+
+  private final TimeSource time;
+  private final UploadedList list;
+  private final ListImportReport report;
+  private final ZoneId zone;
+  private final Map<String, String> used;
+  private final ListDateParser parser;
+  private final SortedMap<String, OwnCode> codes = new TreeMap<>();
+  private final Map<String, Integer> firstLines = new HashMap<>();
+  private final Map<String, String> names = new LinkedHashMap<>();
+  private final ExampleCollector repeated = new ExampleCollector();
+  private final ExampleCollector without = new ExampleCollector();
+  private final ExampleCollector over = new ExampleCollector();
+
+  /**
+   * What a list has.
+   *
+   * @param names of their holders, by code
+   */
+  record Read(ImportedCodes codes, Map<String, String> names) {}
+
+  /**
+   * Begins with a list whose days are those of a time zone.
+   *
+   * @param used how orders spell codes: their uses count on only under that name
+   */
+  MemberCodeReader(
+      UploadedList list,
+      ZoneId zone,
+      Map<String, String> used,
+      ListImportReport report,
+      TimeSource time) {
+    this.time = time;
+    this.used = used;
+    this.list = list;
+    this.zone = zone;
+    this.report = report;
+    this.parser =
+        new ListDateParser(
+            list.lines().stream()
+                .flatMap(row -> Stream.of(list.cell(row, FROM), list.cell(row, UNTIL)))
+                .toList());
+  }
+
+  /**
+   * Reads all lines.
+   *
+   * @param elsewhere says where else the event has a code; null for nowhere
+   */
+  Read read(Function<String, @Nullable String> elsewhere) {
+    List<SheetRow> lines = list.hasHeaders() ? list.lines() : bare();
+    if (list.has(CODE)) {
+      list.leave(MEMBER);
+    } else if (list.has(MEMBER)) {
+      report.note("The column \"" + list.header(MEMBER) + "\" has the codes.");
+    }
+    for (SheetRow row : lines) {
+      String code =
+          !list.hasHeaders()
+              ? row.cell(row.width() - 1)
+              : list.cell(row, list.has(CODE) ? CODE : MEMBER);
+      String fault = code.isEmpty() ? null : faultOf(code, elsewhere);
+      if (code.isEmpty() || row.isTotal()) {
+        without.add(() -> "line " + row.number());
+      } else if (fault != null) {
+        report.fault(row.number(), code, ImportError.Code.BAD_VALUE, fault);
+      } else {
+        take(row, code);
+      }
+    }
+    report.requireNoFault();
+    if (codes.isEmpty()) {
+      throw ListImportReport.refusal(
+          "", ImportError.Code.MISSING_FIELD, "No line of the list has a code.", null);
+    }
+    tell();
+    used.forEach(this::spellAsOrdersDo);
+    return new Read(ImportedCodes.of(codes), names);
+  }
+
+  private void spellAsOrdersDo(String plain, String spelling) {
+    OwnCode code = codes.get(plain);
+    if (code != null) {
+      codes.put(plain, new OwnCode(spelling, code.limit()));
+      String name = names.remove(code.code());
+      if (name != null) {
+        names.put(spelling, name);
+      }
+    }
+  }
+
+  /** One column needs no header. Words above codes with digits are one, or a title. */
+  private List<SheetRow> bare() {
+    List<SheetRow> lines = list.lines();
+    if (lines.stream().anyMatch(row -> row.filled() > 1)) {
+      throw ListImportReport.refusal(
+          "line " + lines.getFirst().number(),
+          ImportError.Code.MISSING_FIELD,
+          "No line says which column has the codes. Write headers such as Code, Name, Uses and"
+              + " Until above them.",
+          null);
+    }
+    boolean haveDigits =
+        lines.stream().skip(2).allMatch(MemberCodeReader::hasDigit) && hasDigit(lines.getLast());
+    List<SheetRow> below = lines.stream().dropWhile(row -> haveDigits && !hasDigit(row)).toList();
+    SheetRow first = below.getFirst();
+    report.note(
+        "The list has no header Code: each line is one, from line %d (%s) on."
+            .formatted(first.number(), ExampleCollector.cut(first.cell(first.width() - 1))));
+    return below;
+  }
+
+  private static boolean hasDigit(SheetRow row) {
+    return row.cell(row.width() - 1).chars().anyMatch(Character::isDigit);
+  }
+
+  private static @Nullable String faultOf(
+      String code, Function<String, @Nullable String> elsewhere) {
+    String spoiled = CorruptedCellDetector.told(code, "code", false);
+    if (spoiled != null) {
+      return spoiled;
+    }
+    if (SHORTENED.matcher(code).matches()) {
+      return "The spreadsheet has shortened this number. Format the column as text, and write it"
+          + " again.";
+    }
+    if (code.length() > SaleRequests.CODE
+        || EventPromoCodes.plain(code).length() < SaleRequests.LEAST_CODE) {
+      return "A code has %d to %d characters, without blanks and dashes."
+          .formatted(SaleRequests.LEAST_CODE, SaleRequests.CODE);
+    }
+    String where = elsewhere.apply(code);
+    return where == null ? null : "The event has this code already, " + where + ".";
+  }
+
+  private void take(SheetRow row, String code) {
+    OwnCode own = new OwnCode(code, limit(row));
+    String plain = EventPromoCodes.plain(code);
+    OwnCode before = codes.putIfAbsent(plain, own);
+    firstLines.putIfAbsent(plain, row.number());
+    if (codes.size() > MOST_CODES) {
+      throw ListImportReport.refusal(
+          "",
+          ImportError.Code.TOO_LARGE,
+          "A list has " + MOST_CODES + " codes at most. Make two lists of it.",
+          null);
+    }
+    String name = list.name(row);
+    if (name.length() > CodeHolderStore.LONGEST_NAME) {
+      report.fault(
+          row.number(),
+          name,
+          ImportError.Code.BAD_VALUE,
+          "A name has " + CodeHolderStore.LONGEST_NAME + " characters at most.");
+    } else if (before == null && !name.isEmpty()) {
+      names.put(code, name);
+    } else if (own.equals(before)) {
+      repeated.add(() -> code + " (line " + row.number() + ")");
+    } else if (before != null) {
+      report.fault(
+          row.number(),
+          code,
+          ImportError.Code.DUPLICATE_LABEL,
+          (before.code().equals(code)
+                  ? "Line %d has %s too, with other uses or dates. Keep one of them."
+                  : "Line %d has %s, which is the same without capitals, blanks and dashes. Add a"
+                      + " letter or zeros to one of them.")
+              .formatted(firstLines.get(plain), before.code()));
+    }
+  }
+
+  private OwnLimit limit(SheetRow row) {
+    boolean isEndless =
+        !SeatRangeCell.isNumber(list.cell(row, USES))
+            && ANY_NUMBER.contains(HeaderNormalizer.plain(list.cell(row, USES)));
+    Instant from = time(row, FROM);
+    Instant until = time(row, UNTIL);
+    if (from != null && until != null && !until.isAfter(from)) {
+      report.fault(
+          row.number(), "", ImportError.Code.BAD_VALUE, "The code would end before it begins.");
+    } else if (until != null && until.isBefore(time.instant())) {
+      over.add(() -> "line " + row.number());
+    }
+    return new OwnLimit(
+        isEndless ? Integer.valueOf(Limits.ORDERS) : list.count(row, USES, Limits.ORDERS, report),
+        list.count(row, COUNT, Limits.OBJECTS_PER_TOKEN, report),
+        from == null ? null : from.toString(),
+        until == null ? null : until.toString());
+  }
+
+  private @Nullable Instant time(SheetRow row, ListColumnKind column) {
+    String cell = list.cell(row, column);
+    try {
+      return cell.isEmpty() ? null : parser.read(cell, zone, column == UNTIL);
+    } catch (ListDateParser.NoDateException e) {
+      report.fault(row.number(), "", ImportError.Code.BAD_VALUE, String.valueOf(e.getMessage()));
+      return null;
+    }
+  }
+
+  private void tell() {
+    without.note(report::note, "Left out, because no code is in them");
+    repeated.note(report::note, "These codes stand twice, and count once");
+    over.note(report::note, "These codes have ended already");
+    if (list.has(FROM) || list.has(UNTIL)) {
+      report.note(
+          "Days and times count in the time zone "
+              + zone.getId()
+              + ". A code is valid on its last day.");
+    }
+    if (list.hasHeaders()) {
+      list.tellUnread(report);
+    }
+  }
+}

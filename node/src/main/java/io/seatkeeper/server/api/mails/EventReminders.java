@@ -1,0 +1,136 @@
+package io.seatkeeper.server.api.mails;
+
+import io.avaje.jsonb.JsonType;
+import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.replication.personaldata.PersonalDataChange;
+import io.seatkeeper.replication.personaldata.PersonalDataRecord;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.context.DocumentStore;
+import io.seatkeeper.server.api.context.EventDirectory;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.shows.EventCancellationStore;
+import io.seatkeeper.server.api.shows.ShowRequests.Show;
+import io.seatkeeper.server.api.shows.ShowStore;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.personaldata.Buyer;
+import io.seatkeeper.server.personaldata.BuyerMail;
+import io.seatkeeper.server.personaldata.MailRequests.Reminder;
+import io.seatkeeper.server.personaldata.PersonalDataStore;
+import io.seatkeeper.server.problem.ProblemException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.Map;
+
+/** Reminds buyers some hours before their show, where the organiser wants that. */
+public final class EventReminders {
+  private static final String KIND = "rules";
+  private static final String KEY = "reminder";
+  private static final JsonType<Reminder> RULE = Json.lenient(Reminder.class);
+
+  private final TimeSource time;
+  private final EventDirectory events;
+  private final ShowStore shows;
+  private final EventCancellationStore calledOff;
+  private final PersonalDataStore people;
+  private final NotificationService service;
+  private final DocumentStore<Reminder> own;
+
+  /**
+   * @param own the hours of shows that have some of their own, by the keys of their events
+   */
+  public EventReminders(
+      EventDirectory events,
+      ShowStore shows,
+      EventCancellationStore calledOff,
+      PersonalDataStore people,
+      NotificationService service,
+      DocumentStore<Reminder> own,
+      TimeSource time) {
+    this.time = time;
+    this.events = events;
+    this.shows = shows;
+    this.calledOff = calledOff;
+    this.people = people;
+    this.service = service;
+    this.own = own;
+  }
+
+  /** How many hours before shows their buyers are reminded; 0 for not at all. */
+  int hours(String workspace) {
+    PersonalDataRecord record = people.record(workspace, KIND, KEY);
+    return record == null ? 0 : RULE.fromJson(record.bytes().toArray()).hours();
+  }
+
+  void setHours(String workspace, Reminder reminder) throws InterruptedException {
+    people.store(
+        workspace,
+        KIND,
+        KEY,
+        PersonalDataChange.ANY_REVISION,
+        Long.MAX_VALUE,
+        RULE.toJsonBytes(reminder));
+  }
+
+  /** The hours that count for one show. */
+  int hours(EventMetadata metadata) {
+    DocumentStore.Kept<Reminder> its = own.of(metadata.workspace(), metadata.key());
+    return its.revision() == 0 ? hours(metadata.workspace()) : its.record().hours();
+  }
+
+  /** Whether a show has hours of its own. */
+  boolean hasOwn(EventMetadata metadata) {
+    return own.of(metadata.workspace(), metadata.key()).revision() != 0;
+  }
+
+  void setHours(EventMetadata metadata, Reminder reminder) throws InterruptedException {
+    own.store(metadata.workspace(), metadata.key(), PaperCommand.ANY_REVISION, reminder);
+  }
+
+  /** From now on the hours of all shows count for this one, too. */
+  void forgetHours(EventMetadata metadata) throws InterruptedException {
+    own.forget(metadata);
+  }
+
+  /** Writes to the buyers of the shows that begin soon, once for each beginning. */
+  void look() throws InterruptedException {
+    Instant now = time.instant();
+    for (Map.Entry<String, DocumentStore.Kept<Show>> show : shows.all().entrySet()) {
+      String text = show.getValue().record().startsAt();
+      Instant starts = text == null ? null : OffsetDateTime.parse(text).toInstant();
+      if (starts != null && starts.isAfter(now)) {
+        look(
+            WorkspaceScope.of(show.getValue().workspace()),
+            show.getKey(),
+            starts,
+            Duration.between(now, starts));
+      }
+    }
+  }
+
+  private void look(WorkspaceScope scope, String key, Instant starts, Duration left)
+      throws InterruptedException {
+    EventMetadata metadata;
+    try {
+      metadata = events.find(scope, key);
+    } catch (ProblemException e) {
+      // The event is gone.
+      return;
+    }
+    Duration before = Duration.ofHours(hours(metadata));
+    if (left.compareTo(before) <= 0 && calledOff.of(metadata.workspace(), key) == null) {
+      service.writeToAll(
+          metadata,
+          NotificationService.REMINDER,
+          starts.getEpochSecond(),
+          buyer -> hadTicketsBefore(starts.minus(before), buyer));
+    }
+  }
+
+  /** Whoever has just got the tickets needs no reminder. */
+  private static boolean hadTicketsBefore(Instant moment, Buyer buyer) {
+    BuyerMail tickets = buyer.mail(NotificationService.TICKETS);
+    return tickets == null || Instant.parse(tickets.at()).isBefore(moment);
+  }
+}

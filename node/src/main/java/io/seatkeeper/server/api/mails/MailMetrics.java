@@ -1,0 +1,32 @@
+package io.seatkeeper.server.api.mails;
+
+import io.seatkeeper.server.metrics.MetricRegistry;
+
+/** Metrics of the emails to buyers. */
+final class MailMetrics {
+  private MailMetrics() {}
+
+  static void watch(MetricRegistry metricRegistry, OutboxSender outboxSender) {
+    metricRegistry.gauge(
+        "mail.waiting",
+        "Mails to buyers that wait, on the node that sends them",
+        outboxSender::waiting);
+    metricRegistry.gauge(
+        "mail.waiting.seconds",
+        "How long the oldest of them has waited that the mail server has not refused",
+        outboxSender::waitingSeconds);
+    metricRegistry.gauge(
+        "mail.put.off",
+        "Mails that wait because the mail server refuses them for now, each for itself",
+        outboxSender::putOff);
+    metricRegistry.counter("mail.sent", "Mails that the mail server has taken", outboxSender::sent);
+    metricRegistry.counter(
+        "mail.refused",
+        "Mails whose address the mail server refused for good",
+        outboxSender::refused);
+    metricRegistry.counter(
+        "mail.too.many",
+        "Mails that were dropped because too many went to their address, or about their order",
+        outboxSender::tooMany);
+  }
+}

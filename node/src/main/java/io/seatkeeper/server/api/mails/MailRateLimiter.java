@@ -1,0 +1,98 @@
+package io.seatkeeper.server.api.mails;
+
+import io.seatkeeper.server.personaldata.Buyer;
+import io.seatkeeper.server.personaldata.BuyerMail;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * Counts the mails that anybody can cause, without the secret key: to one address, and about one
+ * order. The node that sends keeps them in memory; when it begins, buyers' notes tell of most.
+ */
+final class MailRateLimiter {
+  /** Far more than somebody needs who orders for several groups. */
+  static final int MOST_AN_HOUR = 10;
+
+  private static final long HOUR_MILLIS = Duration.ofHours(1).toMillis();
+
+  private final Map<String, List<Counted>> lately = new HashMap<>();
+  private long tidiedWallMillis;
+
+  /**
+   * A mail that was counted.
+   *
+   * @param mail tells it from others, and is the same when it is tried again
+   */
+  private record Counted(long mail, long wallMillis) {
+    boolean isOver(long nowWallMillis) {
+      return nowWallMillis - wallMillis >= HOUR_MILLIS;
+    }
+  }
+
+  /** What a mail about an order counts for, whoever gets it. */
+  static String ofOrder(String group, String order) {
+    return order + "/" + group;
+  }
+
+  /** What a mail to an address counts for; what follows a plus reaches the same person. */
+  static String ofAddress(String mail) {
+    int at = mail.lastIndexOf('@');
+    int plus = mail.indexOf('+');
+    String person = plus > 0 && plus < at ? mail.substring(0, plus) + mail.substring(at) : mail;
+    return person.toLowerCase(Locale.ROOT);
+  }
+
+  /**
+   * Counts a mail, unless there were too many.
+   *
+   * @param counts all that it counts for; nothing for mails without a limit
+   * @return whether it may be sent
+   */
+  synchronized boolean permits(List<String> counts, long mail, long nowWallMillis) {
+    tidy(nowWallMillis);
+    for (String name : counts) {
+      List<Counted> before = lately.getOrDefault(name, List.of());
+      if (before.stream().anyMatch(each -> each.mail == mail)) {
+        return true;
+      }
+      if (before.stream().filter(each -> !each.isOver(nowWallMillis)).count() >= MOST_AN_HOUR) {
+        return false;
+      }
+    }
+    counts.forEach(name -> count(name, new Counted(mail, nowWallMillis)));
+    return true;
+  }
+
+  private void count(String name, Counted mail) {
+    lately.computeIfAbsent(name, _ -> new ArrayList<>()).add(mail);
+  }
+
+  /** Forgets what another time of sending has left. */
+  synchronized void clear() {
+    lately.clear();
+  }
+
+  /** Counts what another node has sent to a buyer, as far as it was noted. */
+  synchronized void learn(String group, Buyer buyer) {
+    for (BuyerMail mail : buyer.unconfirmed() ? buyer.mails() : List.<BuyerMail>of()) {
+      if (mail.state().equals(BuyerMail.SENT)) {
+        Counted sent = new Counted(-1, Instant.parse(mail.at()).toEpochMilli());
+        count(ofOrder(group, buyer.order()), sent);
+        count(ofAddress(buyer.mail()), sent);
+      }
+    }
+  }
+
+  private void tidy(long nowWallMillis) {
+    if (nowWallMillis - tidiedWallMillis > HOUR_MILLIS / 60) {
+      tidiedWallMillis = nowWallMillis;
+      lately.values().forEach(mails -> mails.removeIf(mail -> mail.isOver(nowWallMillis)));
+      lately.values().removeIf(List::isEmpty);
+    }
+  }
+}

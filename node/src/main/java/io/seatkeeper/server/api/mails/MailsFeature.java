@@ -1,0 +1,70 @@
+package io.seatkeeper.server.api.mails;
+
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.ApiFeature;
+import io.seatkeeper.server.api.context.DocumentStore;
+import io.seatkeeper.server.api.orders.OrderService;
+import io.seatkeeper.server.api.orders.OrdersFeature;
+import io.seatkeeper.server.api.payments.PaymentsFeature;
+import io.seatkeeper.server.api.shows.ShowsFeature;
+import io.seatkeeper.server.api.texts.CustomTextsFeature;
+import io.seatkeeper.server.api.tickets.OrderEventDetails;
+import io.seatkeeper.server.api.tickets.TicketsFeature;
+import io.seatkeeper.server.personaldata.MailOutbox;
+import io.seatkeeper.server.personaldata.MailRequests.Reminder;
+import io.seatkeeper.server.personaldata.PersonalDataStore;
+import java.time.Duration;
+
+/** Mails to buyers. */
+public final class MailsFeature extends ApiFeature {
+  public final NotificationService desk;
+  public final OrderLinkRecovery lost;
+
+  /**
+   * The part that sends mails.
+   *
+   * @param handover how long a node that begins to send mail leaves it to the one before
+   */
+  public MailsFeature(
+      ApiContext context,
+      ShowsFeature shows,
+      CustomTextsFeature texts,
+      OrdersFeature feature,
+      PaymentsFeature money,
+      TicketsFeature tickets,
+      Duration handover) {
+    OrderService orders = feature.orders;
+    PersonalDataStore people = context.people();
+    MailOutbox book = new MailOutbox(people, context.time());
+    desk = new NotificationService(orders, people, book, feature.times, context.mail());
+    DocumentStore<Reminder> hours = context.papers("reminder/", Reminder.class, new Reminder(0));
+    attach(hours);
+    EventReminders reminders =
+        new EventReminders(
+            context.events(), shows.book, shows.calledOff, people, desk, hours, context.time());
+    addRoutes(new MailEndpoints(orders, shows.book, desk, reminders).routes());
+    lost = new OrderLinkRecovery(context.shards(), orders, people, book, context.time());
+    MailTransport transport =
+        new MailTransport(
+            context.mail(),
+            settings ->
+                new OrderEmailComposer(
+                    orders,
+                    tickets.tickets,
+                    money.ways,
+                    new OrderEventDetails(context.past(), shows.book, shows.calledOff),
+                    people,
+                    texts.texts.pages(),
+                    settings,
+                    new OrderLinksEmail(lost, shows.book, texts.texts.pages(), settings),
+                    shows.profiles));
+    OutboxSender outboxSender = new OutboxSender(book, transport, handover, context.time());
+    OrderNotificationTask task =
+        new OrderNotificationTask(
+            context.shards(), orders, people, desk, reminders, outboxSender, context.time());
+    onClose(task::close);
+    schedule(task::start);
+    schedule(lost::start);
+    MailMetrics.watch(context.meters(), outboxSender);
+  }
+}

@@ -1,0 +1,218 @@
+package io.seatkeeper.server.api.mails;
+
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.orders.BuyerRetentionPolicy;
+import io.seatkeeper.server.api.orders.OrderService;
+import io.seatkeeper.server.api.orders.OrderService.Found;
+import io.seatkeeper.server.mail.ActiveMailServer;
+import io.seatkeeper.server.personaldata.Buyer;
+import io.seatkeeper.server.personaldata.BuyerMail;
+import io.seatkeeper.server.personaldata.MailOutbox;
+import io.seatkeeper.server.personaldata.PersonalDataStore;
+import io.seatkeeper.server.personaldata.PersonalDataStore.Kept;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.ticket.TicketEligibility;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Queues the mails that the buyers of orders get. Not for event loops. */
+public final class NotificationService {
+  static final String TICKETS = "tickets";
+  static final String RESERVATION = "reservation";
+  static final String UPDATED = "updated";
+  static final String CANCELLED = "cancelled";
+  static final String CHANGED = "changed";
+  static final String REMINDER = "reminder";
+  static final String CONFIRMATION = "confirmation";
+  static final String ORDERS = "orders";
+
+  /** So many buyers are told of in one entry of the log. */
+  private static final int BATCH = 100;
+
+  private final OrderService orders;
+  private final PersonalDataStore people;
+  private final MailOutbox mail;
+  private final BuyerRetentionPolicy policy;
+  private final ActiveMailServer server;
+
+  /**
+   * @param server the mail server; without one nothing waits for it
+   */
+  public NotificationService(
+      OrderService orders,
+      PersonalDataStore people,
+      MailOutbox mail,
+      BuyerRetentionPolicy policy,
+      ActiveMailServer server) {
+    this.orders = orders;
+    this.people = people;
+    this.mail = mail;
+    this.policy = policy;
+    this.server = server;
+  }
+
+  /** Whether buyers get mail. */
+  public boolean sends() {
+    return server.sends();
+  }
+
+  /**
+   * Refuses what needs a mail server.
+   *
+   * @throws ProblemException when this node has none
+   */
+  public void requireServer() {
+    if (!sends()) {
+      throw Problem.of(
+              ProblemCode.MAIL_NOT_POSSIBLE,
+              "This node sends no mail. Name a mail server in the box office's settings, or under"
+                  + " 'mail' in the configuration.")
+          .thrown();
+    }
+  }
+
+  /** Has the buyer of an order get what its state calls for, once. */
+  public void look(Found found) throws InterruptedException {
+    boolean done = !sends();
+    while (!done) {
+      Kept kept = buyerOf(found);
+      OrderNotificationRule.Due due =
+          kept == null ? null : OrderNotificationRule.due(found.order(), kept.buyer());
+      done =
+          kept == null || due == null || announce(found, List.of(kept), due.kind(), due.number());
+    }
+  }
+
+  /** What is noted at a buyer who is to get no tickets by mail, but later news. */
+  public static BuyerMail ticketsHeldBack(Instant now) {
+    return new BuyerMail(TICKETS, 0, BuyerMail.DROPPED, now.toString(), "");
+  }
+
+  /** Whether that is what a buyer has. */
+  public static boolean areTicketsHeldBack(Buyer buyer) {
+    BuyerMail tickets = buyer.mail(TICKETS);
+    return tickets != null && tickets.number() == 0;
+  }
+
+  /** Has the buyer of an order get its tickets after all. */
+  public void sendTickets(Found found) throws InterruptedException {
+    var _ = write(found, TICKETS, 1);
+  }
+
+  private @Nullable Kept buyerOf(Found found) {
+    EventMetadata metadata = found.event();
+    return people.buyer(metadata.workspace(), metadata.group(), found.order().reference());
+  }
+
+  /**
+   * Has the buyer of an order get a mail, also when there was one of the kind.
+   *
+   * @param least the least number that it may have
+   * @return false when there is no address to write to
+   */
+  boolean write(Found found, String kind, long least) throws InterruptedException {
+    while (true) {
+      Kept kept = buyerOf(found);
+      if (kept == null || kept.buyer().mail().isEmpty()) {
+        return false;
+      }
+      BuyerMail before = kept.buyer().mail(kind);
+      boolean waits = before != null && before.state().equals(BuyerMail.WAITING);
+      long number = before == null ? least : Math.max(least, before.number() + 1);
+      if (waits || announce(found, List.of(kept), kind, number)) {
+        return true;
+      }
+    }
+  }
+
+  /**
+   * Has everybody with tickets of an event get a mail, who did not get it before. Buyers who are to
+   * pay later hear of changes, too.
+   *
+   * @param number tells it from others of its kind
+   * @param wanted leaves out who needs none
+   * @return how many have got it, before or now
+   */
+  int writeToAll(EventMetadata metadata, String kind, long number, Predicate<Buyer> wanted)
+      throws InterruptedException {
+    int told = 0;
+    List<Found> found = new ArrayList<>();
+    List<Kept> batch = new ArrayList<>();
+    for (Kept kept : people.buyers(metadata.workspace())) {
+      Buyer buyer = kept.buyer();
+      boolean asked = !buyer.mail().isEmpty() && wanted.test(buyer);
+      Found order = asked ? bookedOf(metadata, buyer, kind) : null;
+      if (order == null || OrderNotificationRule.awaitsConfirmation(order.order(), buyer)) {
+        continue;
+      }
+      told++;
+      BuyerMail before = buyer.mail(kind);
+      if (before != null && before.number() >= number) {
+        continue;
+      }
+      found.add(order);
+      batch.add(kept);
+      if (batch.size() == BATCH) {
+        send(found, batch, kind, number);
+      }
+    }
+    send(found, batch, kind, number);
+    return told;
+  }
+
+  private @Nullable Found bookedOf(EventMetadata metadata, Buyer buyer, String kind) {
+    try {
+      Found found = orders.find(WorkspaceScope.of(metadata), buyer.event(), buyer.order());
+      // Whoever was moved to another date is not to hear of the first one any more.
+      boolean its =
+          found.event().group().equals(metadata.group())
+              && found.order().lines().stream().anyMatch(line -> line.event() == metadata.number());
+      boolean booked =
+          TicketEligibility.hasTickets(found.order())
+              || (kind.equals(CHANGED) && OrderNotificationRule.isReserved(found.order()));
+      return its && booked ? found : null;
+    } catch (ProblemException e) {
+      if (e.problem().status() == 404) {
+        return null;
+      }
+      throw e;
+    }
+  }
+
+  /** Writes to some buyers, one by one where some of them were changed meanwhile. */
+  private void send(List<Found> found, List<Kept> batch, String kind, long number)
+      throws InterruptedException {
+    if (!batch.isEmpty() && !announce(found.getFirst(), batch, kind, number)) {
+      for (Found each : found) {
+        write(each, kind, number);
+      }
+    }
+    found.clear();
+    batch.clear();
+  }
+
+  /** Whoever gets mail has bought, and is kept for as long as buyers are. */
+  private boolean announce(Found found, List<Kept> buyers, String kind, long number)
+      throws InterruptedException {
+    String workspace = found.event().workspace();
+    List<Kept> longer =
+        buyers.stream()
+            .map(
+                kept ->
+                    kept.buyer().bought()
+                        ? kept
+                        : new Kept(
+                            kept.group(),
+                            kept.revision(),
+                            policy.endWallMillis(workspace, kept.buyer().event(), true),
+                            kept.buyer().whoBought()))
+            .toList();
+    return mail.announce(workspace, longer, kind, number);
+  }
+}

@@ -1,0 +1,172 @@
+package io.seatkeeper.server.api.mails;
+
+import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.server.api.context.EventDirectory;
+import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.orders.OrderBodies.Order;
+import io.seatkeeper.server.api.orders.OrderService;
+import io.seatkeeper.server.api.payments.PaymentMethods;
+import io.seatkeeper.server.api.shows.OrganiserProfileStore;
+import io.seatkeeper.server.api.tickets.OrderEventDetails;
+import io.seatkeeper.server.api.tickets.TicketService;
+import io.seatkeeper.server.auth.OrderKeys;
+import io.seatkeeper.server.mail.EmailBody;
+import io.seatkeeper.server.mail.EmailMessage;
+import io.seatkeeper.server.mail.GreetingName;
+import io.seatkeeper.server.mail.MailSettings;
+import io.seatkeeper.server.page.EmailTexts;
+import io.seatkeeper.server.page.PageTexts;
+import io.seatkeeper.server.personaldata.Buyer;
+import io.seatkeeper.server.personaldata.MailOutbox.Waiting;
+import io.seatkeeper.server.personaldata.PersonalDataStore;
+import io.seatkeeper.server.personaldata.PersonalDataStore.Kept;
+import io.seatkeeper.server.personaldata.QueuedEmail;
+import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.ticket.TicketEligibility;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Composes emails about orders from their state at the time of sending. */
+public final class OrderEmailComposer {
+  private final OrderService orders;
+  private final TicketEmails tickets;
+  private final UnticketedEmails unticketed;
+  private final PersonalDataStore people;
+  private final PageTexts texts;
+  private final MailSettings settings;
+  private final OrderLinksEmail ofLostOrders;
+  private final OrganiserProfileStore profiles;
+
+  public OrderEmailComposer(
+      OrderService orders,
+      TicketService tickets,
+      PaymentMethods methods,
+      OrderEventDetails orderEventDetails,
+      PersonalDataStore people,
+      PageTexts texts,
+      MailSettings settings,
+      OrderLinksEmail ofLostOrders,
+      OrganiserProfileStore profiles) {
+    this.profiles = profiles;
+    this.orders = orders;
+    this.tickets = new TicketEmails(tickets, orderEventDetails, settings);
+    this.unticketed = new UnticketedEmails(methods, orderEventDetails, settings);
+    this.people = people;
+    this.texts = texts;
+    this.settings = settings;
+    this.ofLostOrders = ofLostOrders;
+  }
+
+  /** The mail; null when nobody needs it any more. */
+  @Nullable EmailMessage write(Waiting waiting) {
+    EmailMessage email = worded(waiting);
+    if (email != null) {
+      email.text().from(profiles.letterhead(waiting.workspace()));
+    }
+    return email;
+  }
+
+  private @Nullable EmailMessage worded(Waiting waiting) {
+    QueuedEmail queuedEmail = waiting.mail();
+    Kept kept = people.buyer(waiting.workspace(), waiting.group(), queuedEmail.order());
+    if (kept == null || kept.buyer().mail().isEmpty()) {
+      return null;
+    }
+    Buyer buyer = kept.buyer();
+    if (queuedEmail.kind().equals(NotificationService.ORDERS)) {
+      return ofLostOrders.write(waiting, buyer);
+    }
+    OrderService.Found found = find(waiting.workspace(), queuedEmail);
+    boolean cancelled = queuedEmail.kind().equals(NotificationService.CANCELLED);
+    if (found == null || (!cancelled && EventDirectory.isDeleted(found.event()))) {
+      return null;
+    }
+    EmailTexts emailTexts = new EmailTexts(texts, buyer.language());
+    EmailDraft draft =
+        switch (queuedEmail.kind()) {
+          case NotificationService.CANCELLED -> unticketed.ended(found, buyer, emailTexts);
+          case NotificationService.RESERVATION ->
+              unticketed.reservation(queuedEmail, found, buyer, emailTexts);
+          case String kind
+              when kind.equals(NotificationService.CHANGED)
+                  && OrderNotificationRule.isReserved(found.order()) ->
+              unticketed.reservation(queuedEmail, found, buyer, emailTexts);
+          case NotificationService.CONFIRMATION -> confirmation(found, buyer, emailTexts);
+          default -> tickets.write(queuedEmail, found, buyer, emailTexts);
+        };
+    if (draft == null) {
+      return null;
+    }
+    return new EmailMessage(
+        messageId(waiting, found.keys(), settings),
+        buyer.mail(),
+        draft.subject(),
+        draft.text(),
+        emailTexts.language(),
+        draft.paper(),
+        queuedEmail.order() + ".pdf",
+        draft.told(),
+        counts(found, waiting.group(), buyer));
+  }
+
+  /** Who pays, pays for the mail, too; nobody does in a test workspace. */
+  private static List<String> counts(OrderService.Found found, String group, Buyer buyer) {
+    String order = MailRateLimiter.ofOrder(group, buyer.order());
+    if (!buyer.unconfirmed()) {
+      return List.of();
+    }
+    return !found.order().isTaken() || found.event().mode() == Mode.TEST
+        ? List.of(order, MailRateLimiter.ofAddress(buyer.mail()))
+        : List.of(order);
+  }
+
+  /** The order; null when its event is forgotten. */
+  private OrderService.@Nullable Found find(String workspace, QueuedEmail queuedEmail) {
+    try {
+      return orders.find(WorkspaceScope.of(workspace), queuedEmail.event(), queuedEmail.order());
+    } catch (ProblemException e) {
+      if (e.problem().status() == 404) {
+        return null;
+      }
+      throw e;
+    }
+  }
+
+  /** The same whenever a mail is sent again: readers then show it once. */
+  static String messageId(Waiting waiting, OrderKeys keys, MailSettings settings) {
+    QueuedEmail queuedEmail = waiting.mail();
+    String name = queuedEmail.kind() + "/" + queuedEmail.number();
+    String domain = settings.from().substring(settings.from().lastIndexOf('@') + 1);
+    return keys.mailId(waiting.group(), queuedEmail.order(), name) + "@" + domain;
+  }
+
+  static String greeting(Buyer buyer, EmailTexts emailTexts) {
+    return emailTexts.greeting(GreetingName.of(buyer.name()));
+  }
+
+  /**
+   * Asks whether an address is the buyer's. It goes to addresses that anybody has typed, and so has
+   * nothing else that they typed; null when nobody needs to know any more.
+   */
+  private @Nullable EmailDraft confirmation(
+      OrderService.Found found, Buyer buyer, EmailTexts emailTexts) {
+    OrderView order = found.order();
+    if (!TicketEligibility.hasTickets(order)
+        || !OrderNotificationRule.awaitsConfirmation(order, buyer)) {
+      return null;
+    }
+    Order document = found.document(settings.pages());
+    String code = found.keys().mailCode(found.event().group(), order.reference(), buyer.mail());
+    // Behind the hash it is in no log, and no program that looks at links confirms anything.
+    String page = document.url() + "#mail=" + code;
+    EmailBody body =
+        new EmailBody()
+            .title(document.eventName())
+            .paragraph(emailTexts.greeting(""))
+            .paragraph(emailTexts.confirm())
+            .link(emailTexts.confirmOpen(), page)
+            .paragraph(emailTexts.confirmNot());
+    return new EmailDraft(emailTexts.confirmSubject(document.eventName()), body, null, null);
+  }
+}

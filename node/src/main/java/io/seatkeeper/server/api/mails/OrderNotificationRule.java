@@ -1,0 +1,123 @@
+package io.seatkeeper.server.api.mails;
+
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.server.api.orders.OrderMapper;
+import io.seatkeeper.server.api.tickets.TicketPlaceLookup;
+import io.seatkeeper.server.payment.LostDisputes;
+import io.seatkeeper.server.payment.OfflinePayment;
+import io.seatkeeper.server.personaldata.Buyer;
+import io.seatkeeper.server.personaldata.BuyerMail;
+import io.seatkeeper.server.personaldata.NotifiedState;
+import io.seatkeeper.server.ticket.TicketEligibility;
+import java.time.Instant;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The one rule for which mail an order calls for, by its history and what its buyer was told. */
+final class OrderNotificationRule {
+  private OrderNotificationRule() {}
+
+  /** A mail that is to be sent. */
+  record Due(String kind, long number) {}
+
+  /** Null when the buyer knows all, or a mail that will say it is waiting. */
+  static @Nullable Due due(OrderView order, Buyer buyer) {
+    if (buyer.mail().isEmpty()) {
+      return null;
+    }
+    NotifiedState notifiedState = buyer.told();
+    if (TicketEligibility.hasTickets(order)) {
+      return ofTickets(order, buyer);
+    }
+    if (isReserved(order)) {
+      return next(buyer, NotificationService.RESERVATION, !told(order).equals(notifiedState));
+    }
+    if (TicketEligibility.isAwaited(order)) {
+      return null;
+    }
+    boolean moreMoney = moneyBack(order) > buyer.knownMoneyBack();
+    boolean affected =
+        moreMoney
+            || buyer.mail(NotificationService.TICKETS) != null
+            || OfflinePayment.later(order) != null;
+    return affected
+        ? next(buyer, NotificationService.CANCELLED, moreMoney && notifiedState != null)
+        : null;
+  }
+
+  /** The first mail of a kind, or another one with news once the last was sent. */
+  private static @Nullable Due next(Buyer buyer, String kind, boolean news) {
+    BuyerMail before = buyer.mail(kind);
+    if (before == null) {
+      return new Due(kind, 1);
+    }
+    return news && before.state().equals(BuyerMail.SENT)
+        ? new Due(kind, before.number() + 1)
+        : null;
+  }
+
+  private static @Nullable Due ofTickets(OrderView order, Buyer buyer) {
+    BuyerMail tickets = buyer.mail(NotificationService.TICKETS);
+    if (tickets == null) {
+      return next(
+          buyer,
+          awaitsConfirmation(order, buyer)
+              ? NotificationService.CONFIRMATION
+              : NotificationService.TICKETS,
+          false);
+    }
+    BuyerMail before = buyer.mail(NotificationService.UPDATED);
+    boolean waits = before != null && before.state().equals(BuyerMail.WAITING);
+    return tickets.state().equals(BuyerMail.SENT) && !waits && isNews(order, tickets, buyer.told())
+        ? new Due(NotificationService.UPDATED, before == null ? 1 : before.number() + 1)
+        : null;
+  }
+
+  /** Other places are news at once, money without them once it has gone back. */
+  private static boolean isNews(
+      OrderView order, BuyerMail tickets, @Nullable NotifiedState notifiedState) {
+    if (notifiedState == null) {
+      // The tickets went out with an earlier release, which did not say what they told.
+      return TicketPlaceLookup.isChanged(order)
+          && order.changedWallMillis() > Instant.parse(tickets.at()).toEpochMilli();
+    }
+    return notifiedState.places() != told(order).places()
+        || refunded(order) > notifiedState.moneyBack();
+  }
+
+  /** Whether it is booked, and its buyer is to pay by bank transfer or at the counter. */
+  static boolean isReserved(OrderView order) {
+    return order.awaitsPayment() && OfflinePayment.later(order) != null;
+  }
+
+  /**
+   * Whether the address may be anybody's: who pays nothing can name any, as often as there are
+   * places.
+   */
+  static boolean awaitsConfirmation(OrderView order, Buyer buyer) {
+    return order.isFree() && buyer.unconfirmed();
+  }
+
+  /** The refunded amount plus the refund due, in minor units. */
+  static long moneyBack(OrderView order) {
+    return order.refundDue() + refunded(order);
+  }
+
+  /** Without what banks have taken back. */
+  private static long refunded(OrderView order) {
+    return OrderMapper.refunded(order) - LostDisputes.returned(order);
+  }
+
+  /** The notified state to store once a mail about the order is sent. */
+  static NotifiedState told(OrderView order) {
+    String places =
+        order.lines().stream()
+            .map(
+                line ->
+                    "%d/%d/%s/%d"
+                        .formatted(line.event(), line.object(), line.ticketType(), line.quantity()))
+            .collect(Collectors.joining(" "));
+    return new NotifiedState(
+        (isReserved(order) ? places + " " + order.total() : places).hashCode(), moneyBack(order));
+  }
+}

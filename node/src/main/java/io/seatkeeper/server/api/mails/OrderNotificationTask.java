@@ -1,0 +1,207 @@
+package io.seatkeeper.server.api.mails;
+
+import io.seatkeeper.core.outcome.Change;
+import io.seatkeeper.core.outcome.Change.OrderChanged;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.WorkspaceView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.orders.OrderService;
+import io.seatkeeper.server.api.orders.OrderService.Found;
+import io.seatkeeper.server.personaldata.Buyer;
+import io.seatkeeper.server.personaldata.MailOutbox.Waiting;
+import io.seatkeeper.server.personaldata.PersonalDataStore;
+import io.seatkeeper.server.personaldata.PersonalDataStore.Kept;
+import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.scheduling.PeriodicTask;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Queues the emails that changed orders call for. The node that leads the log of personal data does
+ * so: it hears of every order, and when it begins to lead it looks at those that changed lately.
+ */
+public final class OrderNotificationTask implements AutoCloseable {
+  private static final long EVERY_MILLIS = 250;
+
+  private static final long REMINDERS_NANOS = Duration.ofMinutes(1).toNanos();
+
+  /** An order that changed earlier gets no mail by itself: it is from before there was mail. */
+  private static final long LATELY_MILLIS = Duration.ofDays(1).toMillis();
+
+  /** More changes than that are found by looking at all orders again. */
+  private static final int MOST_HEARD = 100_000;
+
+  private final TimeSource time;
+  private final ShardRouter shards;
+  private final OrderService orders;
+  private final PersonalDataStore people;
+  private final NotificationService service;
+  private final EventReminders reminders;
+  private final OutboxSender outboxSender;
+  private final Queue<Heard> heard = new ConcurrentLinkedQueue<>();
+  private final AtomicInteger count = new AtomicInteger();
+  private final List<Shard.Subscription> subscriptions;
+  private boolean leading;
+  private long remindedNanos;
+
+  public OrderNotificationTask(
+      ShardRouter shards,
+      OrderService orders,
+      PersonalDataStore people,
+      NotificationService service,
+      EventReminders reminders,
+      OutboxSender outboxSender,
+      TimeSource time) {
+    this.time = time;
+    this.shards = shards;
+    this.orders = orders;
+    this.people = people;
+    this.service = service;
+    this.reminders = reminders;
+    this.outboxSender = outboxSender;
+    this.subscriptions =
+        shards.ofEvents().stream()
+            .map(shard -> shard.subscribe((_, _, _, changes) -> hear(shard, changes)))
+            .toList();
+  }
+
+  /** What finds an event and its buyers. */
+  private record EventName(String key, String workspace, String group) {
+    static @Nullable EventName of(@Nullable EventView event) {
+      return event == null ? null : new EventName(event.key(), event.workspace(), event.group());
+    }
+  }
+
+  /** An order that has a new state. */
+  private record Heard(Shard shard, int event, String order) {}
+
+  public ScheduledTask start(Scheduler scheduler) {
+    return PeriodicTask.every(scheduler, EVERY_MILLIS, "mail-round", this::look);
+  }
+
+  private void hear(Shard shard, List<Change> changes) {
+    if (!service.sends()) {
+      return;
+    }
+    for (Change change : changes) {
+      if (change instanceof OrderChanged order
+          && switch (order.state()) {
+            case OPEN, FAILED, EXPIRED -> false;
+            case CONFIRMED, CAPTURED, CANCELLED, VOIDED, REFUND_DUE, REFUNDED -> true;
+          }) {
+        heard.add(new Heard(shard, order.event(), order.order()));
+        count.incrementAndGet();
+      }
+    }
+  }
+
+  private void look() throws InterruptedException {
+    if (!people.isLeader() || !service.sends()) {
+      leading = false;
+      forgetHeard();
+      outboxSender.rest();
+      return;
+    }
+    if (!leading) {
+      learnSent();
+    }
+    if (!leading || count.get() > MOST_HEARD) {
+      forgetHeard();
+      lookAtAll();
+      leading = true;
+      remindedNanos = time.nanos() - REMINDERS_NANOS;
+    }
+    for (Heard next = heard.peek(); next != null; next = heard.peek()) {
+      look(next);
+      heard.remove();
+      count.decrementAndGet();
+    }
+    for (Waiting sent = outboxSender.nextSent(); sent != null; sent = outboxSender.nextSent()) {
+      look(WorkspaceScope.of(sent.workspace()), sent.mail().event(), sent.mail().order());
+    }
+    if (time.nanos() - remindedNanos > REMINDERS_NANOS) {
+      reminders.look();
+      remindedNanos = time.nanos();
+    }
+    outboxSender.goRound(workspaces());
+  }
+
+  private void forgetHeard() {
+    heard.clear();
+    count.set(0);
+  }
+
+  private List<String> workspaces() {
+    return shards.catalogue().read(ShardView::workspaces).stream()
+        .map(WorkspaceView::workspace)
+        .toList();
+  }
+
+  private void look(Heard changed) throws InterruptedException {
+    EventName event = changed.shard.read(view -> EventName.of(view.event(changed.event)));
+    if (event != null && people.buyer(event.workspace, event.group, changed.order) != null) {
+      look(WorkspaceScope.of(event.workspace), event.key, changed.order);
+    }
+  }
+
+  private void look(WorkspaceScope scope, String event, String order) throws InterruptedException {
+    Found found;
+    try {
+      found = orders.find(scope, event, order);
+    } catch (ProblemException e) {
+      if (e.problem().status() == 404) {
+        return;
+      }
+      throw e;
+    }
+    service.look(found);
+  }
+
+  private void learnSent() {
+    outboxSender.limit().clear();
+    for (String workspace : workspaces()) {
+      people
+          .buyers(workspace)
+          .forEach(kept -> outboxSender.limit().learn(kept.group(), kept.buyer()));
+    }
+  }
+
+  private void lookAtAll() throws InterruptedException {
+    long since = time.millis() - LATELY_MILLIS;
+    for (String workspace : workspaces()) {
+      WorkspaceScope scope = WorkspaceScope.of(workspace);
+      for (Kept kept : new ArrayList<>(people.buyers(workspace))) {
+        Buyer buyer = kept.buyer();
+        if (!buyer.mail().isEmpty() && changedSince(since, scope, buyer)) {
+          look(scope, buyer.event(), buyer.order());
+        }
+      }
+    }
+  }
+
+  private boolean changedSince(long wallMillis, WorkspaceScope scope, Buyer buyer) {
+    try {
+      return orders.find(scope, buyer.event(), buyer.order()).order().changedWallMillis()
+          > wallMillis;
+    } catch (ProblemException e) {
+      return false;
+    }
+  }
+
+  @Override
+  public void close() {
+    subscriptions.forEach(Shard.Subscription::close);
+    outboxSender.close();
+  }
+}

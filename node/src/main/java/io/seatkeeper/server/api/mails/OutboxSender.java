@@ -1,0 +1,316 @@
+package io.seatkeeper.server.api.mails;
+
+import io.seatkeeper.replication.ShardException;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.mail.EmailMessage;
+import io.seatkeeper.server.mail.SmtpClient;
+import io.seatkeeper.server.mail.SmtpClient.Answer;
+import io.seatkeeper.server.personaldata.BuyerMail;
+import io.seatkeeper.server.personaldata.MailOutbox;
+import io.seatkeeper.server.personaldata.MailOutbox.Waiting;
+import io.seatkeeper.server.problem.ProblemException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends queued emails to the mail server. What that does not take waits, for longer each time, and
+ * holds up no other. Only what it took, or refused for good, ends to wait.
+ */
+public final class OutboxSender implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(OutboxSender.class);
+
+  private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
+  private static final Duration LONGEST_PAUSE = Duration.ofMinutes(5);
+
+  /** A letter that was refused by itself is nothing for which a server wants to be asked often. */
+  private static final Duration LONGEST_PUT_OFF = Duration.ofMinutes(30);
+
+  /** So long at most mails are begun with before somebody looks which others there are. */
+  private static final Duration ROUND = Duration.ofSeconds(1);
+
+  /** Servers say whose mail they do not take, and logs are not to have that. */
+  private static final Pattern ADDRESS = Pattern.compile("\\S*@\\S*");
+
+  private static final String TOO_MANY =
+      "More than %d mails an hour to this address or about this order"
+          .formatted(MailRateLimiter.MOST_AN_HOUR);
+
+  private final TimeSource time;
+  private final MailOutbox mailOutbox;
+  private final MailTransport transport;
+  private final Duration handover;
+  private final MailRateLimiter limiter = new MailRateLimiter();
+  private final Semaphore slots = new Semaphore(SmtpClient.AT_ONCE);
+
+  /** Mails on their way, or that rest, by their names. */
+  private final Map<Name, Rest> rests = new ConcurrentHashMap<>();
+
+  /** The orders about which a mail is being sent: the next one builds on what it has told. */
+  private final Set<List<String>> busyOrders = ConcurrentHashMap.newKeySet();
+
+  private final Queue<Waiting> settled = new ConcurrentLinkedQueue<>();
+
+  /** The rest of all mails, while the server takes none. */
+  private volatile Rest all = Rest.NONE;
+
+  private MailTransport.@Nullable Way tried;
+  private volatile long leadsSinceNanos;
+  private volatile boolean leads;
+  private volatile int waiting;
+  private volatile int putOff;
+  private volatile long oldestWallMillis;
+  private final AtomicLong sent = new AtomicLong();
+  private final AtomicLong refused = new AtomicLong();
+  private final AtomicLong tooMany = new AtomicLong();
+
+  /**
+   * @param handover how long a node that begins to lead leaves mails to the one before it, which
+   *     may just be sending them
+   */
+  OutboxSender(MailOutbox mailOutbox, MailTransport transport, Duration handover, TimeSource time) {
+    this.time = time;
+    this.mailOutbox = mailOutbox;
+    this.transport = transport;
+    this.handover = handover;
+  }
+
+  private record Name(String workspace, String group, String order, String kind, long number) {
+    static Name of(Waiting waiting) {
+      return new Name(
+          waiting.workspace(),
+          waiting.group(),
+          waiting.mail().order(),
+          waiting.mail().kind(),
+          waiting.mail().number());
+    }
+  }
+
+  /**
+   * A pause until a moment of the node's monotonic clock.
+   *
+   * @param pause how long it is; the next one is twice as long
+   * @param refused whether the server refused the mail at the last try
+   */
+  private record Rest(long untilNanos, Duration pause, boolean refused) {
+    static final Rest NONE = new Rest(0, FIRST_PAUSE.dividedBy(2), false);
+
+    Rest whileOnItsWay(long nowNanos) {
+      long never = nowNanos + Duration.ofDays(100_000).toNanos() / 2;
+      return new Rest(never, FIRST_PAUSE, refused);
+    }
+
+    boolean isOver(long nowNanos) {
+      return equals(NONE) || nowNanos - untilNanos >= 0;
+    }
+
+    Rest next(long nowNanos) {
+      return next(nowNanos, LONGEST_PAUSE, refused);
+    }
+
+    Rest afterRefusal(long nowNanos) {
+      return next(nowNanos, LONGEST_PUT_OFF, true);
+    }
+
+    private Rest next(long nowNanos, Duration longest, boolean isRefused) {
+      Duration longer = pause.multipliedBy(2);
+      Duration next = longer.compareTo(longest) > 0 ? longest : longer;
+      return new Rest(nowNanos + next.toNanos(), next, isRefused);
+    }
+  }
+
+  /** Another node sends. */
+  void rest() {
+    leads = false;
+    waiting = 0;
+    putOff = 0;
+    oldestWallMillis = 0;
+  }
+
+  /** Begins to send what is due. */
+  void goRound(List<String> workspaces) throws InterruptedException {
+    if (!leads) {
+      leads = true;
+      leadsSinceNanos = time.nanos();
+    }
+    MailTransport.Way way = transport.way();
+    if (!Objects.equals(way, tried)) {
+      // What one server refused, the next one may take at once.
+      tried = way;
+      all = Rest.NONE;
+    }
+    if (!all.isOver(time.nanos())) {
+      return;
+    }
+    List<Waiting> mails =
+        workspaces.stream().flatMap(workspace -> mailOutbox.waiting(workspace).stream()).toList();
+    waiting = mails.size();
+    List<Waiting> others =
+        mails.stream()
+            .filter(mail -> !rests.getOrDefault(Name.of(mail), Rest.NONE).refused())
+            .toList();
+    putOff = waiting - others.size();
+    oldestWallMillis = others.stream().mapToLong(mail -> mail.mail().since()).min().orElse(0);
+    Set<Name> names = new HashSet<>();
+    mails.forEach(mail -> names.add(Name.of(mail)));
+    rests
+        .entrySet()
+        .removeIf(rest -> rest.getValue().isOver(time.nanos()) && !names.contains(rest.getKey()));
+    if (time.nanos() - leadsSinceNanos < handover.toNanos()) {
+      return;
+    }
+    long untilNanos = time.nanos() + ROUND.toNanos();
+    for (Waiting mail : mails) {
+      if (!all.isOver(time.nanos())) {
+        return;
+      }
+      if (rests.getOrDefault(Name.of(mail), Rest.NONE).isOver(time.nanos())
+          && !busyOrders.contains(orderOf(mail))) {
+        if (!slots.tryAcquire(untilNanos - time.nanos(), TimeUnit.NANOSECONDS)) {
+          return;
+        }
+        begin(mail);
+      }
+    }
+  }
+
+  private static List<String> orderOf(Waiting mail) {
+    return List.of(mail.workspace(), mail.group(), mail.mail().order());
+  }
+
+  private void begin(Waiting mail) {
+    busyOrders.add(orderOf(mail));
+    Name name = Name.of(mail);
+    Rest before = rests.getOrDefault(name, Rest.NONE);
+    rests.put(name, before.whileOnItsWay(time.nanos()));
+    Thread.ofVirtual()
+        .name("mail")
+        .start(
+            () -> {
+              Rest after = before.next(time.nanos());
+              try {
+                after = send(mail, before);
+              } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+              } catch (ShardException | ProblemException e) {
+                LOG.debug("A mail waits: {}", e.getMessage());
+              } catch (RuntimeException e) {
+                // Without its text, which may have an address in it.
+                LOG.warn("A mail waits: {}", e.getClass().getSimpleName());
+              } finally {
+                rests.put(name, after);
+                busyOrders.remove(orderOf(mail));
+                slots.release();
+              }
+            });
+  }
+
+  /** Sends a mail that may have been sent since it was read; gives its rest before the next try. */
+  private Rest send(Waiting mail, Rest before) throws InterruptedException {
+    MailTransport.Way way = transport.way();
+    if (way == null || !mailOutbox.waits(mail)) {
+      return Rest.NONE;
+    }
+    EmailMessage email = transport.serves(mail.workspace()) ? way.writer().write(mail) : null;
+    if (email == null) {
+      mailOutbox.settle(mail, BuyerMail.DROPPED, "", null);
+      return Rest.NONE;
+    }
+    if (!limiter.permits(email.counts(), mail.revision(), time.millis())) {
+      mailOutbox.settle(mail, BuyerMail.DROPPED, TOO_MANY, null);
+      tooMany.incrementAndGet();
+      return Rest.NONE;
+    }
+    Answer answer = way.server().send(email);
+    switch (answer.delivery()) {
+      case SENT -> {
+        all = Rest.NONE;
+        mailOutbox.settle(mail, BuyerMail.SENT, "", email.told());
+        settled.add(mail);
+        sent.incrementAndGet();
+      }
+      case REFUSED -> {
+        mailOutbox.settle(mail, BuyerMail.REFUSED, answer.reason(), null);
+        refused.incrementAndGet();
+      }
+      case AWAY -> pause(answer.reason());
+      case LATER -> {
+        LOG.info("The mail server refuses a mail for now: {}", withoutAddress(answer.reason()));
+        mailOutbox.putOff(mail, answer.reason());
+        return before.afterRefusal(time.nanos());
+      }
+    }
+    return Rest.NONE;
+  }
+
+  private synchronized void pause(String reason) {
+    if (all.isOver(time.nanos())) {
+      all = all.next(time.nanos());
+      LOG.warn(
+          "The mail server takes no mail, which waits for {} s: {}",
+          all.pause.toSeconds(),
+          withoutAddress(reason));
+    }
+  }
+
+  /** A mail that was sent since this was asked: its order may have changed meanwhile; or null. */
+  @Nullable Waiting nextSent() {
+    return settled.poll();
+  }
+
+  private static String withoutAddress(String reason) {
+    return ADDRESS.matcher(reason).replaceAll("(an address)");
+  }
+
+  /** Mails that wait, as far as this node sends them. */
+  public int waiting() {
+    return waiting;
+  }
+
+  /** Those of them that the server refused at the last try, while it takes others. */
+  public int putOff() {
+    return putOff;
+  }
+
+  /** How long the oldest of the others has waited. */
+  public long waitingSeconds() {
+    long oldest = oldestWallMillis;
+    return oldest == 0 ? 0 : Math.max(0, (time.millis() - oldest) / 1000);
+  }
+
+  public long sent() {
+    return sent.get();
+  }
+
+  public long refused() {
+    return refused.get();
+  }
+
+  /** Mails that were dropped because too many went to their address. */
+  public long tooMany() {
+    return tooMany.get();
+  }
+
+  /** What may still be sent in this hour; to be told of buyers before this node sends. */
+  MailRateLimiter limit() {
+    return limiter;
+  }
+
+  @Override
+  public void close() {
+    transport.close();
+  }
+}

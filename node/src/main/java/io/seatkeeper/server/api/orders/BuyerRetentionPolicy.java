@@ -1,0 +1,109 @@
+package io.seatkeeper.server.api.orders;
+
+import io.avaje.jsonb.JsonType;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.replication.personaldata.PersonalDataChange;
+import io.seatkeeper.replication.personaldata.PersonalDataRecord;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.orders.OrderService.Found;
+import io.seatkeeper.server.api.shows.ShowRequests.Show;
+import io.seatkeeper.server.api.shows.ShowStore;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.personaldata.Buyer;
+import io.seatkeeper.server.personaldata.PersonalDataRequests.KeepingRule;
+import io.seatkeeper.server.personaldata.PersonalDataStore;
+import io.seatkeeper.server.personaldata.PersonalDataStore.Kept;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The retention period of buyers' personal data: some days after their show, which the organiser
+ * chooses.
+ */
+public final class BuyerRetentionPolicy {
+  /** Who has not bought is forgotten soon. */
+  static final Duration UNPAID = Duration.ofDays(2);
+
+  /** For shows that do not say when they are. */
+  private static final Duration WITHOUT_DATE = Duration.ofDays(180);
+
+  private static final KeepingRule USUAL = new KeepingRule(30);
+  private static final String KIND = "rules";
+  private static final String KEY = "keep";
+  private static final JsonType<KeepingRule> RULE = Json.lenient(KeepingRule.class);
+
+  private final TimeSource time;
+  private final PersonalDataStore people;
+  private final ShowStore shows;
+
+  public BuyerRetentionPolicy(PersonalDataStore people, ShowStore shows, TimeSource time) {
+    this.time = time;
+    this.people = people;
+    this.shows = shows;
+  }
+
+  public KeepingRule rule(String workspace) {
+    PersonalDataRecord record = people.record(workspace, KIND, KEY);
+    return record == null ? USUAL : RULE.fromJson(record.bytes().toArray());
+  }
+
+  public void setRule(String workspace, KeepingRule rule) throws InterruptedException {
+    people.store(
+        workspace,
+        KIND,
+        KEY,
+        PersonalDataChange.ANY_REVISION,
+        Long.MAX_VALUE,
+        RULE.toJsonBytes(rule));
+  }
+
+  /** Until when the buyers of an event are kept; null when the show does not say when it is. */
+  public @Nullable Instant end(String workspace, String event) {
+    Show show = shows.of(workspace, event).record();
+    String over = show.endsAt() == null ? show.startsAt() : show.endsAt();
+    return over == null ? null : Instant.parse(over).plus(Duration.ofDays(rule(workspace).days()));
+  }
+
+  /**
+   * Keeps the buyer of an order by the date of another event, where the order has no places any
+   * more in the one through which it was bought.
+   */
+  void follow(Found found) throws InterruptedException {
+    EventMetadata event = found.event();
+    Kept kept = people.buyer(event.workspace(), event.group(), found.order().reference());
+    List<String> its =
+        event
+            .shard()
+            .read(
+                view ->
+                    found.order().lines().stream()
+                        .map(line -> view.event(line.event()))
+                        .filter(Objects::nonNull)
+                        .map(EventView::key)
+                        .distinct()
+                        .toList());
+    if (kept == null || its.isEmpty() || its.contains(kept.buyer().event())) {
+      return;
+    }
+    Buyer moved = kept.buyer().movedTo(its.getFirst());
+    long ends = endWallMillis(event.workspace(), moved.event(), moved.bought());
+    people.keep(event.workspace(), event.group(), kept.revision(), ends, moved);
+  }
+
+  /** The same of a buyer who is kept from now on. */
+  public long endWallMillis(String workspace, String event, boolean bought) {
+    Instant now = time.instant();
+    if (!bought) {
+      return now.plus(UNPAID).toEpochMilli();
+    }
+    Instant end = end(workspace, event);
+    // Who corrects an address after that time still gets a day to use it.
+    Instant least = now.plus(Duration.ofDays(1));
+    return (end == null ? now.plus(WITHOUT_DATE) : end.isBefore(least) ? least : end)
+        .toEpochMilli();
+  }
+}

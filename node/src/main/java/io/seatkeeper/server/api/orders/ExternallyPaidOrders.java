@@ -1,0 +1,25 @@
+package io.seatkeeper.server.api.orders;
+
+import io.seatkeeper.core.command.OrderCode;
+import io.seatkeeper.core.state.OrderView;
+import java.util.List;
+
+/**
+ * Orders of guests, and of buyers who have paid in another system. They cost nothing here, so no
+ * money is counted twice and none is returned that never came.
+ */
+public final class ExternallyPaidOrders {
+  /** No organiser's code has so short a name. */
+  public static final OrderCode CODE = new OrderCode("-", 0, 100, 0, List.of());
+
+  private ExternallyPaidOrders() {}
+
+  /** Whether a buyer has used a code for an order. */
+  static boolean hasOtherCode(OrderView order) {
+    return !order.code().isEmpty() && !is(order);
+  }
+
+  static boolean is(OrderView order) {
+    return order.code().equals(CODE.code());
+  }
+}

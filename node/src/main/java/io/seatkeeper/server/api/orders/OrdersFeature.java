@@ -1,0 +1,48 @@
+package io.seatkeeper.server.api.orders;
+
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.ApiFeature;
+import io.seatkeeper.server.api.context.DocumentStore;
+import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
+import io.seatkeeper.server.api.shows.ShowsFeature;
+import io.seatkeeper.server.payment.PaymentProcessor;
+import io.seatkeeper.server.payment.ProviderPollTrigger;
+import io.seatkeeper.server.personaldata.PersonalDataRequests.AskedOfBuyers;
+
+/** Orders, and the steps of their payments. */
+public final class OrdersFeature extends ApiFeature {
+  public final OrderService orders;
+  public final PaymentProcessor payments;
+  public final OrderOperations operations;
+  public final BuyerRetentionPolicy times;
+  public final DocumentStore<AskedOfBuyers> asked;
+
+  public OrdersFeature(ApiContext context, SalesRulesFeature terms, ShowsFeature shows) {
+    orders = new OrderService(context.shards(), context.events(), context.past(), context.sender());
+    ProviderPollTrigger trigger =
+        new ProviderPollTrigger(context.catalogue(), context.shards().ofEvents(), context.time());
+    onClose(trigger::close);
+    context.money().providers().follow(trigger);
+    payments = new PaymentProcessor(orders, context.money(), context.time());
+    onClose(payments::close);
+    operations = new OrderOperations(orders, payments);
+    times = new BuyerRetentionPolicy(context.people(), shows.book, context.time());
+    asked = context.papers("asked/", AskedOfBuyers.class, AskedOfBuyers.USUAL);
+    attach(asked);
+    OrderOpener opener = new OrderOpener(orders, terms.codeDesk);
+    addRoutes(
+        new OrderEndpoints(orders, opener, operations, new PaymentQueueStatus(payments)).routes());
+    addRoutes(
+        new BasketEndpoints(
+                context,
+                new BasketService(context.shards(), orders),
+                new BasketOperations(orders, operations),
+                opener)
+            .routes());
+    addRoutes(new OrderSearch(context, orders).route());
+    addRoutes(new OrderLists(orders, context, shows.book).routes());
+    addRoutes(new CorrectionEndpoints(orders, operations, times).route());
+    addRoutes(new OrderStepEndpoints(orders, operations).routes());
+    addRoutes(new UnpaidOrderSearch(orders, context.past(), context.shards()).route());
+  }
+}

@@ -1,0 +1,206 @@
+package io.seatkeeper.server.api.payments;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.DocumentStore;
+import io.seatkeeper.server.api.context.DocumentStore.Kept;
+import io.seatkeeper.server.api.context.EventArchive;
+import io.seatkeeper.server.api.context.EventDirectory;
+import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.payments.DisputeBodies.DisputedPayment;
+import io.seatkeeper.server.api.payments.DisputeBodies.Disputes;
+import io.seatkeeper.server.api.payments.DisputeBodies.KeptDispute;
+import io.seatkeeper.server.api.salesrules.PriceBodies;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Endpoint;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.payment.Dispute;
+import io.seatkeeper.server.payment.OrderName;
+import io.seatkeeper.server.payment.ProviderEventHandler.DisputeDesk;
+import io.seatkeeper.server.problem.ProblemException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Stores payment disputes (chargebacks). They stay when their event is deleted: some begin months
+ * after the show. Nothing happens to the places by itself.
+ */
+public final class DisputeStore implements DisputeDesk {
+  private static final Logger LOG = LoggerFactory.getLogger(DisputeStore.class);
+
+  /** A dispute takes some months; nobody needs an old one. */
+  private static final Duration KEPT = Duration.ofDays(400);
+
+  /** Open ones first, by when they must be answered; then the latest. */
+  private static final Comparator<DisputedPayment> URGENT_FIRST =
+      Comparator.comparing(
+              (DisputedPayment each) -> each.answerBy() == null ? "~" : each.answerBy())
+          .thenComparing(DisputedPayment::openedAt, Comparator.reverseOrder());
+
+  private final TimeSource time;
+  private final Shard catalogue;
+  private final EventDirectory events;
+  private final EventArchive archive;
+  private final DocumentStore<KeptDispute> documents;
+
+  public DisputeStore(
+      ShardRouter shards,
+      EventDirectory events,
+      EventArchive archive,
+      CommandDispatcher dispatcher,
+      TimeSource time) {
+    this.time = time;
+    this.catalogue = shards.catalogue();
+    this.events = events;
+    this.archive = archive;
+    this.documents =
+        new DocumentStore<>(catalogue, dispatcher, "dispute/", KeptDispute.class, KeptDispute.NONE);
+  }
+
+  public Route route() {
+    return Route.read("/v1/disputes", RouteAccess.SECRET, Endpoint.blocking(this::list))
+        .allowing(READER, BOX_OFFICE);
+  }
+
+  private ApiResponse list(Exchange exchange) {
+    List<DisputedPayment> items =
+        documents.all(exchange.credential().workspace()).entrySet().stream()
+            .map(paper -> document(paper.getKey(), paper.getValue().record()))
+            .sorted(URGENT_FIRST)
+            .toList();
+    return ApiResponse.json(200, Json.type(Disputes.class), new Disputes(items));
+  }
+
+  private static DisputedPayment document(String id, KeptDispute kept) {
+    return new DisputedPayment(
+        id,
+        kept.event(),
+        kept.order(),
+        kept.payment(),
+        kept.state(),
+        kept.reason(),
+        kept.amount(),
+        kept.currency(),
+        PriceBodies.digits(kept.currency()),
+        kept.openedAt(),
+        kept.answerBy());
+  }
+
+  /** A dispute whose money is the buyer's. */
+  record Lost(OrderName order, Dispute dispute) {}
+
+  /** All of them, in all workspaces. */
+  List<Lost> lost() {
+    return catalogue.read(ShardView::workspaces).stream()
+        .flatMap(workspace -> documents.all(workspace.workspace()).entrySet().stream())
+        .filter(paper -> paper.getValue().record().state().equals(word(Dispute.State.LOST)))
+        .map(paper -> lost(paper.getKey(), paper.getValue().record()))
+        .toList();
+  }
+
+  private static Lost lost(String id, KeptDispute kept) {
+    String answerBy = kept.answerBy();
+    return new Lost(
+        new OrderName(kept.event(), kept.order()),
+        new Dispute(
+            id,
+            kept.payment(),
+            Dispute.State.LOST,
+            kept.reason(),
+            kept.amount(),
+            kept.currency(),
+            Instant.parse(kept.openedAt()).toEpochMilli(),
+            answerBy == null ? null : Instant.parse(answerBy).toEpochMilli()));
+  }
+
+  /** How many wait for an answer, in all workspaces. */
+  long countOpen() {
+    return catalogue.read(ShardView::workspaces).stream()
+        .flatMap(workspace -> documents.all(workspace.workspace()).values().stream())
+        .filter(paper -> paper.record().state().equals(word(Dispute.State.OPEN)))
+        .count();
+  }
+
+  @Override
+  public void keep(OrderName order, Dispute dispute) throws InterruptedException {
+    String workspace = workspaceOf(order);
+    if (workspace == null) {
+      LOG.warn(
+          "A bank takes payment {} back, whose order {} never was here: answer dispute {} at the"
+              + " provider",
+          dispute.payment(),
+          order,
+          dispute.id());
+      return;
+    }
+    Kept<KeptDispute> before = documents.of(workspace, dispute.id());
+    KeptDispute now = kept(order, dispute);
+    boolean late = before.record().isOver() && !dispute.state().isOver();
+    if (!late && !before.record().equals(now)) {
+      documents.store(workspace, dispute.id(), before.revision(), now);
+      forgetOld(workspace);
+    }
+  }
+
+  private static KeptDispute kept(OrderName order, Dispute dispute) {
+    Long answerBy = dispute.answerByMillis();
+    return new KeptDispute(
+        order.event(),
+        order.reference(),
+        dispute.payment(),
+        word(dispute.state()),
+        dispute.reason(),
+        dispute.amount(),
+        dispute.currency(),
+        Instant.ofEpochMilli(dispute.openedMillis()).toString(),
+        answerBy == null ? null : Instant.ofEpochMilli(answerBy).toString());
+  }
+
+  private static String word(Dispute.State state) {
+    return state.name().toLowerCase(Locale.ROOT);
+  }
+
+  /** An event's key may have passed to another workspace since the order was paid. */
+  private @Nullable String workspaceOf(OrderName order) {
+    List<EventArchive.Past> deleted = archive.named(WorkspaceScope.any(), order.event());
+    for (EventArchive.Past event : deleted) {
+      if (event.order(order.reference()) != null) {
+        return event.name().workspace();
+      }
+    }
+    try {
+      return events.find(WorkspaceScope.any(), order.event()).workspace();
+    } catch (ProblemException e) {
+      if (e.problem().status() != 404) {
+        throw e;
+      }
+      return deleted.isEmpty() ? null : deleted.getFirst().name().workspace();
+    }
+  }
+
+  private void forgetOld(String workspace) throws InterruptedException {
+    String oldest = time.instant().minus(KEPT).toString();
+    for (Map.Entry<String, Kept<KeptDispute>> paper : documents.all(workspace).entrySet()) {
+      KeptDispute kept = paper.getValue().record();
+      if (kept.isOver() && kept.openedAt().compareTo(oldest) < 0) {
+        documents.forget(workspace, paper.getKey());
+      }
+    }
+  }
+}

@@ -1,0 +1,123 @@
+package io.seatkeeper.server.api.payments;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.state.MoneyView;
+import io.seatkeeper.core.state.OrderLine;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.context.EventDirectory;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.orders.OrderOperations;
+import io.seatkeeper.server.api.shows.EventCancellationBodies.CallOff;
+import io.seatkeeper.server.api.shows.EventCancellationBodies.CallOffProgress;
+import io.seatkeeper.server.api.shows.EventCancellationBodies.CalledOff;
+import io.seatkeeper.server.api.shows.EventCancellationStore;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Endpoint;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.json.JsonBody;
+import java.util.List;
+import java.util.Objects;
+
+/** The routes that cancel an event: all orders are cancelled, and their money goes back. */
+public final class EventCancellationEndpoints {
+  private static final String PATH = "/v1/events/{event}/calling-off";
+  private static final JsonBody<CallOff> BODY = JsonBody.of(CallOff.class);
+
+  private static final CallOffProgress NOT_CALLED_OFF =
+      new CallOffProgress(null, "", false, 0, 0, 0, 0);
+
+  private final TimeSource time;
+  private final EventDirectory events;
+  private final EventCancellationStore store;
+
+  public EventCancellationEndpoints(
+      EventDirectory events, EventCancellationStore store, TimeSource time) {
+    this.time = time;
+    this.events = events;
+    this.store = store;
+  }
+
+  public List<Route> routes() {
+    return List.of(
+        Route.read(PATH, RouteAccess.SECRET, Endpoint.blocking(this::read))
+            .allowing(READER, BOX_OFFICE),
+        Route.put(PATH, RouteAccess.SECRET, Endpoint.blocking(this::callOff)));
+  }
+
+  private ApiResponse read(Exchange exchange) {
+    EventMetadata event = events.find(exchange);
+    CalledOff said = store.of(event.workspace(), event.key());
+    return said == null
+        ? ApiResponse.json(200, Json.type(CallOffProgress.class), NOT_CALLED_OFF)
+        : progress(event, said);
+  }
+
+  private ApiResponse callOff(Exchange exchange) throws InterruptedException {
+    CallOff body = exchange.body(BODY);
+    EventMetadata event = events.find(exchange);
+    CalledOff said =
+        new CalledOff(
+            time.instant().toString(),
+            Objects.requireNonNullElse(body.note(), ""),
+            !Boolean.FALSE.equals(body.returnMoney()));
+    return progress(event, store.callOff(event.workspace(), event.key(), said));
+  }
+
+  private static ApiResponse progress(EventMetadata event, CalledOff said) {
+    Count count = new Count(event.number());
+    event.shard().read(view -> view.orders(event.number())).forEach(count::add);
+    return ApiResponse.json(200, Json.type(CallOffProgress.class), count.progress(said));
+  }
+
+  /** Counts the orders of a show by how far they are. */
+  private static final class Count {
+    private final int event;
+    private int left;
+    private int cancelled;
+    private int refundDue;
+    private int refunded;
+
+    Count(int event) {
+      this.event = event;
+    }
+
+    void add(OrderView order) {
+      if (OrderOperations.hasPlaces(order, event)) {
+        left++;
+      } else if (order.refundDue() > 0) {
+        refundDue++;
+      } else if (order.state().isBooked()) {
+        refunded += isReturned(order) ? 1 : 0;
+      } else if (order.state() == OrderState.REFUNDED) {
+        refunded++;
+      } else if (order.state() != OrderState.FAILED && order.state() != OrderState.EXPIRED) {
+        cancelled++;
+      }
+    }
+
+    /**
+     * Whether an order that lives on in other shows got its money back for this one. It did not
+     * where its buyer had moved to another date before.
+     */
+    private boolean isReturned(OrderView order) {
+      MoneyView money = MoneyView.NONE.plus(order, event);
+      long gaveBack = 0;
+      for (OrderLine line : order.corrections().returned()) {
+        gaveBack += line.event() == event ? line.amount() : 0;
+      }
+      return gaveBack > 0 && money.refunded() + money.kept() >= gaveBack;
+    }
+
+    CallOffProgress progress(CalledOff said) {
+      return new CallOffProgress(
+          said.at(), said.note(), said.returnMoney(), left, cancelled, refundDue, refunded);
+    }
+  }
+}

@@ -1,0 +1,175 @@
+package io.seatkeeper.server.api.payments;
+
+import io.seatkeeper.core.command.Command.SetSaleState;
+import io.seatkeeper.core.command.GroupState;
+import io.seatkeeper.core.command.OrderCommand;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.SaleState;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardException;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.context.DocumentStore.Kept;
+import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.orders.OrderOperations;
+import io.seatkeeper.server.api.shows.EventCancellationBodies.CalledOff;
+import io.seatkeeper.server.api.shows.EventCancellationStore;
+import io.seatkeeper.server.payment.OrderName;
+import io.seatkeeper.server.payment.PaymentProcessor;
+import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.scheduling.PeriodicTask;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Cancels and refunds the orders of cancelled events. The node that leads a shard does so, for as
+ * long as there is something left to do: the orders themselves say what, so another node can go on
+ * at any moment.
+ */
+public final class EventCancellationTask {
+  private static final Logger LOG = LoggerFactory.getLogger(EventCancellationTask.class);
+
+  private static final long EVERY_MILLIS = 1000;
+
+  /** Orders cancelled in one go: those who still buy elsewhere are not to wait for them. */
+  private static final int BATCH = 500;
+
+  private static final int MOST_REFUNDS = 64;
+
+  /** A refund that did not come about is tried again after this time. */
+  private static final Duration PAUSE = Duration.ofMinutes(1);
+
+  /** The same where the node's provider has not taken the money: a person returns it. */
+  private static final Duration LONG_PAUSE = Duration.ofHours(1);
+
+  private final TimeSource time;
+  private final ShardRouter shards;
+  private final EventCancellationStore store;
+  private final PaymentProcessor payments;
+  private final Semaphore slots = new Semaphore(MOST_REFUNDS);
+
+  /** Until when nobody asks for a refund again, by this process' monotonic clock. */
+  private final Map<OrderName, Long> resting = new ConcurrentHashMap<>();
+
+  public EventCancellationTask(
+      ShardRouter shards,
+      EventCancellationStore store,
+      PaymentProcessor payments,
+      TimeSource time) {
+    this.time = time;
+    this.shards = shards;
+    this.store = store;
+    this.payments = payments;
+  }
+
+  public ScheduledTask start(Scheduler scheduler) {
+    return PeriodicTask.every(scheduler, EVERY_MILLIS, "call-off-keeper", this::goOn);
+  }
+
+  private void goOn() throws InterruptedException {
+    List<Kept<CalledOff>> shows = store.all();
+    for (Shard shard : shows.isEmpty() ? List.<Shard>of() : shards.ofEvents()) {
+      for (Kept<CalledOff> show : shows) {
+        if (shard.status().leader()) {
+          goOn(shard, WorkspaceScope.of(show.workspace()), show.name(), show.record());
+        }
+      }
+    }
+  }
+
+  private void goOn(Shard shard, WorkspaceScope scope, String event, CalledOff show)
+      throws InterruptedException {
+    Work work = shard.read(view -> Work.of(view, scope.event(view, event)));
+    if (!work.closed) {
+      var _ = shard.submit(Request.unkeyed(new SetSaleState(work.number, SaleState.CLOSED)));
+    }
+    for (OrderCommand step : work.steps) {
+      var _ = shard.submit(Request.unkeyed(step));
+    }
+    if (show.returnMoney()) {
+      for (String order : work.due) {
+        refund(new OrderName(event, order));
+      }
+    }
+  }
+
+  /**
+   * What is left to do of a show.
+   *
+   * @param steps what frees the places of its orders
+   * @param due orders whose money is to be returned
+   */
+  private record Work(int number, boolean closed, List<OrderCommand> steps, List<String> due) {
+    static final Work NOTHING = new Work(0, true, List.of(), List.of());
+
+    static Work of(ShardView view, @Nullable EventView event) {
+      if (event == null || view.group(event.group()).state() != GroupState.ACTIVE) {
+        return NOTHING;
+      }
+      int number = event.event();
+      List<OrderView> its = view.orders(number);
+      return new Work(
+          number,
+          event.sale().state() == SaleState.CLOSED,
+          its.stream()
+              .map(order -> OrderOperations.removal(order, number))
+              .filter(Objects::nonNull)
+              .limit(BATCH)
+              .toList(),
+          its.stream()
+              .filter(EventCancellationTask::isReturnable)
+              .map(OrderView::reference)
+              .toList());
+    }
+  }
+
+  /** A refund that came back would do so again: a person returns that money by other means. */
+  private static boolean isReturnable(OrderView order) {
+    return order.refundDue() > 0 && !PaymentMetrics.hasFailed(order);
+  }
+
+  private void refund(OrderName order) throws InterruptedException {
+    Long until = resting.get(order);
+    if (until != null && until - time.nanos() > 0) {
+      return;
+    }
+    slots.acquire();
+    rest(order, PAUSE);
+    Thread.ofVirtual()
+        .name("call-off-refund")
+        .start(
+            () -> {
+              try {
+                payments.refund(order);
+                resting.remove(order);
+              } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+              } catch (ProblemException e) {
+                if (e.problem().status() < 500) {
+                  rest(order, LONG_PAUSE);
+                }
+                LOG.debug("The money of {} is due: {}", order, e.getMessage());
+              } catch (ShardException e) {
+                LOG.debug("The money of {} is due for now: {}", order, e.getMessage());
+              } finally {
+                slots.release();
+              }
+            });
+  }
+
+  private void rest(OrderName order, Duration pause) {
+    resting.put(order, time.nanos() + pause.toNanos());
+  }
+}

@@ -1,0 +1,64 @@
+package io.seatkeeper.server.api.payments;
+
+import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.orders.OrderOperations;
+import io.seatkeeper.server.api.orders.OrderService;
+import io.seatkeeper.server.payment.OfflinePayment;
+import io.seatkeeper.server.payment.OfflinePayment.Way;
+import io.seatkeeper.server.payment.OrderName;
+import io.seatkeeper.server.payment.PaymentProcessor;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import java.time.Instant;
+
+/**
+ * Books orders that are paid later, by bank transfer or at the counter. The end of the time to pay
+ * follows from when the order was opened, by the log: every node that is asked makes the same
+ * payment.
+ */
+final class PayLaterBooker {
+  private final OrderOperations operations;
+  private final PaymentMethods methods;
+  private final PaymentProcessor payments;
+
+  PayLaterBooker(OrderOperations operations, PaymentMethods methods, PaymentProcessor payments) {
+    this.operations = operations;
+    this.methods = methods;
+    this.payments = payments;
+  }
+
+  /**
+   * Books an open order; one that is not open any more stays as it is.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException when it cannot be paid that way
+   */
+  void book(OrderService.Found found, Way way, RequestKey key) throws InterruptedException {
+    EventMetadata metadata = found.event();
+    OrderView order = found.order();
+    if (order.state() != OrderState.OPEN) {
+      return;
+    }
+    if (order.isFree()) {
+      throw Problem.of(Rejection.PAYMENT_NOT_NEEDED, order.reference()).thrown();
+    }
+    Instant until = methods.until(metadata, way, Instant.ofEpochMilli(order.openedWallMillis()));
+    if (until == null) {
+      throw Problem.of(
+              ProblemCode.VALUE_INVALID,
+              "This event cannot be paid that way now. Read its payment-ways for those that can be"
+                  + " chosen.")
+          .at("/way")
+          .thrown();
+    }
+    String payment = OfflinePayment.until(way, until.toEpochMilli(), order.reference()).reference();
+    // Another request for the order may have been quicker: how it was paid then counts.
+    OrderOperations.tolerating(
+        () -> operations.confirm(found, payment, key), Rejection.PAYMENT_DIFFERS);
+    // The buyer may have begun with a card before.
+    payments.lookAfter(new OrderName(metadata.key(), order.reference()));
+  }
+}

@@ -1,0 +1,152 @@
+package io.seatkeeper.server.api.payments;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.context.DocumentEndpoint;
+import io.seatkeeper.server.api.context.DocumentStore.Kept;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.orders.OrderEndpoints;
+import io.seatkeeper.server.api.orders.OrderService;
+import io.seatkeeper.server.api.payments.PaymentMethodRequests.BankTransfer;
+import io.seatkeeper.server.api.payments.PaymentMethodRequests.Instructions;
+import io.seatkeeper.server.api.payments.PaymentMethodRequests.KeptWays;
+import io.seatkeeper.server.api.payments.PaymentMethodRequests.Ways;
+import io.seatkeeper.server.api.receipts.SellerEndpoints;
+import io.seatkeeper.server.auth.Credential;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Endpoint;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.payment.OfflinePayment;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** The routes for events' payment methods, and for the instructions of a pending payment. */
+public final class PaymentMethodEndpoints {
+
+  private final TimeSource time;
+  private final OrderService orderService;
+  private final PaymentMethods methods;
+  private final SellerEndpoints sellers;
+  private final Predicate<EventMetadata> asksMail;
+
+  /**
+   * @param asksMail whether an event's page sells only to who says a mail address
+   */
+  public PaymentMethodEndpoints(
+      OrderService orderService,
+      PaymentMethods methods,
+      SellerEndpoints sellers,
+      Predicate<EventMetadata> asksMail,
+      TimeSource time) {
+    this.time = time;
+    this.asksMail = asksMail;
+    this.sellers = sellers;
+    this.orderService = orderService;
+    this.methods = methods;
+  }
+
+  public List<Route> routes() {
+    List<Route> routes =
+        new ArrayList<>(
+            new DocumentEndpoint<>(
+                    orderService.events(),
+                    methods.folder(),
+                    Ways.class,
+                    (_, typed) -> checked(typed),
+                    this::shown,
+                    time)
+                .routes("/v1/events/{event}/payment-ways", RouteAccess.OPTIONAL));
+    routes.add(
+        Route.read(
+                "/v1/events/{event}/orders/{order}/payment",
+                RouteAccess.OPTIONAL,
+                Endpoint.blocking(this::instructions))
+            .allowing(READER, BOX_OFFICE)
+            .taking("key"));
+    return routes;
+  }
+
+  /** Only the shop reads all that it told. */
+  private ApiResponse shown(Exchange exchange, EventMetadata metadata, Kept<Ways> kept) {
+    Credential credential = exchange.credentialOrNull();
+    boolean shop =
+        credential != null
+            && credential.secret()
+            && credential.workspace().equals(metadata.workspace());
+    return ApiResponse.json(
+        200,
+        Json.type(KeptWays.class),
+        new KeptWays(
+            metadata.key(),
+            kept.revision(),
+            methods.offered(metadata, time.instant()),
+            methods.timeZone(metadata),
+            sellers.of(metadata.workspace()),
+            asksMail.test(metadata),
+            shop ? kept.record() : null));
+  }
+
+  private static Ways checked(Ways wanted) {
+    if (wanted.counter() != null
+        && wanted.counter().hoursBefore() == null
+        && wanted.counter().days() == null) {
+      throw wrong("/counter", "Say for how many days the places are kept, or until when.");
+    }
+    if (!wanted.hasCard() && wanted.transfer() == null && wanted.counter() == null) {
+      throw wrong("/card", "Nobody could pay. Leave one way at least.");
+    }
+    BankTransfer transfer = wanted.transfer();
+    return transfer == null ? wanted : new Ways(wanted.card(), checked(transfer), wanted.counter());
+  }
+
+  private static BankTransfer checked(BankTransfer transfer) {
+    String iban = transfer.iban() == null ? "" : Iban.plain(transfer.iban());
+    boolean other = transfer.account() != null && !transfer.account().isBlank();
+    if (transfer.holder().isBlank()) {
+      throw wrong("/transfer/holder", "Say whose account it is.");
+    }
+    if (iban.isEmpty() && !other) {
+      throw wrong("/transfer/iban", "Give the account's IBAN, or another account.");
+    }
+    if (!iban.isEmpty() && !Iban.isRight(iban)) {
+      throw wrong(
+          "/transfer/iban", "This is no IBAN: a sign is wrong, missing or too many. Compare it.");
+    }
+    return new BankTransfer(
+        transfer.days(),
+        transfer.holder().strip(),
+        iban.isEmpty() ? null : iban,
+        transfer.bic() == null ? null : Iban.plain(transfer.bic()),
+        transfer.account(),
+        transfer.text());
+  }
+
+  private static RuntimeException wrong(String place, String detail) {
+    return Problem.of(ProblemCode.VALUE_INVALID, detail).at(place).thrown();
+  }
+
+  private ApiResponse instructions(Exchange exchange) {
+    String reference = OrderEndpoints.reference(exchange);
+    EventMetadata metadata = orderService.events().find(exchange);
+    orderService.permit(metadata, reference, exchange, exchange.query("key"));
+    OrderView order = orderService.find(metadata, reference).order();
+    OfflinePayment payment =
+        order.state() == OrderState.CONFIRMED ? OfflinePayment.later(order) : null;
+    if (payment == null) {
+      throw Problem.of(Rejection.ORDER_STEP_NOT_POSSIBLE, order.state().name()).thrown();
+    }
+    return ApiResponse.json(
+        200, Json.type(Instructions.class), methods.instructions(metadata, order, payment));
+  }
+}

@@ -1,0 +1,78 @@
+package io.seatkeeper.server.api.payments;
+
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.ApiFeature;
+import io.seatkeeper.server.api.orders.OrderService;
+import io.seatkeeper.server.api.orders.OrdersFeature;
+import io.seatkeeper.server.api.payments.PaymentMethodRequests.Ways;
+import io.seatkeeper.server.api.receipts.ReceiptsFeature;
+import io.seatkeeper.server.api.shows.ShowsFeature;
+import io.seatkeeper.server.payment.PaymentProcessor;
+import io.seatkeeper.server.payment.PaymentReconciler;
+import io.seatkeeper.server.payment.PaymentSettings;
+import io.seatkeeper.server.payment.ProviderEventHandler;
+import io.seatkeeper.server.payment.UnpaidOrderExpiry;
+import java.time.Duration;
+
+/** Payments, refunds, disputes and tills. */
+public final class PaymentsFeature extends ApiFeature {
+  public final PaymentMethods ways;
+  public final TillStore tills;
+
+  public PaymentsFeature(
+      ApiContext context, ShowsFeature shows, OrdersFeature feature, ReceiptsFeature receipts) {
+    OrderService orders = feature.orders;
+    PaymentProcessor payments = feature.payments;
+    PaymentSettings money = context.money();
+    ways =
+        new PaymentMethods(
+            context.papers("ways/", Ways.class, Ways.NONE), shows.book, context.pageSale());
+    tills = new TillStore(context.shards(), context.sender(), context.time());
+    attach(ways.folder());
+    attach(tills);
+    addRoutes(
+        new EventCancellationEndpoints(context.events(), shows.calledOff, context.time()).routes());
+    addRoutes(
+        new PaymentEndpoints(orders, feature.operations, payments, money.providers(), ways)
+            .routes());
+    DisputeStore disputes =
+        new DisputeStore(
+            context.shards(), context.events(), context.past(), context.sender(), context.time());
+    addRoutes(disputes.route());
+    addRoutes(new WebhookEndpoint(money.providers()).route());
+    addRoutes(
+        new PaymentMethodEndpoints(
+                orders,
+                ways,
+                receipts.sellers,
+                event ->
+                    context.mail().sends()
+                        && !feature
+                            .asked
+                            .of(event.workspace(), event.key())
+                            .record()
+                            .mailOptional(),
+                context.time())
+            .routes());
+    addRoutes(new TillEndpoints(orders, feature.operations, tills).routes());
+    ProviderEventHandler handler =
+        new ProviderEventHandler(orders, money, payments::lookAfter, disputes, context.time());
+    onClose(handler::close);
+    PaymentReconciler paymentReconciler =
+        new PaymentReconciler(
+            context.shards().ofEvents(), payments, money.settleAfter(), context.time());
+    onStart(paymentReconciler::start);
+    onClose(paymentReconciler::close);
+    UnpaidOrderExpiry unpaid =
+        new UnpaidOrderExpiry(
+            context.shards().ofEvents(), orders, Duration.ofSeconds(1), context.time());
+    onStart(unpaid::start);
+    onClose(unpaid::close);
+    schedule(new LostDisputeBackfill(context.catalogue(), disputes, handler)::start);
+    schedule(
+        new EventCancellationTask(context.shards(), shows.calledOff, payments, context.time())
+            ::start);
+    PaymentMetrics.watch(context.meters(), payments, paymentReconciler);
+    PaymentMetrics.watch(context.meters(), context.shards(), disputes);
+  }
+}

@@ -1,0 +1,189 @@
+package io.seatkeeper.server.api.payments;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+
+import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.OrderCorrections.FurtherPayment;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.orders.OrderBodies.Order;
+import io.seatkeeper.server.api.orders.OrderOperations;
+import io.seatkeeper.server.api.orders.OrderService;
+import io.seatkeeper.server.api.orders.OrderService.Found;
+import io.seatkeeper.server.api.payments.TillRequests.NewTill;
+import io.seatkeeper.server.api.payments.TillRequests.Till;
+import io.seatkeeper.server.api.payments.TillRequests.TillClosing;
+import io.seatkeeper.server.api.payments.TillRequests.TillPayment;
+import io.seatkeeper.server.api.payments.TillRequests.TillRefund;
+import io.seatkeeper.server.api.payments.TillRequests.Tills;
+import io.seatkeeper.server.api.salesrules.PriceBodies;
+import io.seatkeeper.server.api.salesrules.SaleRequestSupport;
+import io.seatkeeper.server.auth.OrderKeys;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Endpoint;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.json.JsonBody;
+import io.seatkeeper.server.payment.OfflinePayment;
+import io.seatkeeper.server.payment.OfflinePayment.Way;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import java.util.List;
+import java.util.Objects;
+
+/** Tills: opened with change in them, paid at, and closed with what was counted. */
+public final class TillEndpoints {
+  private static final String PATH = "/v1/tills";
+  private static final int ID = 8;
+  private static final JsonBody<NewTill> NEW = JsonBody.of(NewTill.class);
+  private static final JsonBody<TillPayment> PAYMENT = JsonBody.of(TillPayment.class);
+  private static final JsonBody<TillRefund> REFUND = JsonBody.of(TillRefund.class);
+  private static final JsonBody<TillClosing> CLOSING = JsonBody.of(TillClosing.class);
+
+  private final OrderService orderService;
+  private final OrderOperations operations;
+  private final TillStore tills;
+
+  public TillEndpoints(OrderService orderService, OrderOperations operations, TillStore tills) {
+    this.operations = operations;
+    this.orderService = orderService;
+    this.tills = tills;
+  }
+
+  public List<Route> routes() {
+    return List.of(
+        Route.read(PATH, RouteAccess.SECRET, Endpoint.blocking(this::list))
+            .allowing(READER, BOX_OFFICE),
+        SaleRequestSupport.route(PATH, RouteAccess.SECRET, Endpoint.blocking(this::open))
+            .allowing(BOX_OFFICE),
+        SaleRequestSupport.route(
+                PATH + "/{till}/payments", RouteAccess.SECRET, Endpoint.blocking(this::pay))
+            .allowing(BOX_OFFICE),
+        SaleRequestSupport.route(
+                PATH + "/{till}/refunds", RouteAccess.SECRET, Endpoint.blocking(this::refund))
+            .allowing(BOX_OFFICE),
+        SaleRequestSupport.route(
+                PATH + "/{till}/closing", RouteAccess.SECRET, Endpoint.blocking(this::close))
+            .allowing(BOX_OFFICE));
+  }
+
+  private ApiResponse list(Exchange exchange) {
+    return ApiResponse.json(
+        200, Json.type(Tills.class), new Tills(tills.all(exchange.credential().workspace())));
+  }
+
+  private ApiResponse open(Exchange exchange) throws InterruptedException {
+    NewTill body = exchange.body(NEW);
+    if (body.name().isBlank()) {
+      throw Problem.of(ProblemCode.VALUE_INVALID, "Give the till a name.").at("/name").thrown();
+    }
+    if (PriceBodies.digits(body.currency()) < 0) {
+      throw Problem.of(
+              ProblemCode.VALUE_INVALID, "Give the currency as ISO 4217 has it, such as EUR.")
+          .at("/currency")
+          .thrown();
+    }
+    // Who asks again under the same key gets the till that was opened then.
+    long named = exchange.requestKey("tills", null).identityHigh();
+    String digits = "0".repeat(ID) + Long.toString(named >>> 1, Character.MAX_RADIX);
+    String id = digits.substring(digits.length() - ID);
+    return answer(201, tills.open(exchange.credential().workspace(), id, body));
+  }
+
+  private static ApiResponse answer(int status, Till till) {
+    return ApiResponse.json(status, Json.type(Till.class), till);
+  }
+
+  private ApiResponse close(Exchange exchange) throws InterruptedException {
+    TillClosing body = exchange.body(CLOSING);
+    String workspace = exchange.credential().workspace();
+    return answer(200, tills.close(workspace, exchange.param("till"), body.counted()));
+  }
+
+  private ApiResponse pay(Exchange exchange) throws InterruptedException {
+    TillPayment body = exchange.body(PAYMENT);
+    String till = exchange.param("till");
+    String reference = OrderKeys.reference(body.order());
+    EventMetadata metadata = event(exchange, body.event(), reference);
+    Found found = orderService.findLatest(metadata, reference);
+    RequestKey key = exchange.commandKey("");
+    if (!OrderOperations.wasApplied(found, key)) {
+      tills.requireOpen(metadata.workspace(), till, found.order().currency());
+      Way way = Objects.requireNonNull(Way.named(body.way()));
+      take(found, new OfflinePayment(way, till, reference), key);
+    }
+    return shown(exchange, metadata, till, reference);
+  }
+
+  private void take(Found found, OfflinePayment wanted, RequestKey key)
+      throws InterruptedException {
+    OrderView order = found.order();
+    if (order.state() == OrderState.OPEN && order.isFree()) {
+      operations.confirm(found, "", key);
+    } else if (order.state() == OrderState.OPEN) {
+      // Unlike a shop, a clerk can still decline the money: an order that has ended is refused.
+      operations.confirm(found, wanted.reference(), null);
+      Found confirmed = orderService.find(found.event(), order.reference());
+      operations.capture(confirmed, wanted.reference(), 0, key);
+    } else if (order.state() == OrderState.CONFIRMED && OfflinePayment.later(order) != null) {
+      tills.collect(order.workspace(), TillTotals.name(order), wanted.about(), wanted.way());
+      operations.capture(found, order.payment(), 0, key);
+    } else if (order.owed() > 0) {
+      String payment = wanted.reference() + "/" + (order.corrections().payments().size() + 1);
+      operations.capture(found, payment, order.owed(), key);
+    } else if (wanted.equals(OfflinePayment.of(order))) {
+      operations.capture(found, order.payment(), 0, key);
+    } else if (!isLastPaidAt(order, wanted)) {
+      throw Problem.of(Rejection.ORDER_STEP_NOT_POSSIBLE, order.state().name()).thrown();
+    }
+  }
+
+  /** Whoever asks again finds the difference paid. */
+  private static boolean isLastPaidAt(OrderView order, OfflinePayment wanted) {
+    List<FurtherPayment> further = order.corrections().payments();
+    return !further.isEmpty() && further.getLast().payment().startsWith(wanted.reference() + "/");
+  }
+
+  private ApiResponse refund(Exchange exchange) throws InterruptedException {
+    TillRefund body = exchange.body(REFUND);
+    String till = exchange.param("till");
+    String reference = OrderKeys.reference(body.order());
+    EventMetadata metadata = event(exchange, body.event(), reference);
+    Found found = orderService.findLatest(metadata, reference);
+    OrderView order = found.order();
+    tills.requireOpen(metadata.workspace(), till, order.currency());
+    String start = body.way() + "/" + till + "/" + reference + "/";
+    boolean done =
+        !order.refunds().isEmpty() && order.refunds().getLast().refund().startsWith(start);
+    if (order.refundDue() == 0 && !done) {
+      throw Problem.of(Rejection.REFUND_NOT_DUE, reference).thrown();
+    }
+    operations.refundAll(
+        found,
+        payment -> start + (order.refunds().size() + order.paymentsDue().indexOf(payment) + 1),
+        exchange::commandKey);
+    return shown(exchange, metadata, till, reference);
+  }
+
+  private EventMetadata event(Exchange exchange, String key, String reference) {
+    return orderService.event(WorkspaceScope.of(exchange), key, reference);
+  }
+
+  /** The till may have been closed meanwhile: it is counted with this money, too. */
+  private ApiResponse shown(
+      Exchange exchange, EventMetadata metadata, String till, String reference)
+      throws InterruptedException {
+    tills.settle(metadata.workspace(), till);
+    Found found = orderService.find(metadata, reference);
+    return CommandDispatcher.stamped(
+        ApiResponse.json(200, Json.type(Order.class), found.document(exchange, true)),
+        found.event().shard().status().token());
+  }
+}

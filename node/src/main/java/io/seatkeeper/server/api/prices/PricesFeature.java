@@ -1,0 +1,27 @@
+package io.seatkeeper.server.api.prices;
+
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.ApiFeature;
+import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
+import io.seatkeeper.server.payment.Providers;
+import io.seatkeeper.server.personaldata.CodeHolderStore;
+
+/** The routes for prices and promo codes. */
+public final class PricesFeature extends ApiFeature {
+  public PricesFeature(ApiContext context, SalesRulesFeature terms) {
+    Providers providers = context.money().providers();
+    addRoutes(
+        new PriceEndpoints(
+                context.events(),
+                context.sender(),
+                providers,
+                terms.codes,
+                terms.codeDesk,
+                context.time())
+            .routes());
+    addRoutes(
+        new PromoCodeEndpoints(
+                context.events(), terms.codes, providers, new CodeHolderStore(context.people()))
+            .routes());
+  }
+}

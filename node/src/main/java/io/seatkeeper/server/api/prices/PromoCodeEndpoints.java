@@ -1,0 +1,330 @@
+package io.seatkeeper.server.api.prices;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+
+import io.seatkeeper.core.state.CodeUse;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.EventDirectory;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.export.CsvTable;
+import io.seatkeeper.server.api.export.XlsxTable;
+import io.seatkeeper.server.api.salesrules.EventPromoCodes;
+import io.seatkeeper.server.api.salesrules.EventPromoCodes.KeptCode;
+import io.seatkeeper.server.api.salesrules.EventPromoCodes.KeptList;
+import io.seatkeeper.server.api.salesrules.PriceBodies;
+import io.seatkeeper.server.api.salesrules.PromoCodeRequests.Code;
+import io.seatkeeper.server.api.salesrules.PromoCodeRequests.CodeList;
+import io.seatkeeper.server.api.salesrules.PromoCodeRequests.CodeTerms;
+import io.seatkeeper.server.api.salesrules.PromoCodeRequests.Codes;
+import io.seatkeeper.server.api.salesrules.PromoCodeRequests.NewCodeList;
+import io.seatkeeper.server.api.salesrules.PromoCodeStore;
+import io.seatkeeper.server.api.salesrules.SaleRequests;
+import io.seatkeeper.server.auth.SignedPromoCodes;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Endpoint;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.json.JsonBody;
+import io.seatkeeper.server.payment.Providers;
+import io.seatkeeper.server.personaldata.CodeHolderStore;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.text.NormalizedText;
+import java.security.SecureRandom;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/**
+ * The routes for an event's promo codes: made, changed, ended, listed with their uses, handed out
+ * as tables.
+ */
+public final class PromoCodeEndpoints {
+  static final int MOST_CODES = 200;
+  static final int MOST_LISTS = 100;
+
+  private static final String CODES = "/v1/events/{event}/codes";
+  private static final String CODE = CODES + "/{code}";
+  private static final String LIST = "/v1/events/{event}/code-lists/{list}";
+  private static final JsonBody<CodeTerms> TERMS = JsonBody.of(CodeTerms.class);
+  private static final JsonBody<NewCodeList> NEW_LIST = JsonBody.of(NewCodeList.class);
+  private static final Pattern NUMBER = Pattern.compile("\\d+");
+  private static final Pattern LIST_KEY = Pattern.compile("[A-Za-z0-9_-]{1,64}");
+
+  private final EventDirectory events;
+  private final PromoCodeStore store;
+  private final PromoCodeTermsCheck check;
+  private final PromoCodeExport table;
+  private final SecureRandom random = new SecureRandom();
+
+  public PromoCodeEndpoints(
+      EventDirectory events,
+      PromoCodeStore store,
+      Providers providers,
+      CodeHolderStore codeHolderStore) {
+    this.table = new PromoCodeExport(store, codeHolderStore);
+    this.events = events;
+    this.store = store;
+    this.check = new PromoCodeTermsCheck(providers);
+  }
+
+  public List<Route> routes() {
+    return List.of(
+        Route.read(CODES, RouteAccess.SECRET, Endpoint.blocking(this::read)).allowing(BOX_OFFICE),
+        Route.put(CODE, RouteAccess.SECRET, Endpoint.blocking(this::set)),
+        Route.delete(CODE, RouteAccess.SECRET, Endpoint.blocking(this::end)),
+        Route.put(LIST, RouteAccess.SECRET, Endpoint.blocking(this::setList)),
+        Route.delete(LIST, RouteAccess.SECRET, Endpoint.blocking(this::endList)),
+        Route.read(
+                LIST + "/codes.csv",
+                RouteAccess.SECRET,
+                Endpoint.blocking(
+                    exchange -> table.answer(exchange, event(exchange), new CsvTable())))
+            .allowing(BOX_OFFICE),
+        Route.read(
+                LIST + "/codes.xlsx",
+                RouteAccess.SECRET,
+                Endpoint.blocking(
+                    exchange ->
+                        table.answer(
+                            exchange, event(exchange), new XlsxTable("Codes", ZoneOffset.UTC))))
+            .allowing(BOX_OFFICE));
+  }
+
+  private EventMetadata event(Exchange exchange) {
+    EventMetadata metadata = events.find(exchange);
+    return metadata;
+  }
+
+  private ApiResponse read(Exchange exchange) {
+    return shown(exchange, event(exchange));
+  }
+
+  // ---- codes with a text of the organiser's choice ----
+
+  private ApiResponse set(Exchange exchange) throws InterruptedException {
+    CodeTerms terms = exchange.body(TERMS);
+    EventMetadata metadata = event(exchange);
+    String text = exchange.param("code").strip();
+    String plain = EventPromoCodes.plain(text);
+    if (plain.length() < SaleRequests.LEAST_CODE || text.length() > SaleRequests.CODE) {
+      throw Problem.of(
+              ProblemCode.VALUE_INVALID,
+              "A code has "
+                  + SaleRequests.LEAST_CODE
+                  + " to "
+                  + SaleRequests.CODE
+                  + " characters, without blanks and dashes.")
+          .about("code")
+          .thrown();
+    }
+    check.require(metadata, terms, "");
+    KeptList brought = store.ownListOf(metadata, text);
+    if (brought != null && !brought.ended()) {
+      throw Problem.of(
+              ProblemCode.VALUE_INVALID,
+              "The list " + brought.name() + " has this code. Change it there, or choose another.")
+          .about("code")
+          .thrown();
+    }
+    return changed(
+        exchange,
+        metadata,
+        kept -> {
+          // Orders know the code by its first spelling.
+          String first =
+              kept.codes().stream()
+                  .filter(code -> code.plain().equals(plain))
+                  .map(KeptCode::code)
+                  .findFirst()
+                  .orElse(text);
+          requireSameNumbers(first, text);
+          EventPromoCodes codes = kept.with(new KeptCode(first, plain, terms, false));
+          if (codes.codes().size() > MOST_CODES) {
+            throw full("An event has " + MOST_CODES + " codes at most. For more, make a list.");
+          }
+          return codes;
+        });
+  }
+
+  /** Buyers may leave dashes out, so the members M-1-23 and M-12-3 would have one code. */
+  private static void requireSameNumbers(String first, String text) {
+    boolean hasParts = text.length() > EventPromoCodes.plain(text).length();
+    if (hasParts && !numbers(first).equals(numbers(text))) {
+      throw Problem.of(
+              ProblemCode.VALUE_INVALID,
+              "The event has the code "
+                  + first
+                  + ", which is the same without blanks and dashes."
+                  + " To change it, write it so. For another code, add a letter or zeros.")
+          .about("code")
+          .thrown();
+    }
+  }
+
+  private static List<String> numbers(String code) {
+    return NUMBER.matcher(NormalizedText.fold(code)).results().map(MatchResult::group).toList();
+  }
+
+  private ApiResponse end(Exchange exchange) throws InterruptedException {
+    EventMetadata metadata = event(exchange);
+    String plain = EventPromoCodes.plain(exchange.param("code"));
+    return changed(
+        exchange,
+        metadata,
+        kept -> {
+          for (KeptCode code : kept.codes()) {
+            if (code.plain().equals(plain)) {
+              return kept.with(new KeptCode(code.code(), plain, code.terms(), true));
+            }
+          }
+          throw Problem.of(
+                  ProblemCode.CODE_UNKNOWN,
+                  "The event has no code "
+                      + exchange.param("code")
+                      + ". One of a list ends with it.")
+              .thrown();
+        });
+  }
+
+  // ---- lists ----
+
+  private ApiResponse setList(Exchange exchange) throws InterruptedException {
+    NewCodeList wanted = exchange.body(NEW_LIST);
+    EventMetadata metadata = event(exchange);
+    String key = exchange.param("list");
+    if (!LIST_KEY.matcher(key).matches()) {
+      throw Problem.of(
+              ProblemCode.VALUE_INVALID,
+              "A list's key has 1 to 64 letters, digits, dashes and underscores.")
+          .about("list")
+          .thrown();
+    }
+    check.require(metadata, wanted.terms(), "/terms");
+    String signing = SignedPromoCodes.newKey(random);
+    return changed(exchange, metadata, kept -> kept.with(list(kept, key, wanted, signing)));
+  }
+
+  /** A new list, or the one that is there with other terms: its codes stay what they are. */
+  private static KeptList list(
+      EventPromoCodes kept, String key, NewCodeList wanted, String signing) {
+    int next = 0;
+    for (KeptList list : kept.lists()) {
+      if (list.list().equals(key)) {
+        if (list.codes() != wanted.codes()) {
+          throw Problem.of(
+                  ProblemCode.VALUE_INVALID,
+                  list.isOwn()
+                      ? "You bring the codes of this list: say 0."
+                      : "This list has "
+                          + list.codes()
+                          + " codes, which stay. For others, make another list.")
+              .at("/codes")
+              .thrown();
+        }
+        return new KeptList(
+            key, wanted.name(), list.first(), list.codes(), list.key(), wanted.terms(), false);
+      }
+      next = list.isOwn() ? next : Math.max(next, list.first() + list.codes());
+    }
+    if (kept.lists().size() >= MOST_LISTS || next + wanted.codes() > SignedPromoCodes.NUMBERS) {
+      throw full(
+          "An event has "
+              + MOST_LISTS
+              + " lists at most, with "
+              + SignedPromoCodes.NUMBERS
+              + " codes together.");
+    }
+    int first = wanted.codes() == 0 ? KeptList.OWN : next;
+    return new KeptList(key, wanted.name(), first, wanted.codes(), signing, wanted.terms(), false);
+  }
+
+  private static RuntimeException full(String detail) {
+    return Problem.of(ProblemCode.VALUE_INVALID, detail).thrown();
+  }
+
+  private ApiResponse endList(Exchange exchange) throws InterruptedException {
+    EventMetadata metadata = event(exchange);
+    return changed(
+        exchange,
+        metadata,
+        kept -> {
+          KeptList list = PromoCodeExport.list(kept, exchange);
+          return kept.with(
+              new KeptList(
+                  list.list(),
+                  list.name(),
+                  list.first(),
+                  list.codes(),
+                  list.key(),
+                  list.terms(),
+                  true));
+        });
+  }
+
+  // ---- what is told ----
+
+  private ApiResponse changed(
+      Exchange exchange, EventMetadata metadata, UnaryOperator<EventPromoCodes> change)
+      throws InterruptedException {
+    Reply reply = store.change(metadata.workspace(), metadata.key(), change);
+    return CommandDispatcher.stamped(shown(exchange, metadata), reply);
+  }
+
+  private ApiResponse shown(Exchange exchange, EventMetadata metadata) {
+    EventPromoCodes kept = store.of(metadata);
+    PromoCodeExport.Seen seen = PromoCodeExport.find(metadata);
+    Map<String, CodeUse> ofCodes = new HashMap<>();
+    Map<String, List<CodeUse>> ofLists = new HashMap<>();
+    for (CodeUse use : seen.used()) {
+      KeptList list = kept.listOf(SignedPromoCodes.number(EventPromoCodes.plain(use.code())));
+      list = list == null ? store.ownListOf(metadata, use.code()) : list;
+      ofCodes.put(use.code(), use);
+      if (list != null) {
+        ofLists.computeIfAbsent(list.list(), _ -> new ArrayList<>()).add(use);
+      }
+    }
+    return ApiResponse.json(
+        200,
+        Json.type(Codes.class),
+        new Codes(
+            kept.codes().stream()
+                .map(
+                    code ->
+                        document(
+                            code,
+                            ofCodes.getOrDefault(code.code(), new CodeUse(code.code(), 0, 0)),
+                            PromoCodeExport.url(exchange, metadata, code.code())))
+                .toList(),
+            kept.lists().stream()
+                .map(list -> document(metadata, list, ofLists.getOrDefault(list.list(), List.of())))
+                .toList(),
+            seen.prices().currency(),
+            PriceBodies.digits(seen.prices().currency())));
+  }
+
+  private static Code document(KeptCode code, CodeUse use, String url) {
+    return new Code(code.code(), code.terms(), code.ended(), use.orders(), use.saved(), url);
+  }
+
+  private CodeList document(EventMetadata metadata, KeptList list, List<CodeUse> uses) {
+    return new CodeList(
+        list.list(),
+        list.name(),
+        list.isOwn() ? store.own(metadata, list).codes().size() : list.codes(),
+        list.isOwn(),
+        list.terms(),
+        list.ended(),
+        uses.size(),
+        uses.stream().mapToInt(CodeUse::orders).sum(),
+        uses.stream().mapToLong(CodeUse::saved).sum());
+  }
+}

@@ -1,0 +1,104 @@
+package io.seatkeeper.server.api.prices;
+
+import io.seatkeeper.core.command.OrderCode;
+import io.seatkeeper.core.command.Prices;
+import io.seatkeeper.core.command.Prices.Price;
+import io.seatkeeper.core.command.Prices.TicketType;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.salesrules.EventPromoCodes.Found;
+import io.seatkeeper.server.api.salesrules.PromoCodeRequests.CodeTerms;
+import io.seatkeeper.server.api.salesrules.PromoCodeStore;
+import io.seatkeeper.server.api.salesrules.PromoCodeValidator;
+import io.seatkeeper.server.api.salesrules.SaleRequestSupport;
+import io.seatkeeper.server.api.salesrules.SaleScheduleBuilder;
+import io.seatkeeper.server.payment.PaymentProvider;
+import io.seatkeeper.server.payment.Providers;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Refuses codes that could do nothing, or make tickets cost what nobody can pay. */
+final class PromoCodeTermsCheck {
+  private final Providers providers;
+
+  PromoCodeTermsCheck(Providers providers) {
+    this.providers = providers;
+  }
+
+  /**
+   * Looks at what a code of an event is to do.
+   *
+   * @param place where the terms are in the body
+   * @throws io.seatkeeper.server.problem.ProblemException when something about it is wrong
+   */
+  void require(EventMetadata metadata, CodeTerms terms, String place) {
+    if (terms.percent() != null && terms.amount() != null) {
+      throw SaleRequestSupport.conflict("percent", "amount");
+    }
+    if (terms.opened().isEmpty() && !terms.takesOff()) {
+      throw wrong(
+          place + "/opens",
+          "This code does nothing. Say which ticket types it opens, or what it takes off.");
+    }
+    long from =
+        terms.from() == null ? 0 : SaleScheduleBuilder.millis(terms.from(), place + "/from");
+    long until =
+        terms.until() == null
+            ? Long.MAX_VALUE
+            : SaleScheduleBuilder.millis(terms.until(), place + "/until");
+    if (until <= from) {
+      throw wrong(place + "/until", "The code would end before it begins.");
+    }
+    Prices prices = PromoCodeStore.pricesOf(metadata);
+    requireTypes(prices, terms.opened(), place + "/opens/");
+    requireTypes(prices, terms.cheaper(), place + "/ticketTypes/");
+    if (terms.takesOff()) {
+      requirePayable(
+          metadata, prices, terms, place + (terms.percent() == null ? "/amount" : "/percent"));
+    }
+  }
+
+  private static void requireTypes(Prices prices, List<String> types, String place) {
+    List<String> known = prices.ticketTypes().stream().map(TicketType::key).toList();
+    for (int at = 0; at < types.size(); at++) {
+      if (!known.contains(types.get(at))) {
+        throw wrong(
+            place + at, "The event has no ticket type " + types.get(at) + ". Set its price first.");
+      }
+    }
+  }
+
+  private void requirePayable(
+      EventMetadata metadata, Prices prices, CodeTerms terms, String place) {
+    if (prices.isFree()) {
+      throw wrong(place, "Everything is free here: there is nothing to take off.");
+    }
+    String fault = fault(providers.of(metadata.mode()), prices, terms);
+    if (fault != null) {
+      throw wrong(place, "With this code a ticket would cost too little. " + fault);
+    }
+  }
+
+  /** Why a ticket could not be paid with a code; null when all can. Nobody takes a few cents. */
+  static @Nullable String fault(
+      @Nullable PaymentProvider provider, Prices prices, CodeTerms terms) {
+    OrderCode code = PromoCodeValidator.forEngine(new Found("", terms, 0, false));
+    for (Price price : prices.prices()) {
+      long reduced = code.reduced(price.amount(), price.ticketType());
+      long least = reduced + prices.feePerTicket() + prices.feePerOrder();
+      String fault =
+          provider == null || reduced == 0 || reduced == price.amount()
+              ? null
+              : provider.amountFault(prices.currency(), least);
+      if (fault != null) {
+        return fault;
+      }
+    }
+    return null;
+  }
+
+  private static RuntimeException wrong(String place, String detail) {
+    return Problem.of(ProblemCode.VALUE_INVALID, detail).at(place).thrown();
+  }
+}

@@ -1,0 +1,119 @@
+package io.seatkeeper.server.api.receipts;
+
+import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.EventArchive;
+import io.seatkeeper.server.api.orders.OrderMapper;
+import io.seatkeeper.server.api.orders.OrderService.Shown;
+import io.seatkeeper.server.api.orders.PaymentMethodName;
+import io.seatkeeper.server.api.receipts.PaidOrders.ShowFacts;
+import io.seatkeeper.server.api.salesrules.PriceBodies;
+import io.seatkeeper.server.personaldata.PersonalDataStore;
+import io.seatkeeper.server.personaldata.ReceiptRecipientStore;
+import io.seatkeeper.server.personaldata.ReceiptRecipientStore.KeptRecipient;
+import io.seatkeeper.server.receipt.OrderRevision;
+import io.seatkeeper.server.receipt.ReceiptBodies.Receipt;
+import io.seatkeeper.server.receipt.ReceiptBodies.Receipts;
+import io.seatkeeper.server.receipt.ReceiptBodies.Recipient;
+import io.seatkeeper.server.receipt.TaxRates;
+import io.seatkeeper.server.receipt.TaxRequests.Taxes;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The receipts of orders, made whenever they are asked for: everything in them is kept anyway, and
+ * none of it changes. Not for event loops.
+ */
+public final class ReceiptService {
+  private final EventArchive archive;
+  private final PaidOrderHistory history;
+  private final ReceiptWordingArchive receiptWordingArchive;
+  private final TaxStore taxes;
+  private final PersonalDataStore people;
+  private final ReceiptRecipientStore recipients;
+  private final ReceiptNumbers numbers;
+
+  ReceiptService(ApiContext context, ReceiptWordingArchive receiptWordingArchive, TaxStore taxes) {
+    this.archive = context.past();
+    this.history = new PaidOrderHistory(context.trail());
+    this.receiptWordingArchive = receiptWordingArchive;
+    this.taxes = taxes;
+    this.people = context.people();
+    this.recipients = new ReceiptRecipientStore(people);
+    this.numbers = new ReceiptNumbers(context);
+  }
+
+  PaidOrderHistory trail() {
+    return history;
+  }
+
+  /** The page of an order's receipts, by that of the order. */
+  public static String page(String ofOrder) {
+    return ofOrder.replace("?key=", "/receipt?key=");
+  }
+
+  /** All rates that the receipts of an event can have. */
+  Set<BigDecimal> rates(String workspace, int event) {
+    return taxes.of(workspace, event).versions().stream()
+        .flatMap(version -> new TaxRates(version.taxes()).percents().stream())
+        .collect(Collectors.toSet());
+  }
+
+  /** The receipts of an order, for who may see it. */
+  public Receipts of(Shown shown, String origin) {
+    OrderView order = shown.order();
+    ReceiptBuilder builder = maker(shown.workspace(), shown.home());
+    List<OrderRevision> turns = history.of(order);
+    List<Receipt> receipts = builder.receipts(order, turns);
+    boolean awaited = order.state() == OrderState.OPEN || order.state() == OrderState.CONFIRMED;
+    boolean unpaid = awaited && !order.isFree();
+    ShowFacts event = builder.facts(order.event());
+    Taxes told = builder.taxes(order, turns);
+    String link =
+        page(
+            OrderMapper.link(
+                event.key(),
+                order.reference(),
+                shown.keys().key(order.group(), order.reference())));
+    return new Receipts(
+        order.reference(),
+        event.key(),
+        unpaid ? "unpaid" : receipts.isEmpty() ? "none" : "paid",
+        unpaid ? order.total() : order.owed(),
+        order.currency(),
+        PriceBodies.digits(order.currency()),
+        archive.mode(shown.workspace()) == Mode.TEST,
+        receiptWordingArchive.seller(
+            shown.workspace(), turns.isEmpty() ? Long.MAX_VALUE : turns.getFirst().wallMillis()),
+        recipient(shown.workspace(), order),
+        told == null ? null : told.included(),
+        told == null ? null : told.name(),
+        receipts.isEmpty() ? null : PaymentMethodName.of(order),
+        receipts,
+        link,
+        origin + link);
+  }
+
+  private @Nullable Recipient recipient(String workspace, OrderView order) {
+    KeptRecipient said = recipients.of(workspace, order.group(), order.reference());
+    if (said != null) {
+      return new Recipient(said.name(), said.address(), said.vatNumber());
+    }
+    PersonalDataStore.Kept buyer = people.buyer(workspace, order.group(), order.reference());
+    return buyer == null || buyer.buyer().name().isEmpty()
+        ? null
+        : new Recipient(buyer.buyer().name(), "", "");
+  }
+
+  /** Makes receipts of a workspace's orders. */
+  ReceiptBuilder maker(String workspace, @Nullable Shard home) {
+    return new ReceiptBuilder(
+        workspace, home, new OrderMapper(archive, home), receiptWordingArchive, taxes, numbers);
+  }
+}

@@ -1,0 +1,202 @@
+package io.seatkeeper.server.api.receipts;
+
+import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.BringEventBack;
+import io.seatkeeper.core.command.Command.ChangeChart;
+import io.seatkeeper.core.command.Command.DeleteEvent;
+import io.seatkeeper.core.command.Command.ScheduleSale;
+import io.seatkeeper.core.command.Command.SetPrices;
+import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Command.UpdateEvent;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.state.ChartView;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.DocumentStore;
+import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.receipts.SellerRequests.Seller;
+import io.seatkeeper.server.api.salesrules.SaleBodies;
+import io.seatkeeper.server.api.salesrules.SaleScheduleBuilder;
+import io.seatkeeper.server.api.shows.ShowRequests.Show;
+import io.seatkeeper.server.api.shows.ShowStore;
+import io.seatkeeper.server.receipt.ReceiptBodies.ReceiptSeller;
+import io.seatkeeper.server.receipt.WordingHistory;
+import io.seatkeeper.server.receipt.WordingHistory.EventWording;
+import io.seatkeeper.server.receipt.WordingHistory.WordingVersion;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps issued receipts as they read: before a command changes something that they name, the old
+ * wording is stored for all receipts up to then (ADR 0043). Not for event loops.
+ */
+final class ReceiptWordingArchive implements CommandDispatcher.BeforeCommand {
+  private static final String SELLER = "seller";
+  private static final Duration CATCH_UP = Duration.ofSeconds(5);
+
+  private final ApiContext context;
+  private final ShowStore shows;
+  private final SellerEndpoints sellers;
+
+  /** By the number of the event, which outlives its key. */
+  private final DocumentStore<WordingHistory> histories;
+
+  ReceiptWordingArchive(ApiContext context, ShowStore shows, SellerEndpoints sellers) {
+    this.context = context;
+    this.shows = shows;
+    this.sellers = sellers;
+    this.histories = context.papers("wording/", WordingHistory.class, WordingHistory.NONE);
+  }
+
+  @Override
+  public @Nullable Refused before(Shard shard, Command command) throws InterruptedException {
+    return switch (command) {
+      case UpdateEvent update -> freeze(shard, update.event(), command);
+      case SetPrices prices -> freeze(shard, prices.event(), command);
+      case ScheduleSale schedule -> freeze(shard, schedule.event(), command);
+      case ChangeChart chart -> freeze(shard, chart.event(), command);
+      case DeleteEvent delete -> freeze(shard, delete.event(), command);
+      case BringEventBack back -> freeze(shard, back.event(), command);
+      case StorePaper paper when paper.name().startsWith(ShowStore.FOLDER) -> {
+        String key = paper.name().substring(ShowStore.FOLDER.length());
+        Shard home = context.shards().having(key);
+        if (home == null) {
+          yield null;
+        }
+        yield freeze(
+            home,
+            home.read(view -> WorkspaceScope.of(paper.workspace()).number(view, key)),
+            command);
+      }
+      case StorePaper paper when paper.name().startsWith(SellerEndpoints.FOLDER) -> {
+        freezeSeller(paper.workspace());
+        yield null;
+      }
+      default -> null;
+    };
+  }
+
+  /** Stores nothing for a command that is refused: a refused request changes no state. */
+  private @Nullable Refused freeze(Shard shard, int number, Command command)
+      throws InterruptedException {
+    long lastIssued = lastIssued(shard, number);
+    Named event = lastIssued == 0 ? null : context.past().living(shard, number, Named::of);
+    if (event == null || lastIssued <= history(event.workspace, number).untilWallMillis()) {
+      return null;
+    }
+    Refused refused = shard.whyRefused(command);
+    if (refused == null) {
+      CommandDispatcher.catchUp(List.of(context.catalogue()), CATCH_UP);
+      keep(
+          event.workspace,
+          Integer.toString(number),
+          new WordingVersion(lastIssued, current(event), null));
+    }
+    return refused;
+  }
+
+  /** No receipt with something of an event is later than this; 0 when there is none. */
+  static long lastIssued(Shard shard, int event) {
+    CommandDispatcher.catchUp(List.of(shard), CATCH_UP);
+    return shard.read(view -> view.orders(event)).stream()
+        .filter(OrderView::isTaken)
+        .mapToLong(OrderView::changedWallMillis)
+        .max()
+        .orElse(0);
+  }
+
+  private void freezeSeller(String workspace) throws InterruptedException {
+    CommandDispatcher.catchUp(context.shards().shards(), CATCH_UP);
+    List<Shard> shards = context.shards().ofEvents();
+    boolean sold =
+        shards.stream().anyMatch(shard -> shard.read(ShardView::orderCount) > 0)
+            || !context.past().of(workspace).isEmpty();
+    if (sold) {
+      long now =
+          shards.stream().mapToLong(shard -> shard.read(ShardView::wallMillis)).max().orElseThrow();
+      keep(workspace, SELLER, new WordingVersion(now, null, currentSeller(workspace)));
+    }
+  }
+
+  private void keep(String workspace, String name, WordingVersion version)
+      throws InterruptedException {
+    histories.change(workspace, name, history -> history.with(version));
+  }
+
+  /** What an event's state says of it now. */
+  record Named(String workspace, String key, String chart, boolean deleted, EventWording wording) {
+    static Named of(EventView event) {
+      Map<String, String> types = new TreeMap<>();
+      event.prices().ticketTypes().forEach(type -> types.put(type.key(), type.name()));
+      String zone = SaleBodies.timeZone(event.sale().schedule());
+      return new Named(
+          event.workspace(),
+          event.key(),
+          event.chart(),
+          event.deleted(),
+          new EventWording(event.name(), null, zone, event.chartVersion(), types));
+    }
+  }
+
+  /** The event with a number, also a forgotten one; null when nothing is kept of it. */
+  @Nullable Named find(@Nullable Shard home, int number) {
+    Named living = context.past().living(home, number, Named::of);
+    Named gone = living == null ? context.past().deleted(number, Named::of) : null;
+    return gone == null
+        ? living
+        : new Named(gone.workspace, gone.key, gone.chart, true, gone.wording);
+  }
+
+  /** What a receipt issued now says of an event. The key of a deleted one may be another's. */
+  EventWording current(Named event) {
+    Show show = event.deleted ? Show.NONE : shows.of(event.workspace, event.key).record();
+    EventWording own = event.wording;
+    String zone = SaleScheduleBuilder.timeZone(show.timeZone());
+    return new EventWording(
+        own.name(),
+        show.startsAt(),
+        zone.isEmpty() ? own.timeZone() : zone,
+        own.chartVersion(),
+        own.ticketTypes());
+  }
+
+  WordingHistory history(String workspace, int event) {
+    return histories.of(workspace, Integer.toString(event)).record();
+  }
+
+  /** An earlier version of an event's chart; null when the catalogue does not have it. */
+  @Nullable Venue venue(Named event, int chartVersion) {
+    ChartView chart =
+        context.catalogue().read(view -> view.chart(event.workspace, event.chart, chartVersion));
+    return chart == null ? null : chart.venue();
+  }
+
+  ReceiptSeller seller(String workspace, long issuedWallMillis) {
+    // In this order: the old seller is stored before the new one is.
+    ReceiptSeller now = currentSeller(workspace);
+    WordingVersion version = histories.of(workspace, SELLER).record().at(issuedWallMillis);
+    return version == null ? now : Objects.requireNonNullElse(version.seller(), now);
+  }
+
+  private ReceiptSeller currentSeller(String workspace) {
+    Seller seller = sellers.of(workspace);
+    return new ReceiptSeller(
+        text(seller.name()),
+        text(seller.address()),
+        text(seller.taxNumber()),
+        text(seller.vatNumber()));
+  }
+
+  private static String text(@Nullable String text) {
+    return Objects.requireNonNullElse(text, "");
+  }
+}

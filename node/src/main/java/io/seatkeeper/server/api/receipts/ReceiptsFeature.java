@@ -1,0 +1,37 @@
+package io.seatkeeper.server.api.receipts;
+
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.ApiFeature;
+import io.seatkeeper.server.api.orders.OrdersFeature;
+import io.seatkeeper.server.api.receipts.SellerRequests.Seller;
+import io.seatkeeper.server.api.shows.ShowsFeature;
+import io.seatkeeper.server.api.texts.CustomTextsFeature;
+import io.seatkeeper.server.receipt.TaxHistory;
+
+/** Receipts, taxes and the seller's details. */
+public final class ReceiptsFeature extends ApiFeature {
+  public final TaxStore taxes;
+  public final SellerEndpoints sellers;
+  public final ReceiptService receipts;
+  public final PaidOrders paid;
+
+  public ReceiptsFeature(
+      ApiContext context, ShowsFeature shows, CustomTextsFeature texts, OrdersFeature orders) {
+    taxes =
+        new TaxStore(context.papers("taxes/", TaxHistory.class, TaxHistory.NONE), context.time());
+    sellers =
+        new SellerEndpoints(context.papers(SellerEndpoints.FOLDER, Seller.class, Seller.NONE));
+    ReceiptWordingArchive archive = new ReceiptWordingArchive(context, shows.book, sellers);
+    context.sender().listen(archive);
+    receipts = new ReceiptService(context, archive, taxes);
+    attach(taxes);
+    addRoutes(new TaxEndpoints(context.events(), taxes).routes());
+    addRoutes(sellers.routes());
+    addRoutes(
+        new ReceiptEndpoints(
+                orders.orders, receipts, context.people(), orders.times, texts.texts.pages())
+            .routes());
+    paid = new PaidOrders(context, receipts);
+    addRoutes(new ReceiptLists(paid, receipts).routes());
+  }
+}

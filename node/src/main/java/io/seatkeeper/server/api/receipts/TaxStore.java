@@ -1,0 +1,91 @@
+package io.seatkeeper.server.api.receipts;
+
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.context.DocumentStore;
+import io.seatkeeper.server.api.context.DocumentStore.Kept;
+import io.seatkeeper.server.api.context.EventAttachedData;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.receipt.TaxHistory;
+import io.seatkeeper.server.receipt.TaxHistory.TaxVersion;
+import io.seatkeeper.server.receipt.TaxRequests.Taxes;
+import java.util.List;
+
+/**
+ * Stores the tax rates of events. What was told is never changed, only followed: so each order
+ * keeps the rates of its time. The papers bear the events' numbers and stay when an event is
+ * deleted, because its receipts can still be asked for.
+ */
+public final class TaxStore implements EventAttachedData {
+  private static final int MOST_VERSIONS = 500;
+
+  private final TimeSource time;
+  private final DocumentStore<TaxHistory> folder;
+
+  public TaxStore(DocumentStore<TaxHistory> folder, TimeSource time) {
+    this.time = time;
+    this.folder = folder;
+  }
+
+  TaxHistory of(String workspace, int event) {
+    return folder.of(workspace, Integer.toString(event)).record();
+  }
+
+  /**
+   * Tells the taxes of the orders from now on.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException when it is refused
+   */
+  void tell(EventMetadata event, Taxes taxes) throws InterruptedException {
+    tell(
+        event.workspace(),
+        event.number(),
+        taxes,
+        ReceiptWordingArchive.lastIssued(event.shard(), event.number()));
+  }
+
+  private void tell(String workspace, int event, Taxes taxes, long lastIssuedWallMillis)
+      throws InterruptedException {
+    String name = Integer.toString(event);
+    Kept<TaxHistory> kept = folder.of(workspace, name);
+    TaxVersion latest = kept.record().latest();
+    if (latest != null && latest.taxes().equals(taxes)) {
+      return;
+    }
+    if (kept.record().versions().size() == MOST_VERSIONS) {
+      throw Problem.of(
+              ProblemCode.VALUE_INVALID,
+              "The taxes of this event were changed " + MOST_VERSIONS + " times: that is the most.")
+          .thrown();
+    }
+    TaxHistory before =
+        latest == null ? new TaxHistory(List.of(), lastIssuedWallMillis) : kept.record();
+    TaxHistory longer = before.with(time.millis(), taxes);
+    folder.store(workspace, name, kept.revision(), longer);
+  }
+
+  @Override
+  public void copy(EventMetadata event, NewDate date) throws InterruptedException {
+    hand(event.workspace(), event.number(), event.workspace(), date.event());
+  }
+
+  /** Has an event of another workspace begin with the taxes of this one. */
+  public void hand(String workspace, int event, String toWorkspace, int toEvent)
+      throws InterruptedException {
+    TaxVersion latest = of(workspace, event).latest();
+    if (latest != null && of(toWorkspace, toEvent).latest() == null) {
+      tell(toWorkspace, toEvent, latest.taxes(), 0);
+    }
+  }
+
+  @Override
+  public String folder() {
+    return "";
+  }
+
+  @Override
+  public void forget(EventMetadata event) {
+    // Its receipts can still be asked for.
+  }
+}

@@ -1,0 +1,29 @@
+package io.seatkeeper.server.api.seats;
+
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.ApiFeature;
+import io.seatkeeper.server.api.salesrules.SaleRequestSupport;
+import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
+
+/** Places: held, booked, released and read. */
+public final class SeatsFeature extends ApiFeature {
+  public SeatsFeature(ApiContext context, SalesRulesFeature terms) {
+    SaleRequestSupport sale = terms.sale;
+    FreeEventGuard freeEventGuard = new FreeEventGuard(context.shards());
+    onClose(freeEventGuard::close);
+    addRoutes(new HoldEndpoints(sale).routes());
+    addRoutes(new BookingEndpoints(sale, freeEventGuard).routes());
+    addRoutes(new ReleaseEndpoints(sale).routes());
+    addRoutes(new StatusEndpoints(sale).routes());
+    addRoutes(
+        new HoldTokenEndpoints(
+                context.shards(), context.sender(), context.leases(), context.signedBuyers())
+            .routes());
+    addRoutes(new ExtensionEndpoint(context.shards(), context.sender(), context.leases()).routes());
+    addRoutes(new ObjectEndpoints(context.events()).routes());
+    addRoutes(new UpdateEndpoint(context.events(), context.sender()).route());
+    addRoutes(new PlanEndpoint(context.events()).routes());
+    addRoutes(new KeptEndpoints(context.events(), terms.codeDesk, context.time()).routes());
+    addRoutes(new LabelEndpoint(context.events()).route());
+  }
+}

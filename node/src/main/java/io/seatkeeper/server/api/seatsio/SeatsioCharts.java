@@ -1,0 +1,167 @@
+package io.seatkeeper.server.api.seatsio;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.ChartView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.charts.ChartsFeature;
+import io.seatkeeper.server.api.charts.EventChartUpdater;
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.problem.Problem;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.nio.ByteBuffer;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.ExecutionException;
+
+/** The chart routes of the Seats.io API: read, and published from the drawing table. */
+final class SeatsioCharts {
+  private final Shard catalogue;
+  private final SeatsioEvents events;
+  private final ChartsFeature houses;
+  private final EventChartUpdater eventChartUpdater;
+
+  SeatsioCharts(ApiContext context, SeatsioEvents events, ChartsFeature houses) {
+    this.catalogue = context.catalogue();
+    this.events = events;
+    this.houses = houses;
+    this.eventChartUpdater =
+        new EventChartUpdater(context.shards(), context.sender(), context.setups());
+  }
+
+  List<Route> routes() {
+    return List.of(
+        SeatsioRequest.route(HttpMethod.GET, "charts", this::list),
+        SeatsioRequest.route(HttpMethod.GET, "charts/{chart}", this::read),
+        SeatsioRequest.route(
+            HttpMethod.GET,
+            "charts/{chart}/categories",
+            exchange ->
+                SeatsioRequest.answer(
+                    JsonObject.of("categories", SeatsioEvents.categories(find(exchange).venue())))),
+        SeatsioRequest.route(HttpMethod.GET, "charts/{chart}/version/published", this::published),
+        SeatsioRequest.route(
+            HttpMethod.POST, "charts/{chart}/version/draft/actions/publish", this::publish));
+  }
+
+  private ChartView find(Exchange exchange) {
+    SeatsioEvents.catchUp(catalogue);
+    String key = exchange.param("chart");
+    ChartView chart = catalogue.read(view -> view.chart(exchange.credential().workspace(), key));
+    if (chart == null) {
+      throw Problem.of(Rejection.CHART_UNKNOWN, key).thrown();
+    }
+    return chart;
+  }
+
+  private ApiResponse list(Exchange exchange) {
+    String workspace = exchange.credential().workspace();
+    List<EventMetadata> all = events.all(workspace);
+    String filter =
+        String.join("", SeatsioRequest.query(exchange, "filter")).toLowerCase(Locale.ROOT);
+    // No chart has a tag here.
+    boolean tagged = !SeatsioRequest.query(exchange, "tag").isEmpty();
+    List<ChartView> charts =
+        catalogue.read(view -> view.charts(workspace)).stream()
+            .filter(
+                chart -> !tagged && chart.facts().name().toLowerCase(Locale.ROOT).contains(filter))
+            .sorted(Comparator.comparingLong(SeatsioCharts::id).reversed())
+            .toList();
+    return SeatsioPagination.of(
+        exchange, charts, SeatsioCharts::id, chart -> document(exchange, chart, all));
+  }
+
+  /** Charts have no numbers here: one that stays follows from the key. */
+  private static long id(ChartView chart) {
+    byte[] hash = WorkspaceKeys.sha256().digest(chart.chart().getBytes(UTF_8));
+    return (Integer.toUnsignedLong(ByteBuffer.wrap(hash).getInt()) >>> 1) | 1;
+  }
+
+  private ApiResponse read(Exchange exchange) {
+    ChartView chart = find(exchange);
+    Venue venue = chart.venue();
+    JsonObject document =
+        document(exchange, chart, events.all(chart.workspace()))
+            .put("venueType", venueType(venue))
+            .put("validation", JsonObject.of("errors", JsonArray.of(), "warnings", JsonArray.of()));
+    if (!venue.zones().isEmpty()) {
+      document.put(
+          "zones",
+          venue.zones().stream()
+              .map(zone -> JsonObject.of("key", zone.key(), "label", zone.label()))
+              .toList());
+    }
+    return SeatsioRequest.answer(document);
+  }
+
+  private JsonObject document(Exchange exchange, ChartView chart, List<EventMetadata> all) {
+    List<EventMetadata> its =
+        all.stream().filter(metadata -> metadata.chart().equals(chart.chart())).toList();
+    JsonObject document =
+        JsonObject.of(
+            "id",
+            id(chart),
+            "key",
+            chart.chart(),
+            "name",
+            chart.facts().name(),
+            "status",
+            its.isEmpty() ? "NOT_USED" : "PUBLISHED",
+            "tags",
+            JsonArray.of(),
+            "archived",
+            false);
+    if (SeatsioRequest.query(exchange, "expand").contains("events")) {
+      document.put("events", its.stream().map(events::document).toList());
+    }
+    return document;
+  }
+
+  private static String venueType(Venue venue) {
+    if (!venue.zones().isEmpty()) {
+      return "WITH_ZONES";
+    }
+    return venue.sections().stream().allMatch(section -> section.label().isEmpty())
+        ? "SIMPLE"
+        : "WITH_SECTIONS_AND_FLOORS";
+  }
+
+  private ApiResponse published(Exchange exchange) {
+    Venue venue = find(exchange).venue();
+    return SeatsioRequest.answer(
+        JsonObject.of(
+            "name",
+            venue.name(),
+            "venueType",
+            venueType(venue),
+            "categories",
+            JsonObject.of("list", SeatsioEvents.categories(venue))));
+  }
+
+  /** There, events show what is published. */
+  private ApiResponse publish(Exchange exchange) throws InterruptedException, ExecutionException {
+    ChartView chart = find(exchange);
+    if (!houses.charts.publish(exchange, chart.chart(), houses.drawings)) {
+      throw SeatsioRequest.refusal(
+          "The chart has no draft. Draw one in the box office, or save one with PUT"
+              + " /v1/charts/{chart}/drawing.");
+    }
+    for (EventMetadata metadata : events.all(chart.workspace())) {
+      if (metadata.chart().equals(chart.chart())) {
+        eventChartUpdater.change(
+            exchange.requestKey(metadata.group(), null, metadata.number()), metadata, 0);
+      }
+    }
+    return ApiResponse.empty(204);
+  }
+}

@@ -1,0 +1,234 @@
+package io.seatkeeper.server.api.seatsio;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.avaje.jsonb.Json;
+import io.seatkeeper.core.chart.Category;
+import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.DocumentStore;
+import io.seatkeeper.server.api.context.EventDirectory;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.problem.Problem;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.net.URLDecoder;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Events under the keys that Seats.io allows: any text, and one of a kind in its workspace only.
+ * Those of a workspace are in one placement group, so that one request can change several.
+ */
+final class SeatsioEvents {
+  private static final Pattern PLAIN = Pattern.compile("[a-z0-9][a-z0-9_-]{0,63}");
+  private static final int KEPT_CHARACTERS = 48;
+  private static final Duration CATCH_UP = Duration.ofSeconds(2);
+
+  private final ShardRouter shards;
+  private final EventDirectory events;
+  private final DocumentStore<Outer> documents;
+
+  /**
+   * What only Seats.io's clients know of an event.
+   *
+   * @param date yyyy-MM-dd; empty for none
+   */
+  @Json
+  record Outer(String key, String date) {}
+
+  SeatsioEvents(ApiContext context) {
+    this.shards = context.shards();
+    this.events = context.events();
+    this.documents = context.papers("seatsio/", Outer.class, new Outer("", ""));
+  }
+
+  /** The key that an event gets here. */
+  static String inner(String workspace, String outer) {
+    if (PLAIN.matcher(outer).matches()) {
+      return workspace + "." + outer;
+    }
+    String plain =
+        outer.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceAll("^-|-$", "");
+    String hash =
+        HexFormat.of().formatHex(WorkspaceKeys.sha256().digest(outer.getBytes(UTF_8)), 0, 6);
+    return workspace
+        + "."
+        + (plain.isEmpty()
+            ? ""
+            : plain.substring(0, Math.min(plain.length(), KEPT_CHARACTERS)) + "-")
+        + hash;
+  }
+
+  /** These clients send no causal token, and expect to read what they wrote at another node. */
+  static void catchUp(Shard shard) {
+    CommandDispatcher.catchUp(List.of(shard), CATCH_UP);
+  }
+
+  /**
+   * The event with an outer key, or with a key of this API.
+   *
+   * @throws ProblemException when the workspace has none
+   */
+  EventMetadata find(Exchange exchange, String outer) {
+    String workspace = exchange.credential().workspace();
+    EventMetadata found = known(workspace, outer);
+    if (found == null) {
+      shards.shards().forEach(SeatsioEvents::catchUp);
+      found = known(workspace, outer);
+    }
+    if (found == null) {
+      throw Problem.of(Rejection.EVENT_UNKNOWN, outer).thrown();
+    }
+    return found;
+  }
+
+  /** The event that a path names, with all that was written to it anywhere. */
+  EventMetadata latest(Exchange exchange) {
+    EventMetadata metadata = find(exchange, exchange.param("event"));
+    catchUp(metadata.shard());
+    return metadata;
+  }
+
+  @Nullable EventMetadata known(String workspace, String outer) {
+    EventMetadata found =
+        first(
+            workspace,
+            Stream.of(inner(workspace, outer), outer, inner(workspace, decodedOnceMore(outer))));
+    if (found != null) {
+      return found;
+    }
+    // Events that came from the trial keep its name in their keys.
+    return first(
+        workspace,
+        shards.catalogue().read(ShardView::workspaces).stream()
+            .map(other -> inner(other.workspace(), outer))
+            .filter(key -> documents.of(workspace, key).record().key.equals(outer)));
+  }
+
+  private @Nullable EventMetadata first(String workspace, Stream<String> keys) {
+    WorkspaceScope scope = WorkspaceScope.of(workspace);
+    return keys.filter(
+            key ->
+                shards.ofEvents().stream()
+                    .anyMatch(shard -> shard.read(view -> scope.event(view, key) != null)))
+        .map(key -> events.find(scope, key))
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** The client for JavaScript encodes a key twice when it asks for the best available. */
+  private static String decodedOnceMore(String outer) {
+    try {
+      return URLDecoder.decode(outer.replace("+", "%2B"), UTF_8);
+    } catch (IllegalArgumentException _) {
+      return outer;
+    }
+  }
+
+  /** The events of a workspace, the newest first. */
+  List<EventMetadata> all(String workspace) {
+    shards.shards().forEach(SeatsioEvents::catchUp);
+    return shards.ofEvents().stream()
+        .flatMap(
+            shard ->
+                shard
+                    .read(view -> view.events(workspace).stream().map(EventView::key).toList())
+                    .stream())
+        .distinct()
+        .map(key -> events.find(WorkspaceScope.of(workspace), key))
+        .sorted(Comparator.comparingInt(EventMetadata::number).reversed())
+        .toList();
+  }
+
+  Outer outer(EventMetadata metadata) {
+    Outer kept = documents.of(metadata.workspace(), metadata.key()).record();
+    return kept.key.isEmpty() ? new Outer(metadata.key(), "") : kept;
+  }
+
+  void keep(String workspace, String inner, Outer outer) throws InterruptedException {
+    documents.store(workspace, inner, PaperCommand.ANY_REVISION, outer);
+  }
+
+  /** Reads an event's state. */
+  static <T> T read(EventMetadata metadata, BiFunction<ShardView, EventView, T> reader) {
+    Optional<T> read =
+        metadata
+            .shard()
+            .read(
+                view ->
+                    Optional.ofNullable(view.event(metadata.number()))
+                        .map(seen -> reader.apply(view, seen)));
+    return read.orElseThrow(() -> Problem.of(Rejection.GROUP_MOVED, metadata.group()).thrown());
+  }
+
+  /** An event as they show one, and with the key by which a map finds it. */
+  JsonObject document(EventMetadata metadata) {
+    Outer outer = outer(metadata);
+    JsonObject document =
+        read(
+            metadata,
+            (_, seen) ->
+                JsonObject.of(
+                    "name",
+                    seen.name(),
+                    "createdOn",
+                    Instant.ofEpochMilli(seen.createdWallMillis()).toString()));
+    SeatsioRequest.put(document, "date", outer.date);
+    for (String flag :
+        List.of(
+            "isSeason", "isTopLevelSeason", "isPartialSeason", "isEventInSeason", "isInThePast")) {
+      document.put(flag, false);
+    }
+    return document
+        .put("id", metadata.number())
+        .put("key", outer.key)
+        .put("seatkeeperEvent", metadata.key())
+        .put("chartKey", metadata.chart())
+        .put("supportsBestAvailable", true)
+        .put("tableBookingConfig", JsonObject.of("mode", "INHERIT"))
+        .put("categories", categories(metadata.venue()))
+        .put("channels", JsonArray.of());
+  }
+
+  /** A key that is a number was one in the drawing. */
+  static JsonArray categories(Venue venue) {
+    JsonArray list = new JsonArray();
+    for (Category category : venue.categories()) {
+      Object key =
+          category.key().matches("0|[1-9][0-9]{0,14}")
+              ? Long.valueOf(category.key())
+              : category.key();
+      list.add(
+          JsonObject.of(
+              "key",
+              key,
+              "label",
+              category.label(),
+              "color",
+              category.color(),
+              "accessible",
+              category.accessible()));
+    }
+    return list;
+  }
+}

@@ -1,0 +1,70 @@
+package io.seatkeeper.server.api.seatsio;
+
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The fields that Seats.io has on an object and the engine does not: it stands in the object's
+ * extra data. A hold that ends takes no note away, so a note says which state it is about, and
+ * counts only then.
+ *
+ * @param about the status, and its token or order; empty in areas
+ * @param lease the deadline and the length in the text of the token that holds; empty for none
+ */
+record SeatsioObjectNote(
+    String about,
+    String orderId,
+    String ticketType,
+    @Nullable JsonObject extraData,
+    List<Long> lease) {
+  static final SeatsioObjectNote NONE = new SeatsioObjectNote("", "", "", null, List.of());
+
+  private static final String MARK = "seatsio";
+
+  /** Names a state of a seat. */
+  static String about(String status, long token, String order) {
+    return switch (status) {
+      case "held" -> status + " " + Long.toHexString(token);
+      case "booked" -> status + " " + order;
+      default -> status;
+    };
+  }
+
+  /** The note in an object's extra data, if it is about a state. */
+  static SeatsioObjectNote in(String text, String about) {
+    if (!text.startsWith("{\"" + MARK + "\":")) {
+      return NONE;
+    }
+    try {
+      JsonObject json = new JsonObject(text);
+      List<Long> lease =
+          json.getJsonArray("lease", JsonArray.of()).stream()
+              .map(each -> ((Number) each).longValue())
+              .toList();
+      return about.equals(json.getString(MARK))
+          ? new SeatsioObjectNote(
+              about,
+              json.getString("orderId", ""),
+              json.getString("ticketType", ""),
+              json.getJsonObject("extraData"),
+              lease)
+          : NONE;
+    } catch (DecodeException | ClassCastException _) {
+      // An organiser's own text that only begins like a note.
+      return NONE;
+    }
+  }
+
+  /** As extra data; empty when it says nothing. */
+  String text() {
+    JsonObject json = JsonObject.of(MARK, about);
+    SeatsioRequest.put(json, "orderId", orderId);
+    SeatsioRequest.put(json, "ticketType", ticketType);
+    SeatsioRequest.put(json, "extraData", extraData);
+    SeatsioRequest.put(json, "lease", lease.isEmpty() ? null : lease);
+    return json.size() == 1 ? "" : json.encode();
+  }
+}

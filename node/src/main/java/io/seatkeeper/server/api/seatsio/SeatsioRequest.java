@@ -1,0 +1,140 @@
+package io.seatkeeper.server.api.seatsio;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.netty.handler.codec.http.QueryStringDecoder;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Endpoint;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.seatsio.SeatsioWire;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A body, or an object in it, read as Seats.io does: what is unknown is passed over, and null is as
+ * good as nothing.
+ */
+record SeatsioRequest(JsonObject json) {
+  /** A route below the prefix. Some clients send a body with whatever is no GET. */
+  static Route route(HttpMethod method, String path, Endpoint.Blocking endpoint) {
+    String template = SeatsioWire.PREFIX + path;
+    return method.equals(HttpMethod.GET)
+        ? Route.get(template, RouteAccess.SECRET, Endpoint.blocking(endpoint))
+        : Route.change(method, template, RouteAccess.SECRET, Endpoint.blocking(endpoint));
+  }
+
+  /** A request's body. */
+  static SeatsioRequest of(Exchange exchange) throws IOException {
+    try (InputStream body = exchange.body().open()) {
+      Object value =
+          exchange.body().isEmpty() ? null : Buffer.buffer(body.readAllBytes()).toJsonValue();
+      SeatsioRequest request =
+          value == null ? new SeatsioRequest(new JsonObject()) : of("The body", value);
+      if (!UTF_8.newEncoder().canEncode(request.json.encode())) {
+        throw refusal("A text in the body has half a surrogate pair. Send whole characters.");
+      }
+      return request;
+    } catch (DecodeException _) {
+      throw refusal("The body is no JSON. Correct it.");
+    }
+  }
+
+  static SeatsioRequest of(String what, @Nullable Object value) {
+    return new SeatsioRequest(as(JsonObject.class, "an object", what, value));
+  }
+
+  /** All values of a query parameter. */
+  static List<String> query(Exchange exchange, String name) {
+    try {
+      return new QueryStringDecoder(exchange.request().uri())
+          .parameters()
+          .getOrDefault(name, List.of());
+    } catch (IllegalArgumentException _) {
+      throw refusal("The query cannot be decoded. Percent-encode it as UTF-8.");
+    }
+  }
+
+  static ApiResponse answer(JsonObject document) {
+    return ApiResponse.json(200, document.toBuffer().getBytes());
+  }
+
+  static RuntimeException refusal(String sentence) {
+    return Problem.of(ProblemCode.VALUE_INVALID, sentence).thrown();
+  }
+
+  /** Sets a field unless there is nothing to say: some clients fail on null. */
+  static void put(JsonObject document, String name, @Nullable Object value) {
+    if (value != null && !"".equals(value)) {
+      document.put(name, value);
+    }
+  }
+
+  private static <T> T as(Class<T> type, String kind, String what, @Nullable Object value) {
+    if (!type.isInstance(value)) {
+      throw refusal(what + " must be " + kind + ".");
+    }
+    return type.cast(value);
+  }
+
+  boolean has(String name) {
+    return json.getValue(name) != null;
+  }
+
+  /** Empty when it is not there. */
+  String text(String name) {
+    return has(name) ? text(name, json.getValue(name)) : "";
+  }
+
+  /** Shops give numbers for order ids and category keys, too. */
+  static String text(String what, @Nullable Object value) {
+    return value instanceof Number number
+        ? number.toString()
+        : as(String.class, "a text", what, value);
+  }
+
+  int number(String name, int otherwise) {
+    return has(name) ? as(Integer.class, "a whole number", name, json.getValue(name)) : otherwise;
+  }
+
+  boolean flag(String name) {
+    return has(name) && as(Boolean.class, "true or false", name, json.getValue(name));
+  }
+
+  @Nullable JsonObject object(String name) {
+    return has(name) ? of(name, json.getValue(name)).json : null;
+  }
+
+  /** Empty when it is not there. */
+  List<Object> items(String name) {
+    return has(name)
+        ? as(JsonArray.class, "a list", name, json.getValue(name)).stream().toList()
+        : List.of();
+  }
+
+  List<String> texts(String name) {
+    return items(name).stream().map(item -> text("Each of " + name, item)).toList();
+  }
+
+  /** Refuses what would change the meaning of a request if it were passed over. */
+  void refuse(String instead, String... names) {
+    for (String name : names) {
+      Object value = json.getValue(name);
+      boolean empty =
+          value == null || new JsonArray().equals(value) || new JsonObject().equals(value);
+      if (!empty) {
+        throw refusal("Seatkeeper does not take " + name + " here. " + instead);
+      }
+    }
+  }
+}

@@ -1,0 +1,189 @@
+package io.seatkeeper.server.api.settlements;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+
+import io.seatkeeper.server.api.payments.TillRequests.Till;
+import io.seatkeeper.server.api.payments.TillStore;
+import io.seatkeeper.server.api.receipts.PaidOrders;
+import io.seatkeeper.server.api.receipts.PaidOrders.Account;
+import io.seatkeeper.server.api.settlements.SettlementBodies.Books;
+import io.seatkeeper.server.api.settlements.SettlementBodies.BooksSheet;
+import io.seatkeeper.server.api.shows.OrganiserProfileStore;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Endpoint;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.page.PageTexts;
+import io.seatkeeper.server.page.SettlementTexts;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.Semaphore;
+import java.util.function.IntPredicate;
+import java.util.function.LongPredicate;
+
+/** The settlement of an evening or of some days, as figures and as a workbook. */
+final class SettlementEndpoints {
+  private static final String OF_EVENT = "/v1/events/{event}/settlement";
+  private static final String OF_DAYS = "/v1/settlement";
+  private static final String LANGUAGE = "lang";
+  private static final String FROM = "from";
+  private static final String UNTIL = "until";
+  private static final String ZONE = "timeZone";
+
+  private final PaidOrders paid;
+  private final TillStore tills;
+  private final OrganiserProfileStore profiles;
+  private final PageTexts texts;
+
+  /** Each reads many orders. */
+  private final Semaphore turns = new Semaphore(2);
+
+  SettlementEndpoints(
+      PaidOrders paid, TillStore tills, OrganiserProfileStore profiles, PageTexts texts) {
+    this.paid = paid;
+    this.tills = tills;
+    this.profiles = profiles;
+    this.texts = texts;
+  }
+
+  List<Route> routes() {
+    return List.of(
+        Route.read(OF_EVENT, RouteAccess.SECRET, Endpoint.blocking(each -> figures(ofEvent(each))))
+            .allowing(READER, BOX_OFFICE),
+        Route.read(
+                OF_EVENT + ".xlsx",
+                RouteAccess.SECRET,
+                Endpoint.blocking(each -> workbook(each, ofEvent(each), "", each.param("event"))))
+            .allowing(READER, BOX_OFFICE)
+            .taking(LANGUAGE),
+        Route.read(OF_DAYS, RouteAccess.SECRET, Endpoint.blocking(each -> figures(ofDays(each))))
+            .allowing(READER, BOX_OFFICE)
+            .taking(FROM, UNTIL, ZONE),
+        Route.read(OF_DAYS + ".xlsx", RouteAccess.SECRET, Endpoint.blocking(this::workbookOfDays))
+            .allowing(READER, BOX_OFFICE)
+            .taking(FROM, UNTIL, ZONE, LANGUAGE));
+  }
+
+  private static ApiResponse figures(Books books) {
+    return ApiResponse.json(200, Json.type(Books.class), books);
+  }
+
+  private ApiResponse workbookOfDays(Exchange exchange) {
+    Books books = ofDays(exchange);
+    LocalDate from = day(exchange, FROM);
+    LocalDate until = day(exchange, UNTIL);
+    return workbook(exchange, books, from + " – " + until, from + "-" + until);
+  }
+
+  /**
+   * @param days empty for an evening
+   */
+  private ApiResponse workbook(Exchange exchange, Books books, String days, String fileName) {
+    SettlementTexts settlementTexts =
+        new SettlementTexts(texts, Objects.requireNonNullElse(exchange.query(LANGUAGE), "en"));
+    String house = profiles.letterhead(exchange.credential().workspace()).name();
+    return new SettlementWorkbook(settlementTexts, days.isEmpty() ? ZoneOffset.UTC : zone(exchange))
+        .write(books, house, days)
+        .answer("settlement-" + fileName);
+  }
+
+  private Books ofEvent(Exchange exchange) {
+    Map<String, SettlementTotals> counts = new TreeMap<>();
+    inTurn(
+        () ->
+            paid.tellOfEvent(
+                exchange.param("event"),
+                exchange.credential(),
+                number -> account -> add(counts, account, _ -> true, event -> event == number)));
+    return new Books(sheets(counts), List.of());
+  }
+
+  private Books ofDays(Exchange exchange) {
+    LocalDate from = day(exchange, FROM);
+    LocalDate until = day(exchange, UNTIL);
+    ZoneId zone = zone(exchange);
+    if (until.isBefore(from)) {
+      throw wrong(UNTIL, "The last day is before the first. Change them round.");
+    }
+    String workspace = exchange.credential().workspace();
+    Map<String, SettlementTotals> counts = new TreeMap<>();
+    LongPredicate days =
+        wallMillis -> {
+          LocalDate day = LocalDate.ofInstant(Instant.ofEpochMilli(wallMillis), zone);
+          return !day.isBefore(from) && !day.isAfter(until);
+        };
+    inTurn(() -> paid.tellOfAll(workspace, account -> add(counts, account, days, _ -> true)));
+    List<Till> open =
+        tills.all(workspace).reversed().stream()
+            .filter(till -> !dayOf(till.openedAt(), zone).isAfter(until))
+            .filter(till -> till.closedAt() == null || !dayOf(till.closedAt(), zone).isBefore(from))
+            .toList();
+    return new Books(sheets(counts), open);
+  }
+
+  private void inTurn(Runnable count) {
+    if (!turns.tryAcquire()) {
+      throw Problems.overloaded(2).thrown();
+    }
+    try {
+      count.run();
+    } finally {
+      turns.release();
+    }
+  }
+
+  private void add(
+      Map<String, SettlementTotals> counts,
+      Account account,
+      LongPredicate days,
+      IntPredicate events) {
+    counts
+        .computeIfAbsent(account.order().currency(), SettlementTotals::new)
+        .add(account, tills.paidBy(account.order()), days, events);
+  }
+
+  private static List<BooksSheet> sheets(Map<String, SettlementTotals> counts) {
+    return counts.values().stream()
+        .filter(count -> !count.isEmpty())
+        .map(SettlementTotals::sheet)
+        .toList();
+  }
+
+  private static LocalDate dayOf(String time, ZoneId zone) {
+    return LocalDate.ofInstant(Instant.parse(time), zone);
+  }
+
+  private static LocalDate day(Exchange exchange, String parameter) {
+    try {
+      return LocalDate.parse(Objects.requireNonNullElse(exchange.query(parameter), ""));
+    } catch (DateTimeParseException _) {
+      throw wrong(parameter, "Give the parameter " + parameter + " as a day, such as 2027-03-31.");
+    }
+  }
+
+  private static ZoneId zone(Exchange exchange) {
+    try {
+      return ZoneId.of(Objects.requireNonNullElse(exchange.query(ZONE), "UTC"));
+    } catch (DateTimeException _) {
+      throw wrong(ZONE, "Give the time zone by its IANA name, such as Europe/Berlin.");
+    }
+  }
+
+  private static RuntimeException wrong(String parameter, String sentence) {
+    return Problem.of(ProblemCode.QUERY_INVALID, sentence).about(parameter).thrown();
+  }
+}

@@ -1,0 +1,20 @@
+package io.seatkeeper.server.api.settlements;
+
+import io.seatkeeper.server.api.context.ApiFeature;
+import io.seatkeeper.server.api.payments.PaymentsFeature;
+import io.seatkeeper.server.api.receipts.ReceiptsFeature;
+import io.seatkeeper.server.api.shows.ShowsFeature;
+import io.seatkeeper.server.api.texts.CustomTextsFeature;
+
+/** Settlements. */
+public final class SettlementsFeature extends ApiFeature {
+  public SettlementsFeature(
+      ShowsFeature shows,
+      CustomTextsFeature texts,
+      ReceiptsFeature receipts,
+      PaymentsFeature money) {
+    addRoutes(
+        new SettlementEndpoints(receipts.paid, money.tills, shows.profiles, texts.texts.pages())
+            .routes());
+  }
+}

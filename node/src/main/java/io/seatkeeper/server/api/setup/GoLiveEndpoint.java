@@ -1,0 +1,222 @@
+package io.seatkeeper.server.api.setup;
+
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.CreateWorkspace;
+import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.state.ChartView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.StoredDocument;
+import io.seatkeeper.core.state.WorkspaceView;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.personaldata.PersonalDataChange;
+import io.seatkeeper.replication.personaldata.PersonalDataRecord;
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.DocumentStore;
+import io.seatkeeper.server.api.context.DocumentStore.Kept;
+import io.seatkeeper.server.api.setup.SetupBodies.RealStart;
+import io.seatkeeper.server.api.setup.SetupBodies.RealWorkspace;
+import io.seatkeeper.server.auth.ApiKeyCache;
+import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Endpoint;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.json.JsonBody;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.rebalance.ShardProvisioner;
+import io.vertx.core.http.HttpMethod;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+
+/**
+ * Creates the live workspace, and copies the trial's data there except its sales. A paper says how
+ * far it has come: whoever asks again goes on from there.
+ */
+final class GoLiveEndpoint {
+  private static final JsonBody<RealStart> START = JsonBody.of(RealStart.class);
+  private static final String NAME = "move";
+  private static final int TOKEN_SECRET_BYTES = 32;
+
+  /** What the keys are made of besides the trial's secret, so that each try tells the same. */
+  private static final RequestKey FOUNDING = new RequestKey(0, 0, 0, 0);
+
+  private final ApiContext context;
+  private final ApiKeyCache keys;
+  private final GoLiveEventMover mover;
+  private final SetupFeature.CarryOver webhooks;
+  private final DocumentStore<Progress> progress;
+
+  /** One at a time on a node. */
+  private final Semaphore turn = new Semaphore(1);
+
+  /**
+   * How far a move has come.
+   *
+   * @param asked names the request that finished it; empty until then
+   * @param copied whether halls and papers are there
+   * @param left the numbers of the trial's events that are still to go
+   */
+  @io.avaje.jsonb.Json
+  record Progress(String asked, boolean copied, List<Integer> left) {
+    static final Progress NONE = new Progress("", false, List.of());
+  }
+
+  GoLiveEndpoint(
+      ApiContext context,
+      ApiKeyCache keys,
+      GoLiveEventMover mover,
+      SetupFeature.CarryOver webhooks) {
+    this.context = context;
+    this.keys = keys;
+    this.mover = mover;
+    this.webhooks = webhooks;
+    this.progress = context.papers("trial/", Progress.class, Progress.NONE);
+  }
+
+  Route route() {
+    return Route.change(
+            HttpMethod.POST,
+            "/v1/real-workspace",
+            RouteAccess.SECRET,
+            Endpoint.blocking(this::start))
+        .replaying(Route.Replay.BY_ENDPOINT);
+  }
+
+  boolean isUnderWay(String trial) {
+    Kept<Progress> kept = progress.of(trial, NAME);
+    return kept.revision() != 0 && kept.record().asked().isEmpty();
+  }
+
+  private ApiResponse start(Exchange exchange) throws InterruptedException {
+    if (!exchange.body(START).endTrial()) {
+      throw Problem.of(
+              ProblemCode.VALUE_INVALID,
+              "The trial's events and orders end with this. Say endTrial: true.")
+          .at("/endTrial")
+          .thrown();
+    }
+    RequestKey request = exchange.privateRequestKey();
+    String asked = request.identityHigh() + "/" + request.identityLow();
+    turn.acquire();
+    try {
+      mover.catchUp();
+      WorkspaceKeys real = move(exchange.credential().workspace(), asked);
+      keys.refresh();
+      RealWorkspace answer =
+          new RealWorkspace(
+              real.workspace(), real.secretKey(), real.publicKey(), GoLiveExclusions.staysBehind());
+      return CommandDispatcher.stamped(
+              ApiResponse.json(201, Json.type(RealWorkspace.class), answer),
+              context.catalogue().status().token())
+          .with("cache-control", "no-store");
+    } finally {
+      turn.release();
+    }
+  }
+
+  private WorkspaceKeys move(String trial, String asked) throws InterruptedException {
+    List<WorkspaceView> all = context.catalogue().read(ShardView::workspaces);
+    WorkspaceKeys real =
+        keysAfter(
+            all.stream().filter(each -> each.workspace().equals(trial)).findFirst().orElseThrow());
+    boolean founded = all.stream().anyMatch(each -> each.mode() == Mode.LIVE);
+    Progress done = progress.of(trial, NAME).record();
+    if (done.asked().equals(asked)) {
+      return real;
+    }
+    if (founded && !isUnderWay(trial)) {
+      throw Problem.of(
+              ProblemCode.REAL_WORKSPACE_EXISTS,
+              "Log in with its key. If that is lost, seatkeeper admin keys makes a new one on a"
+                  + " node's machine.")
+          .thrown();
+    }
+    if (!done.copied()) {
+      keep(trial, Progress.NONE);
+      if (!founded) {
+        found(real);
+      }
+      copy(trial, real.workspace());
+      done = keep(trial, new Progress("", true, mover.of(trial)));
+    }
+    while (!done.left().isEmpty()) {
+      mover.move(trial, done.left().getFirst(), real.workspace());
+      done = keep(trial, new Progress("", true, done.left().subList(1, done.left().size())));
+    }
+    keep(trial, new Progress(asked, true, List.of()));
+    return real;
+  }
+
+  private Progress keep(String trial, Progress now) throws InterruptedException {
+    progress.store(trial, NAME, PaperCommand.ANY_REVISION, now);
+    return now;
+  }
+
+  private static WorkspaceKeys keysAfter(WorkspaceView trial) {
+    byte[] secret = trial.tokenSecret().toArray();
+    return new WorkspaceKeys(
+        trial.workspace().equals("real") ? "live" : "real",
+        Mode.LIVE,
+        WorkspaceKeys.derived(Mode.LIVE, true, secret, FOUNDING),
+        WorkspaceKeys.derived(Mode.LIVE, false, secret, new RequestKey(0, 0, 0, 1)));
+  }
+
+  private void found(WorkspaceKeys real) throws InterruptedException {
+    byte[] tokenSecret = new byte[TOKEN_SECRET_BYTES];
+    new SecureRandom().nextBytes(tokenSecret);
+    ask(
+        context.catalogue(),
+        new CreateWorkspace(
+            real.workspace(),
+            Mode.LIVE,
+            WorkspaceKeys.hash(real.secretKey()),
+            WorkspaceKeys.hash(real.publicKey()),
+            Bytes.copyOf(tokenSecret)));
+  }
+
+  private void copy(String trial, String real) throws InterruptedException {
+    Shard catalogue = context.catalogue();
+    ShardProvisioner provisioner = new ShardProvisioner(this::ask);
+    for (ChartView newest : catalogue.read(view -> view.charts(trial))) {
+      for (ChartView version : catalogue.read(view -> view.chartVersions(trial, newest.chart()))) {
+        provisioner.chart(catalogue, real, version);
+      }
+    }
+    for (StoredDocument document : catalogue.read(view -> view.papers(trial, ""))) {
+      if (GoLiveExclusions.isCopied(document)) {
+        ask(
+            catalogue,
+            new StorePaper(real, document.name(), PaperCommand.ANY_REVISION, document.bytes()));
+      }
+    }
+    for (PersonalDataRecord record : context.people().all(trial)) {
+      if (GoLiveExclusions.isCopied(record)) {
+        context
+            .people()
+            .store(
+                real,
+                record.kind(),
+                record.key(),
+                PersonalDataChange.ANY_REVISION,
+                record.endsWallMillis(),
+                record.bytes().toArray());
+      }
+    }
+    webhooks.carry(trial, real);
+  }
+
+  private Reply ask(Shard shard, Command command) throws InterruptedException {
+    return context.sender().sendAndWait(shard, null, Request.unkeyed(command));
+  }
+}

@@ -1,0 +1,111 @@
+package io.seatkeeper.server.api.setup;
+
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.DeleteEvent;
+import io.seatkeeper.core.command.GroupState;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.events.EventDeleter;
+import io.seatkeeper.server.api.events.EventsFeature;
+import io.seatkeeper.server.api.orders.OrdersFeature;
+import io.seatkeeper.server.api.receipts.TaxStore;
+import io.seatkeeper.server.auth.WorkspaceKeys;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Turns the events of a trial into drafts of the real workspace, under the keys that they have. */
+final class GoLiveEventMover {
+  private static final Duration CATCH_UP = Duration.ofSeconds(5);
+
+  private final ApiContext context;
+  private final EventsFeature events;
+  private final OrdersFeature orders;
+  private final TaxStore taxes;
+
+  GoLiveEventMover(ApiContext context, EventsFeature events, OrdersFeature orders, TaxStore taxes) {
+    this.orders = orders;
+    this.context = context;
+    this.events = events;
+    this.taxes = taxes;
+  }
+
+  /** What another node has done of the move must be known here. */
+  void catchUp() {
+    CommandDispatcher.catchUp(context.shards().shards(), CATCH_UP);
+  }
+
+  /** The numbers of a trial's events. */
+  List<Integer> of(String trial) {
+    return context.shards().ofEvents().stream()
+        .flatMap(
+            shard ->
+                shard
+                    .read(view -> view.events(trial).stream().map(EventView::event).toList())
+                    .stream())
+        .distinct()
+        .toList();
+  }
+
+  /** Repeats harmlessly: a deleted event still has all that the new one is made of. */
+  void move(String trial, int number, String real) throws InterruptedException {
+    for (Shard shard : context.shards().ofEvents()) {
+      String key = shard.read(view -> keyOf(view, number));
+      if (key != null) {
+        if (numberOf(shard, trial, key) == number) {
+          end(context.events().find(WorkspaceScope.of(trial), key));
+        }
+        int draft = events.copier.remake(shard, number, real, numberOf(shard, real, key));
+        taxes.hand(trial, number, real, draft);
+      }
+    }
+  }
+
+  private static @Nullable String keyOf(ShardView view, int number) {
+    EventView event = view.event(number);
+    return event == null || view.group(event.group()).state() == GroupState.MOVED
+        ? null
+        : event.key();
+  }
+
+  /** The workspace's event that has a key now; 0 for none. */
+  private static int numberOf(Shard shard, String workspace, String key) {
+    return shard.read(view -> WorkspaceScope.of(workspace).number(view, key));
+  }
+
+  /** No money of a trial is real, so nobody has to return any before the event can go. */
+  private void end(EventMetadata event) throws InterruptedException {
+    new EventDeleter(context.sender()).pause(event);
+    for (OrderView order : unsettled(event)) {
+      if (order.state() == OrderState.OPEN || order.state().isBooked()) {
+        orders.operations.cancel(orders.orders.find(event, order.reference()), null);
+      }
+    }
+    for (OrderView order : unsettled(event)) {
+      orders.operations.refundAll(
+          orders.orders.find(event, order.reference()),
+          payment -> "trial/" + WorkspaceKeys.hash(payment).substring(0, 16),
+          _ -> null);
+    }
+    send(event, new DeleteEvent(event.number(), true));
+    events.deleted.leave(event);
+  }
+
+  private static List<OrderView> unsettled(EventMetadata event) {
+    return event.shard().read(view -> view.orders(event.number())).stream()
+        .filter(OrderView::isUnsettled)
+        .toList();
+  }
+
+  private void send(EventMetadata event, Command command) throws InterruptedException {
+    context.sender().sendAndWait(event.shard(), event, Request.unkeyed(command));
+  }
+}

@@ -1,0 +1,69 @@
+package io.seatkeeper.server.api.shows;
+
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.DocumentStore;
+import io.seatkeeper.server.api.context.DocumentStore.Kept;
+import io.seatkeeper.server.api.context.EventAttachedData;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.shows.EventCancellationBodies.CalledOff;
+import io.seatkeeper.server.problem.ProblemException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Stores which events are cancelled. */
+public final class EventCancellationStore implements EventAttachedData {
+  /** A show is called off even when nobody can read what was said of it: its money is due then. */
+  private static final CalledOff UNREADABLE = new CalledOff("1970-01-01T00:00:00Z", "", false);
+
+  private final DocumentStore<CalledOff> documents;
+
+  EventCancellationStore(ApiContext context) {
+    this.documents = context.papers("calledoff/", CalledOff.class, UNREADABLE);
+  }
+
+  /** What was said of a show when it was called off; null when it was not. */
+  public @Nullable CalledOff of(String workspace, String event) {
+    Kept<CalledOff> kept = documents.of(workspace, event);
+    return kept.revision() == 0 ? null : kept.record();
+  }
+
+  /** The cancellations of all workspaces, each named by its event's key. */
+  public List<Kept<CalledOff>> all() {
+    return documents.all();
+  }
+
+  /**
+   * Calls a show off; the first word stands.
+   *
+   * @return what is kept of it
+   */
+  public CalledOff callOff(String workspace, String event, CalledOff said)
+      throws InterruptedException {
+    try {
+      documents.store(workspace, event, 0, said);
+      return said;
+    } catch (ProblemException refused) {
+      CalledOff before = of(workspace, event);
+      if (refused.problem().is(Rejection.PAPER_CHANGED) && before != null) {
+        return before;
+      }
+      throw refused;
+    }
+  }
+
+  /** How many shows were called off through this node. */
+  long stores() {
+    return documents.stores();
+  }
+
+  @Override
+  public String folder() {
+    return documents.folder();
+  }
+
+  @Override
+  public void forget(EventMetadata event) throws InterruptedException {
+    documents.forget(event);
+  }
+}

@@ -1,0 +1,250 @@
+package io.seatkeeper.server.api.shows;
+
+import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.core.command.Prices;
+import io.seatkeeper.core.command.SaleState;
+import io.seatkeeper.core.state.EventSale;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.PlaceCounts;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardException;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.DocumentStore.Kept;
+import io.seatkeeper.server.api.context.EventDirectory;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.salesrules.PromoCodeStore;
+import io.seatkeeper.server.api.shows.EventCancellationBodies.CalledOff;
+import io.seatkeeper.server.api.shows.ShowRequests.FurtherDate;
+import io.seatkeeper.server.api.shows.ShowRequests.Show;
+import io.seatkeeper.server.page.ListedShow;
+import io.seatkeeper.server.page.ShowList;
+import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.text.Letterhead;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Caches the events that public pages list, for up to two seconds. An organiser who has just
+ * changed a show or called it off sees that at once.
+ */
+public final class EventListingCache implements ShowList {
+  private static final Logger LOG = LoggerFactory.getLogger(EventListingCache.class);
+
+  private static final long FRESH_NANOS = Duration.ofSeconds(2).toNanos();
+
+  /** So long after its beginning a show is listed whose end nobody told. */
+  private static final Duration LASTS = Duration.ofHours(3);
+
+  private static final int MOST_OTHER_DATES = 60;
+
+  private static final Comparator<ListedShow> NEXT_FIRST =
+      Comparator.comparing(
+              ListedShow::starts, Comparator.nullsLast(Comparator.<Instant>naturalOrder()))
+          .thenComparing(ListedShow::event);
+
+  private final TimeSource time;
+  private final EventDirectory events;
+  private final ShowStore store;
+  private final EventCancellationStore calledOff;
+  private final PromoCodeStore codes;
+  private final OrganiserProfileStore profiles;
+  private final Shard catalogue;
+  private @Nullable CompletableFuture<List<ListedShow>> read;
+  private long readNanos;
+  private long readStores;
+
+  EventListingCache(
+      ApiContext context,
+      ShowStore store,
+      EventCancellationStore calledOff,
+      PromoCodeStore codes,
+      OrganiserProfileStore profiles) {
+    this.time = context.time();
+    this.events = context.events();
+    this.catalogue = context.catalogue();
+    this.profiles = profiles;
+    this.store = store;
+    this.calledOff = calledOff;
+    this.codes = codes;
+  }
+
+  @Override
+  public synchronized CompletionStage<List<ListedShow>> shows() {
+    CompletableFuture<List<ListedShow>> last = read;
+    long stores = store.papers().stores() + calledOff.stores();
+    if (last == null
+        || stores != readStores
+        || (last.isDone() && time.nanos() - readNanos > FRESH_NANOS)) {
+      readStores = stores;
+      readNanos = time.nanos();
+      last = CompletableFuture.supplyAsync(this::readAll, Thread::startVirtualThread);
+      read = last;
+    }
+    return last;
+  }
+
+  private List<ListedShow> readAll() {
+    Instant now = time.instant();
+    List<ListedShow> shows = new ArrayList<>();
+    boolean real =
+        catalogue.read(ShardView::workspaces).stream().anyMatch(each -> each.mode() == Mode.LIVE);
+    for (Map.Entry<String, Kept<Show>> told : store.all().entrySet()) {
+      try {
+        ListedShow show = read(told.getKey(), told.getValue(), real);
+        if (show != null && !isOver(show, now)) {
+          shows.add(show);
+        }
+      } catch (ProblemException | ShardException e) {
+        // Its event is deleted, or on its way to another shard.
+        LOG.debug("Show {} is not listed: {}", told.getKey(), e.getMessage());
+      }
+    }
+    shows.sort(NEXT_FIRST);
+    return List.copyOf(shows);
+  }
+
+  private static boolean isOver(ListedShow show, Instant now) {
+    Instant starts = show.starts();
+    Instant ends = show.ends() == null && starts != null ? starts.plus(LASTS) : show.ends();
+    return ends != null && ends.isBefore(now);
+  }
+
+  /** The other evenings of a show that buyers can find; may block. */
+  public List<FurtherDate> otherDates(String event, String name) {
+    List<FurtherDate> others = new ArrayList<>();
+    for (ListedShow show : shows().toCompletableFuture().join()) {
+      Instant starts = show.starts();
+      boolean toBeHad =
+          show.sale() != ListedShow.Sale.CALLED_OFF && show.sale() != ListedShow.Sale.OVER;
+      if (starts != null
+          && toBeHad
+          && show.listed()
+          && show.name().equals(name)
+          && !show.event().equals(event)) {
+        others.add(
+            new FurtherDate(
+                show.event(),
+                starts.toString(),
+                show.zone().getId(),
+                show.sale() == ListedShow.Sale.SOLD_OUT));
+      }
+    }
+    return others.subList(0, Math.min(others.size(), MOST_OTHER_DATES));
+  }
+
+  /**
+   * A show; null for a draft, of which nobody is told.
+   *
+   * @param real whether real tickets are sold here: then no trial is listed between them
+   */
+  private @Nullable ListedShow read(String key, Kept<Show> told, boolean real) {
+    EventMetadata event = events.find(WorkspaceScope.of(told.workspace()), key);
+    boolean listed =
+        Boolean.TRUE.equals(told.record().listed()) && (!real || event.mode() == Mode.LIVE);
+    Letterhead house = profiles.letterhead(event.workspace());
+    List<String> hidden = codes.of(event).hidden();
+    CalledOff off = calledOff.of(event.workspace(), key);
+    return event
+        .shard()
+        .read(
+            view -> {
+              EventView seen = view.event(event.number());
+              return seen == null || seen.sale().state() == SaleState.DRAFT
+                  ? null
+                  : listed(seen, told, off, hidden, listed, house);
+            });
+  }
+
+  private static ListedShow listed(
+      EventView event,
+      Kept<Show> told,
+      @Nullable CalledOff off,
+      List<String> hidden,
+      boolean listed,
+      Letterhead house) {
+    Show show = told.record();
+    ShowTimeParser parser = ShowTimeParser.of(show);
+    EventSale sale = event.sale();
+    long opensAt = sale.opensAtWallMillis();
+    return new ListedShow(
+        event.key(),
+        event.name(),
+        text(show.subtitle()),
+        parser.starts(),
+        parser.ends(),
+        parser.doors(),
+        parser.zone(),
+        place(show.place()),
+        text(show.text()),
+        text(show.organiser()),
+        text(show.website()),
+        text(show.picture()),
+        off == null ? state(event) : ListedShow.Sale.CALLED_OFF,
+        opensAt == Long.MAX_VALUE ? null : Instant.ofEpochMilli(opensAt),
+        least(PromoCodeStore.without(event.prices(), hidden)),
+        event.prices().currency(),
+        listed,
+        Instant.ofEpochMilli(event.createdWallMillis()),
+        changed(event, told, off),
+        house);
+  }
+
+  private static Instant changed(EventView event, Kept<Show> told, @Nullable CalledOff off) {
+    Instant changed =
+        Instant.ofEpochMilli(Math.max(event.createdWallMillis(), told.storedWallMillis()));
+    Instant calledOff = off == null ? changed : Instant.parse(off.at());
+    return calledOff.isAfter(changed) ? calledOff : changed;
+  }
+
+  private static ListedShow.Sale state(EventView event) {
+    return switch (event.sale().state()) {
+      case DRAFT -> ListedShow.Sale.NOT_YET;
+      case SCHEDULED ->
+          event.sale().opensAtWallMillis() == Long.MAX_VALUE
+              ? ListedShow.Sale.NOT_YET
+              : ListedShow.Sale.ANNOUNCED;
+      case PAUSED -> ListedShow.Sale.PAUSED;
+      case CLOSED -> ListedShow.Sale.OVER;
+      case ON_SALE ->
+          isSoldOut(event.counts()) ? ListedShow.Sale.SOLD_OUT : ListedShow.Sale.ON_SALE;
+    };
+  }
+
+  private static boolean isSoldOut(PlaceCounts counts) {
+    return counts.free() == 0 && counts.held() == 0;
+  }
+
+  /** Nobody gets a ticket without its fees, so the law of many countries wants them in it. */
+  private static long least(Prices prices) {
+    long least = prices.prices().stream().mapToLong(Prices.Price::amount).min().orElse(-1);
+    return least > 0 ? least + prices.feePerTicket() + prices.feePerOrder() : least;
+  }
+
+  private static ListedShow.Place place(ShowRequests.@Nullable Place place) {
+    return place == null
+        ? ListedShow.Place.NONE
+        : new ListedShow.Place(
+            place.name(),
+            text(place.street()),
+            text(place.postalCode()),
+            text(place.town()),
+            text(place.country()));
+  }
+
+  private static String text(@Nullable String text) {
+    return Objects.requireNonNullElse(text, "");
+  }
+}

@@ -1,0 +1,115 @@
+package io.seatkeeper.server.api.shows;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.DocumentStore;
+import io.seatkeeper.server.api.shows.ShowRequests.Profile;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Endpoint;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.json.JsonBody;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.text.Letterhead;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Stores organisers' public profiles: a paper for each workspace. */
+public final class OrganiserProfileStore {
+  private static final String PATH = "/v1/profile";
+  private static final String NAME = "workspace";
+  private static final JsonBody<Profile> BODY = JsonBody.of(Profile.class);
+
+  /** A logo goes with every mail, and into every PDF. */
+  private static final int MOST_LOGO_BYTES = 200_000;
+
+  private static final int MOST_LOGO_POINTS = 2000;
+
+  private final DocumentStore<Profile> folder;
+  private final PictureStore pictures;
+
+  OrganiserProfileStore(DocumentStore<Profile> folder, PictureStore pictures) {
+    this.folder = folder;
+    this.pictures = pictures;
+  }
+
+  List<Route> routes() {
+    return List.of(
+        Route.read(PATH, RouteAccess.SECRET, Endpoint.blocking(this::read))
+            .allowing(READER, BOX_OFFICE),
+        Route.put(PATH, RouteAccess.SECRET, Endpoint.blocking(this::set)));
+  }
+
+  public Letterhead letterhead(String workspace) {
+    Profile profile = folder.of(workspace, NAME).record();
+    String logo = Objects.requireNonNullElse(profile.logo(), "");
+    return new Letterhead(
+        Objects.requireNonNullElse(profile.name(), ""), logo, pictures.bytes(logo));
+  }
+
+  private ApiResponse read(Exchange exchange) {
+    Profile profile = folder.of(exchange.credential().workspace(), NAME).record();
+    return ApiResponse.json(200, Json.type(Profile.class), profile);
+  }
+
+  private ApiResponse set(Exchange exchange) throws InterruptedException {
+    String workspace = exchange.credential().workspace();
+    Profile profile = exchange.body(BODY);
+    checkCountry(profile.country(), "/country");
+    String logo = profile.logo();
+    if (logo != null && !logo.isEmpty()) {
+      checkLogo(workspace, logo);
+    }
+    return CommandDispatcher.stamped(
+        ApiResponse.json(200, Json.type(Profile.class), profile),
+        folder.store(workspace, NAME, PaperCommand.ANY_REVISION, profile));
+  }
+
+  /**
+   * Refuses what is no country.
+   *
+   * @param place where it stands in the request
+   */
+  public static void checkCountry(@Nullable String country, String place) {
+    if (country != null
+        && !country.isEmpty()
+        && !List.of(Locale.getISOCountries()).contains(country)) {
+      throw Problem.of(
+              ProblemCode.VALUE_INVALID,
+              "Give the country by the two capital letters of ISO 3166, such as DE.")
+          .at(place)
+          .thrown();
+    }
+  }
+
+  private void checkLogo(String workspace, String logo) {
+    Bytes bytes = pictures.has(workspace, logo) ? pictures.bytes(logo) : null;
+    if (bytes == null) {
+      throw wrongLogo("There is no such picture. Send it to POST /v1/pictures first.");
+    }
+    PictureSize size =
+        logo.endsWith(".png")
+            ? PictureSize.ofPng(bytes.toArray())
+            : logo.endsWith(".jpeg") ? PictureSize.ofJpeg(bytes.toArray()) : null;
+    if (size == null) {
+      throw wrongLogo("Tickets can only have a JPEG or PNG picture. Save it as one of them.");
+    }
+    if (bytes.length() > MOST_LOGO_BYTES
+        || Math.max(size.width(), size.height()) > MOST_LOGO_POINTS) {
+      throw wrongLogo("A logo may have 200 KB, and 2,000 points a side. Make it smaller.");
+    }
+  }
+
+  private static RuntimeException wrongLogo(String sentence) {
+    return Problem.of(ProblemCode.VALUE_INVALID, sentence).at("/logo").thrown();
+  }
+}

@@ -1,0 +1,138 @@
+package io.seatkeeper.server.api.shows;
+
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.state.StoredDocument;
+import io.seatkeeper.core.state.WorkspaceView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import java.util.HexFormat;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Pictures of shows, by names made of their content: one that is sent twice is kept once, and what
+ * browsers keep of it never grows old.
+ */
+public final class PictureStore {
+  /** The largest picture: the pages scale theirs down to a third of this. */
+  static final int MOST_BYTES = 1 << 20;
+
+  private static final String PICTURES = "picture/";
+  private static final Pattern NAME = Pattern.compile("[0-9a-f]{32}\\.(jpeg|png|webp)");
+  private static final int NAME_BYTES = 16;
+
+  private final Shard catalogue;
+  private final CommandDispatcher dispatcher;
+
+  public PictureStore(ShardRouter shards, CommandDispatcher dispatcher) {
+    this.catalogue = shards.catalogue();
+    this.dispatcher = dispatcher;
+  }
+
+  /** What a picture's bytes say that they are. */
+  private enum Kind {
+    JPEG,
+    PNG,
+    WEBP;
+
+    static @Nullable Kind of(byte[] bytes) {
+      if (begins(bytes, 0, 0xFF, 0xD8, 0xFF)) {
+        return JPEG;
+      }
+      if (begins(bytes, 0, 0x89, 'P', 'N', 'G')) {
+        return PNG;
+      }
+      return begins(bytes, 0, 'R', 'I', 'F', 'F') && begins(bytes, 8, 'W', 'E', 'B', 'P')
+          ? WEBP
+          : null;
+    }
+
+    @Nullable PictureSize size(byte[] bytes) {
+      return switch (this) {
+        case JPEG -> PictureSize.ofJpeg(bytes);
+        case PNG -> PictureSize.ofPng(bytes);
+        case WEBP -> PictureSize.ofWebp(bytes);
+      };
+    }
+
+    private static boolean begins(byte[] bytes, int at, int... values) {
+      boolean same = bytes.length >= at + values.length;
+      for (int value = 0; same && value < values.length; value++) {
+        same = (bytes[at + value] & 0xFF) == values[value];
+      }
+      return same;
+    }
+  }
+
+  /**
+   * Keeps a picture, and gives it its name.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException when it is none
+   */
+  String store(String workspace, byte[] bytes) throws InterruptedException {
+    Kind kind = Kind.of(bytes);
+    if (kind == null) {
+      throw Problem.of(
+              ProblemCode.VALUE_INVALID,
+              "This is no JPEG, PNG or WebP picture. Save it as one of them.")
+          .thrown();
+    }
+    PictureSize size = kind.size(bytes);
+    if (size != null && size.isTooLarge()) {
+      throw Problem.of(
+              ProblemCode.VALUE_INVALID,
+              "This picture has "
+                  + size
+                  + " points, more than a phone can show. Make it smaller: it needs no more than"
+                  + " 2,000 from left to right.")
+          .thrown();
+    }
+    String hash = HexFormat.of().formatHex(WorkspaceKeys.sha256().digest(bytes), 0, NAME_BYTES);
+    String picture = hash + "." + kind.name().toLowerCase(Locale.ROOT);
+    if (!has(workspace, picture)) {
+      dispatcher.sendAndWait(
+          catalogue,
+          null,
+          Request.unkeyed(
+              new StorePaper(
+                  workspace, PICTURES + picture, StorePaper.ANY_REVISION, Bytes.copyOf(bytes))));
+    }
+    return picture;
+  }
+
+  /** Whether a workspace has a picture. */
+  public boolean has(String workspace, String picture) {
+    return NAME.matcher(picture).matches()
+        && catalogue.read(view -> view.paper(workspace, PICTURES + picture)) != null;
+  }
+
+  /** A picture's bytes, whoever has it; null when nobody does. */
+  @Nullable Bytes bytes(String picture) {
+    StoredDocument found =
+        NAME.matcher(picture).matches()
+            ? catalogue.read(
+                view -> {
+                  for (WorkspaceView workspace : view.workspaces()) {
+                    StoredDocument document = view.paper(workspace.workspace(), PICTURES + picture);
+                    if (document != null) {
+                      return document;
+                    }
+                  }
+                  return null;
+                })
+            : null;
+    return found == null ? null : found.bytes();
+  }
+
+  /** The type of a picture by its name. */
+  static String typeOf(String picture) {
+    return "image/" + picture.substring(picture.indexOf('.') + 1);
+  }
+}

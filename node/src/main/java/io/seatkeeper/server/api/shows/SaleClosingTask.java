@@ -1,0 +1,84 @@
+package io.seatkeeper.server.api.shows;
+
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.SetSaleState;
+import io.seatkeeper.core.command.Command.Tick;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.SaleState;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.context.DocumentStore.Kept;
+import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.shows.ShowRequests.Show;
+import io.seatkeeper.server.scheduling.PeriodicTask;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Ends sales at the time that their shows name. The node that leads a shard does so, by the wall
+ * time of its log: whoever leads next ends what is due by then.
+ */
+public final class SaleClosingTask {
+  private static final long EVERY_MILLIS = 1000;
+
+  private final TimeSource time;
+  private final ShardRouter shards;
+  private final ShowStore store;
+
+  public SaleClosingTask(ShardRouter shards, ShowStore store, TimeSource time) {
+    this.time = time;
+    this.shards = shards;
+    this.store = store;
+  }
+
+  public ScheduledTask start(Scheduler scheduler) {
+    return PeriodicTask.every(scheduler, EVERY_MILLIS, "sale-ender", this::endWhatIsDue);
+  }
+
+  private void endWhatIsDue() {
+    Map<String, Kept<Show>> shows = store.all();
+    for (Shard shard : shows.isEmpty() ? List.<Shard>of() : shards.ofEvents()) {
+      if (shard.status().leader()) {
+        for (Command end : shard.read(view -> due(view, shows))) {
+          var _ = shard.submit(Request.unkeyed(end));
+        }
+      }
+    }
+  }
+
+  /**
+   * Ends what is due by the log's time. An idle log's time stands still: where only this node's
+   * clock says that something is due, the log is asked for the time that the voters agree on.
+   */
+  private List<Command> due(ShardView view, Map<String, Kept<Show>> shows) {
+    Instant logged = Instant.ofEpochMilli(view.wallMillis());
+    Instant own = time.instant();
+    List<Command> ends = new ArrayList<>();
+    boolean late = false;
+    for (Map.Entry<String, Kept<Show>> told : shows.entrySet()) {
+      EventView event = WorkspaceScope.of(told.getValue().workspace()).event(view, told.getKey());
+      if (event != null) {
+        SaleState state = event.sale().state();
+        if (isDue(told.getValue().record(), state, logged)) {
+          ends.add(new SetSaleState(event.event(), SaleState.CLOSED));
+        } else {
+          late |= isDue(told.getValue().record(), state, own);
+        }
+      }
+    }
+    return ends.isEmpty() && late ? List.of(new Tick()) : ends;
+  }
+
+  private static boolean isDue(Show show, SaleState state, Instant now) {
+    return show.saleEndsAt() != null
+        && state != SaleState.CLOSED
+        && !Instant.parse(show.saleEndsAt()).isAfter(now);
+  }
+}

@@ -1,0 +1,31 @@
+package io.seatkeeper.server.api.shows;
+
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.ApiFeature;
+import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
+import io.seatkeeper.server.api.shows.ShowRequests.Profile;
+import io.seatkeeper.server.api.shows.ShowRequests.Show;
+
+/** Events' public details: when and where they are, and whether they take place. */
+public final class ShowsFeature extends ApiFeature {
+  public final ShowStore book;
+  public final EventCancellationStore calledOff;
+  public final PictureStore pictures;
+  public final OrganiserProfileStore profiles;
+  public final EventListingCache board;
+
+  public ShowsFeature(ApiContext context, SalesRulesFeature terms) {
+    book = new ShowStore(context.papers(ShowStore.FOLDER, Show.class, Show.NONE));
+    calledOff = new EventCancellationStore(context);
+    pictures = new PictureStore(context.shards(), context.sender());
+    profiles =
+        new OrganiserProfileStore(
+            context.papers("profile/", Profile.class, Profile.NONE), pictures);
+    board = new EventListingCache(context, book, calledOff, terms.codes, profiles);
+    attach(book);
+    attach(calledOff);
+    addRoutes(new PictureEndpoints(pictures).routes());
+    addRoutes(profiles.routes());
+    schedule(new SaleClosingTask(context.shards(), book, context.time())::start);
+  }
+}

@@ -1,5 +1,0 @@
-/** Tables as people download them: lists, CSV and spreadsheets. */
-@NullMarked
-package io.seatkeeper.server.api.table;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,290 @@
+package io.seatkeeper.server.api.tickets;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.seatkeeper.core.command.Prices.TicketType;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.EventView.AreaShareView;
+import io.seatkeeper.core.state.OrderLine;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.server.api.tickets.CheckInBodies.FormerTicket;
+import io.seatkeeper.server.api.tickets.CheckInBodies.PlacePart;
+import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.ticket.PhoneScans;
+import io.seatkeeper.server.ticket.TicketCode;
+import io.seatkeeper.server.ticket.TicketEligibility;
+import io.seatkeeper.server.ticket.TicketPlace;
+import io.seatkeeper.server.ticket.TicketPlaces;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The places of an event whose people may come in, as of a moment, in parts by their order: a phone
+ * that knows the versions of its parts gets only those that have changed.
+ *
+ * @param seconds the moment, in Unix time
+ * @param people how many may come in
+ * @param namesUntil until when phones may keep the buyers' names; null when there are none
+ * @param moved tickets of the event whose owners have others there now
+ */
+record CheckInList(
+    long seconds,
+    int people,
+    List<String> ticketTypes,
+    List<PlacePart> parts,
+    @Nullable Instant namesUntil,
+    Map<PhoneScans.Ticket, PhoneScans.Ticket> moved) {
+  /** How many parts there are; an order's number ends with its part's. */
+  static final int PARTS = 64;
+
+  private static final int VERSION_BYTES = 6;
+
+  private static final int COUNTED = -1;
+
+  /**
+   * Tickets of one order for one object, of one type.
+   *
+   * @param ordinal the first ticket's, the others follow it; {@link #COUNTED} where all tickets of
+   *     the order in the object are counted
+   */
+  private record Booked(String reference, int object, int ordinal, int people, int ticketType) {}
+
+  /**
+   * What is read under the shard's lock; the rest is made of it outside.
+   *
+   * @param changed orders that have given something back: who has which of their tickets is found
+   *     outside
+   */
+  record Seen(
+      int event,
+      long wallMillis,
+      List<String> ticketTypes,
+      Map<String, Integer> types,
+      List<Booked> places,
+      List<OrderView> changed) {
+    /** Null when the event is not there. */
+    static @Nullable Seen of(ShardView view, int number) {
+      EventView event = view.event(number);
+      if (event == null) {
+        return null;
+      }
+      List<Booked> places = new ArrayList<>();
+      List<OrderView> changed = new ArrayList<>();
+      Set<String> orders = new HashSet<>();
+      Map<String, Integer> types = new HashMap<>();
+      List<TicketType> known = event.prices().ticketTypes();
+      known.forEach(type -> types.putIfAbsent(type.key(), types.size()));
+      for (OrderView order : view.orders(number)) {
+        orders.add(order.reference());
+        if (TicketEligibility.hasTickets(order)) {
+          if (TicketPlaceLookup.isChanged(order)) {
+            changed.add(order);
+          } else {
+            for (OrderLine line : order.lines()) {
+              if (line.event() == number) {
+                int type = types.getOrDefault(line.ticketType(), TicketCode.NO_TICKET_TYPE);
+                places.add(
+                    new Booked(order.reference(), line.object(), COUNTED, line.quantity(), type));
+              }
+            }
+          }
+        }
+      }
+      addBookings(event, orders, places);
+      return new Seen(
+          number,
+          view.wallMillis(),
+          known.stream().map(TicketType::name).toList(),
+          types,
+          places,
+          changed);
+    }
+
+    /** The orders that the places belong to. */
+    Set<String> orders() {
+      return Stream.concat(
+              places.stream().map(Booked::reference), changed.stream().map(OrderView::reference))
+          .collect(Collectors.toSet());
+    }
+
+    /** The tickets of a changed order, one by one. */
+    private List<Booked> booked(String reference, TicketPlaces its) {
+      return its.places().stream()
+          .filter(place -> place.event() == event)
+          .map(
+              place ->
+                  new Booked(
+                      reference,
+                      place.object(),
+                      place.ordinal(),
+                      1,
+                      types.getOrDefault(place.ticketType(), TicketCode.NO_TICKET_TYPE)))
+          .toList();
+    }
+
+    /** Adds what was booked without an order: at the counter, or by a shop's server. */
+    private static void addBookings(EventView event, Set<String> orders, List<Booked> places) {
+      for (int object = 0; object < event.venue().objectCount(); object++) {
+        Map<String, Integer> people = new LinkedHashMap<>();
+        if (event.venue().areaOf(object) >= 0) {
+          for (AreaShareView share : event.areaShares(object)) {
+            if (share.token() == 0) {
+              people.merge(share.order(), share.quantity(), Integer::sum);
+            }
+          }
+        } else if (event.statusCode(object) == EventView.BOOKED) {
+          people.put(event.order(object), 1);
+        }
+        people.keySet().removeAll(orders);
+        for (Map.Entry<String, Integer> each : people.entrySet()) {
+          places.add(
+              new Booked(
+                  each.getKey(), object, COUNTED, each.getValue(), TicketCode.NO_TICKET_TYPE));
+        }
+      }
+    }
+  }
+
+  /**
+   * What buyers are called.
+   *
+   * @param until when that is to be forgotten; null for no names at all
+   */
+  record Names(Map<String, String> byOrder, @Nullable Instant until) {
+    static final Names NONE = new Names(Map.of(), null);
+  }
+
+  /**
+   * Makes the list.
+   *
+   * @param changed the places of orders that have given something back, by reference
+   */
+  static CheckInList of(Seen seen, Map<String, TicketPlaces> changed, Names names) {
+    List<Columns> parts = new ArrayList<>();
+    for (int part = 0; part < PARTS; part++) {
+      parts.add(new Columns());
+    }
+    List<Booked> places = new ArrayList<>(seen.places);
+    Map<PhoneScans.Ticket, PhoneScans.Ticket> moved = new HashMap<>();
+    for (OrderView order : seen.changed) {
+      TicketPlaces its = changed.getOrDefault(order.reference(), TicketPlaces.of(order.lines()));
+      places.addAll(seen.booked(order.reference(), its));
+      long number = TicketCode.orderNumber(order.reference());
+      for (TicketPlaces.Former former : its.former()) {
+        if (former.ticket().event() == seen.event) {
+          parts.get((int) (number % PARTS)).add(number, former, seen.event);
+          if (former.now().event() == seen.event) {
+            moved.putIfAbsent(ticket(number, former.ticket()), ticket(number, former.now()));
+          }
+        }
+      }
+    }
+    int people = 0;
+    String reference = "";
+    long order = TicketCode.orderNumber(reference);
+    for (Booked place : places) {
+      if (!place.reference.equals(reference)) {
+        reference = place.reference;
+        order = TicketCode.orderNumber(reference);
+      }
+      String name = names.byOrder.getOrDefault(reference, "");
+      parts.get((int) (order % PARTS)).add(order, place, name);
+      people += place.people;
+    }
+    List<PlacePart> described = new ArrayList<>();
+    for (int part = 0; part < PARTS; part++) {
+      described.add(parts.get(part).described(part));
+    }
+    return new CheckInList(
+        seen.wallMillis / 1000, people, seen.ticketTypes, described, names.until, moved);
+  }
+
+  private static PhoneScans.Ticket ticket(long order, TicketPlace place) {
+    return new PhoneScans.Ticket(place.object(), place.ordinal(), order);
+  }
+
+  /** The parts that somebody does not have who has these versions, in the order of the parts. */
+  List<PlacePart> changedSince(List<String> versions) {
+    return parts.stream()
+        .filter(
+            part ->
+                part.part() >= versions.size() || !versions.get(part.part()).equals(part.version()))
+        .toList();
+  }
+
+  /** One part while it is made. */
+  private static final class Columns {
+    private final List<Long> orders = new ArrayList<>();
+    private final List<Integer> objects = new ArrayList<>();
+    private final List<Integer> people = new ArrayList<>();
+    private final List<Integer> types = new ArrayList<>();
+    private final List<String> names = new ArrayList<>();
+    private final List<Integer> ordinals = new ArrayList<>();
+    private final List<FormerTicket> former = new ArrayList<>();
+    private final Map<List<Long>, Integer> counted = new HashMap<>();
+    private boolean inTurn = true;
+    private final MessageDigest digest = WorkspaceKeys.sha256();
+    private final ByteBuffer row = ByteBuffer.allocate(24);
+
+    void add(long order, Booked place, String name) {
+      orders.add(order);
+      objects.add(place.object);
+      people.add(place.people);
+      types.add(place.ticketType);
+      names.add(name);
+      int after = counted.merge(List.of(order, (long) place.object), place.people, Integer::sum);
+      int next = after - place.people;
+      int ordinal = place.ordinal == COUNTED ? next : place.ordinal;
+      ordinals.add(ordinal);
+      // Phones count by themselves where no ticket is missing.
+      inTurn &= ordinal == next;
+      row.clear();
+      row.putLong(order).putInt(place.object).putInt(ordinal);
+      row.putInt(place.people).putInt(place.ticketType);
+      digest.update(row.array());
+      digest.update(name.getBytes(UTF_8));
+    }
+
+    void add(long order, TicketPlaces.Former ticket, int event) {
+      boolean here = ticket.now().event() == event;
+      FormerTicket added =
+          new FormerTicket(
+              order,
+              ticket.ticket().object(),
+              ticket.ticket().ordinal(),
+              here ? ticket.now().object() : null,
+              here ? ticket.now().ordinal() : null,
+              ticket.reusedWallMillis() / 1000);
+      former.add(added);
+      digest.update(added.toString().getBytes(UTF_8));
+    }
+
+    PlacePart described(int part) {
+      String version = HexFormat.of().formatHex(digest.digest(), 0, VERSION_BYTES);
+      boolean named = names.stream().anyMatch(name -> !name.isEmpty());
+      return new PlacePart(
+          part,
+          version,
+          orders,
+          objects,
+          people,
+          types,
+          named ? names : null,
+          inTurn ? null : ordinals,
+          former.isEmpty() ? null : former);
+    }
+  }
+}

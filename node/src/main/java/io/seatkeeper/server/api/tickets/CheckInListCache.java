@@ -1,0 +1,68 @@
+package io.seatkeeper.server.api.tickets;
+
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.context.EventDirectory;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.problem.Problems;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Caches the check-in lists of events. Many phones ask, and an event's orders are all read for it:
+ * a list is made once in a while for all of them.
+ */
+final class CheckInListCache {
+  private static final long FRESH_NANOS = Duration.ofSeconds(2).toNanos();
+
+  private final TimeSource time;
+  private final EventDirectory events;
+  private final CheckInNames names;
+  private final TicketPlaceLookup places;
+  private final Map<String, Made> made = new ConcurrentHashMap<>();
+
+  private record Made(int event, long nanos, CheckInList list) {
+    boolean isFresh(EventMetadata known, long nowNanos) {
+      return event == known.number() && nowNanos - nanos < FRESH_NANOS;
+    }
+  }
+
+  CheckInListCache(
+      EventDirectory events, CheckInNames names, TicketPlaceLookup places, TimeSource time) {
+    this.time = time;
+    this.events = events;
+    this.names = names;
+    this.places = places;
+  }
+
+  /**
+   * The list of an event, at most two seconds old. Not for event loops.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException when there is no such event
+   */
+  CheckInList of(EventMetadata event) {
+    made.values().removeIf(each -> time.nanos() - each.nanos > 10 * FRESH_NANOS);
+    return made.compute(
+            event.key(),
+            (_, before) ->
+                before != null && before.isFresh(event, time.nanos()) ? before : make(event))
+        .list;
+  }
+
+  private Made make(EventMetadata event) {
+    long nanos = time.nanos();
+    CheckInList.Seen seen = event.shard().read(view -> CheckInList.Seen.of(view, event.number()));
+    if (seen == null) {
+      // It has moved to another shard, or was deleted.
+      EventMetadata there = events.findAgain(event);
+      seen = there.shard().read(view -> CheckInList.Seen.of(view, there.number()));
+    }
+    if (seen == null) {
+      throw Problems.eventUnknown(event.key()).thrown();
+    }
+    CheckInList list =
+        CheckInList.of(
+            seen, places.of(event.shard(), seen.changed()), names.of(event, seen.orders()));
+    return new Made(event.number(), nanos, list);
+  }
+}

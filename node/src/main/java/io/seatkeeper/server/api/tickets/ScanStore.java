@@ -1,0 +1,227 @@
+package io.seatkeeper.server.api.tickets;
+
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.command.Command.RemovePaper;
+import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.VersionedFeature;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.StoredDocument;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.DeletedEventDocuments;
+import io.seatkeeper.server.api.context.EventAttachedData;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.ticket.PhoneScans;
+import io.seatkeeper.server.ticket.Scan;
+import io.seatkeeper.server.ticket.ScanChunk;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Stores an event's check-in scans in documents such as {@code scan/gala.P4f1c09ab37de.0001}. Each
+ * phone has papers of its own and counts its scans: whatever is sent twice or out of turn is kept
+ * once, in order.
+ */
+public final class ScanStore implements EventAttachedData {
+  private static final String SCANS = "scan/";
+
+  /** Comes before a phone's name. */
+  private static final String PHONE = ".P";
+
+  private static final int MOST_SHEETS = 10_000;
+
+  private final Shard catalogue;
+  private final CommandDispatcher dispatcher;
+
+  public ScanStore(ShardRouter shards, CommandDispatcher dispatcher) {
+    this.catalogue = shards.catalogue();
+    this.dispatcher = dispatcher;
+  }
+
+  /**
+   * Keeps more scans of a phone.
+   *
+   * @param from how many the phone made before these
+   * @return how many of the phone's scans are kept now, from its first
+   * @throws ProblemException when they cannot be kept
+   */
+  int append(
+      String workspace, String event, String phone, String entrance, int from, List<Scan> scans)
+      throws InterruptedException {
+    String folder = folder(event) + phone + ".";
+    while (true) {
+      List<StoredDocument> papers = catalogue.read(view -> view.papers(workspace, folder));
+      StoredDocument last = papers.isEmpty() ? null : papers.getLast();
+      ScanChunk chunk = last == null ? new ScanChunk(entrance, List.of()) : toGoOn(last);
+      int kept = Math.max(0, papers.size() - 1) * ScanChunk.MOST + chunk.scans().size();
+      int known = kept - from;
+      if (known < 0 || known >= scans.size()) {
+        return kept;
+      }
+      boolean full = chunk.scans().size() == ScanChunk.MOST;
+      if (full || last == null) {
+        requireRoom(workspace, event);
+      }
+      ScanChunk next =
+          (full ? new ScanChunk(entrance, List.of()) : chunk)
+              .with(scans.subList(known, scans.size()));
+      String name = folder + "%04d".formatted(kept / ScanChunk.MOST);
+      store(workspace, name, full || last == null ? 0 : last.revision(), next);
+    }
+  }
+
+  /** Older builds cannot read a sheet that says when its scans came. */
+  private ScanChunk toGoOn(StoredDocument document) {
+    ScanChunk chunk = ScanChunk.read(document.bytes().toArray());
+    return VersionedFeature.DATING_SCANS.isIn(catalogue.read(ShardView::behaviourVersion))
+        ? chunk.dated(document.revision())
+        : chunk;
+  }
+
+  /**
+   * A scan as it was stored.
+   *
+   * @param number counts the phone's scans from 0
+   * @param revision of the paper that first had it
+   */
+  public record Stored(
+      String event,
+      String phone,
+      String entrance,
+      int number,
+      long revision,
+      long wallMillis,
+      Scan scan) {}
+
+  /** The scans of a workspace that were stored under a revision, or later. */
+  public List<Stored> since(String workspace, long revision) {
+    List<Stored> found = new ArrayList<>();
+    for (StoredDocument document : catalogue.read(view -> view.papers(workspace, SCANS))) {
+      if (document.revision() < revision) {
+        continue;
+      }
+      String name = document.name();
+      int mark = name.indexOf(PHONE);
+      int dot = name.lastIndexOf('.');
+      String event = name.substring(SCANS.length(), mark);
+      String phone = name.substring(mark + PHONE.length(), dot);
+      int first = Integer.parseInt(name.substring(dot + 1)) * ScanChunk.MOST;
+      ScanChunk chunk = ScanChunk.read(document.bytes().toArray());
+      for (int at = 0; at < chunk.scans().size(); at++) {
+        long its = chunk.revisionOf(at, document.revision());
+        if (its >= revision) {
+          found.add(
+              new Stored(
+                  event,
+                  phone,
+                  chunk.entrance(),
+                  first + at,
+                  its,
+                  document.storedWallMillis(),
+                  chunk.scans().get(at)));
+        }
+      }
+    }
+    return found;
+  }
+
+  /** Whoever has a pass could else fill what all papers may have. */
+  private void requireRoom(String workspace, String event) {
+    String folder = folder(event);
+    if (catalogue.read(view -> view.papers(workspace, folder)).size() >= MOST_SHEETS) {
+      throw Problem.of(
+              ProblemCode.VALUE_INVALID,
+              "An event has room for "
+                  + MOST_SHEETS * ScanChunk.MOST
+                  + " scans, and this one has as many. The phones go on without the node.")
+          .at("/scans")
+          .thrown();
+    }
+  }
+
+  private void store(String workspace, String name, long revision, ScanChunk chunk)
+      throws InterruptedException {
+    try {
+      dispatcher.sendAndWait(
+          catalogue,
+          null,
+          Request.unkeyed(new StorePaper(workspace, name, revision, Bytes.copyOf(chunk.write()))));
+    } catch (ProblemException refused) {
+      // The phone has asked another node, too: what that one has kept is looked at again.
+      if (!refused.problem().is(Rejection.PAPER_CHANGED)) {
+        throw refused;
+      }
+    }
+  }
+
+  /** The scans of an event's phones, by phone. */
+  public List<PhoneScans> of(String workspace, String event) {
+    return after(workspace, event, Map.of());
+  }
+
+  /** The same of a deleted event that can be brought back. */
+  public List<PhoneScans> ofDeleted(String workspace, int event) {
+    String kind = SCANS.substring(0, SCANS.length() - 1);
+    return in(workspace, DeletedEventDocuments.aside(event, kind) + PHONE, Map.of());
+  }
+
+  /**
+   * The scans that somebody has not heard; only those are read.
+   *
+   * @param heard how many are known of each phone
+   */
+  List<PhoneScans> after(String workspace, String event, Map<String, Integer> heard) {
+    return in(workspace, folder(event), heard);
+  }
+
+  private List<PhoneScans> in(String workspace, String folder, Map<String, Integer> heard) {
+    Map<String, PhoneScans> phones = new TreeMap<>();
+    for (StoredDocument document : catalogue.read(view -> view.papers(workspace, folder))) {
+      int dot = document.name().lastIndexOf('.');
+      String phone = document.name().substring(folder.length(), dot);
+      int first = Integer.parseInt(document.name().substring(dot + 1)) * ScanChunk.MOST;
+      int known = heard.getOrDefault(phone, 0) - first;
+      if (known < ScanChunk.MOST) {
+        ScanChunk chunk = ScanChunk.read(document.bytes().toArray());
+        List<Scan> scans = chunk.scans();
+        phones
+            .computeIfAbsent(phone, _ -> new PhoneScans(phone, chunk.entrance(), new ArrayList<>()))
+            .scans()
+            .addAll(scans.subList(Math.clamp(known, 0, scans.size()), scans.size()));
+      }
+    }
+    return List.copyOf(phones.values());
+  }
+
+  @Override
+  public String folder() {
+    return SCANS;
+  }
+
+  /** Forgets the scans of an event that is gone: another one may get its key. */
+  @Override
+  public void forget(EventMetadata event) throws InterruptedException {
+    String workspace = event.workspace();
+    String key = event.key();
+    for (StoredDocument document : catalogue.read(view -> view.papers(workspace, folder(key)))) {
+      dispatcher.sendAndWait(
+          catalogue,
+          null,
+          Request.unkeyed(new RemovePaper(workspace, document.name(), PaperCommand.ANY_REVISION)));
+    }
+  }
+
+  /** Events have no capital letters in their keys: none begins as another one's papers do. */
+  private static String folder(String event) {
+    return SCANS + event + PHONE;
+  }
+}

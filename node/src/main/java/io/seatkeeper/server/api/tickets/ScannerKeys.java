@@ -1,0 +1,135 @@
+package io.seatkeeper.server.api.tickets;
+
+import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.WorkspaceKey;
+import io.seatkeeper.core.state.WorkspaceView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.DocumentStore;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.tickets.CheckInBodies.DoorSeries;
+import io.seatkeeper.server.auth.Credential;
+import io.seatkeeper.server.auth.HoldTokenSigner;
+import io.seatkeeper.server.auth.ScannerToken;
+import io.seatkeeper.server.auth.ScannerToken.Door;
+import io.seatkeeper.server.auth.ScannerTokenSigner;
+import io.seatkeeper.server.auth.SigningKey;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** Issues and revokes the scanner tokens of each workspace: with a key, or for an event. */
+public final class ScannerKeys {
+  private final TimeSource time;
+  private final Shard catalogue;
+  private final DocumentStore<DoorSeries> series;
+  private final Map<String, Keys> workspaces = new ConcurrentHashMap<>();
+
+  private record Keys(ScannerTokenSigner passes, SigningKey tickets) {
+    static @Nullable Keys of(ShardView view, String workspace) {
+      for (WorkspaceView each : view.workspaces()) {
+        if (each.workspace().equals(workspace)) {
+          byte[] secret = each.tokenSecret().toArray();
+          return new Keys(
+              new ScannerTokenSigner(workspace, secret),
+              SigningKey.ofTickets(new HoldTokenSigner(workspace, secret)));
+        }
+      }
+      return null;
+    }
+  }
+
+  public ScannerKeys(Shard catalogue, CommandDispatcher dispatcher, TimeSource time) {
+    this.time = time;
+    this.catalogue = catalogue;
+    // No event's deletion forgets these papers: what was ended must not open the next event.
+    this.series =
+        new DocumentStore<>(catalogue, dispatcher, "doors/", DoorSeries.class, new DoorSeries(0));
+  }
+
+  /** A new pass, which ends with the key that asks for it. */
+  ScannerToken make(Credential asking, List<String> events, String entrance, Instant until) {
+    String workspace = asking.workspace();
+    ScannerTokenSigner passes = keys(workspace).passes;
+    long maker = isListed(workspace, asking.keyHash()) ? passes.maker(asking.keyHash()) : 0;
+    List<Door> doors =
+        events.stream().distinct().map(event -> new Door(event, series(workspace, event))).toList();
+    return passes.make(maker, doors, entrance, until);
+  }
+
+  /** Ends all passes that open an event's door. */
+  void endAll(EventMetadata event) throws InterruptedException {
+    String workspace = event.workspace();
+    DoorSeries next = new DoorSeries(series(workspace, event.key()) + 1);
+    series.store(workspace, event.key(), PaperCommand.ANY_REVISION, next);
+  }
+
+  private int series(String workspace, String event) {
+    return series.of(workspace, event).record().series();
+  }
+
+  private List<WorkspaceKey> listed(String workspace) {
+    return catalogue.read(
+        view ->
+            view.workspaces().stream()
+                .filter(each -> each.workspace().equals(workspace))
+                .flatMap(each -> each.keys().stream())
+                .toList());
+  }
+
+  private boolean isListed(String workspace, String keyHash) {
+    return listed(workspace).stream().anyMatch(key -> key.hash().equals(keyHash));
+  }
+
+  /**
+   * The pass behind a text.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException when it was not made here, or has ended
+   */
+  ScannerToken verified(String text) {
+    return verified(text, Duration.ZERO);
+  }
+
+  /**
+   * The same, where a pass is good for a while after its end: a phone that found no network that
+   * night still has something to tell.
+   */
+  ScannerToken verified(String text, Duration afterEnd) {
+    ScannerToken token = ScannerTokenSigner.claimed(text);
+    String workspace = token.workspace();
+    ScannerTokenSigner passes = keys(workspace).passes;
+    passes.verify(token, time.instant().minus(afterEnd));
+    boolean closed =
+        token.doors().stream().anyMatch(door -> door.series() != series(workspace, door.event()));
+    boolean revoked =
+        token.maker() != 0
+            && listed(workspace).stream()
+                .noneMatch(key -> passes.maker(key.hash()) == token.maker());
+    if (closed || revoked) {
+      throw ScannerTokenSigner.over();
+    }
+    return token;
+  }
+
+  /** What signs a workspace's tickets. */
+  SigningKey ticketKey(String workspace) {
+    return keys(workspace).tickets;
+  }
+
+  private Keys keys(String workspace) {
+    Keys known = workspaces.get(workspace);
+    if (known == null) {
+      known = catalogue.read(view -> Keys.of(view, workspace));
+      if (known == null) {
+        throw ScannerTokenSigner.invalid();
+      }
+      workspaces.put(workspace, known);
+    }
+    return known;
+  }
+}

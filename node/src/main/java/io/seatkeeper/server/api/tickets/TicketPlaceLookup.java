@@ -1,0 +1,110 @@
+package io.seatkeeper.server.api.tickets;
+
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.context.EventArchive;
+import io.seatkeeper.server.api.context.EventAuditLog;
+import io.seatkeeper.server.api.receipts.PaidOrderHistory;
+import io.seatkeeper.server.receipt.OrderRevision;
+import io.seatkeeper.server.receipt.OrderRevisions;
+import io.seatkeeper.server.ticket.TicketPlaces;
+import io.seatkeeper.server.ticket.TicketPlaces.Areas;
+import io.seatkeeper.server.ticket.TicketPlaces.Exchange;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The places of orders with the names of their tickets. For the few orders that were changed, the
+ * trail says who had which place before. Not for event loops.
+ */
+public final class TicketPlaceLookup {
+  /** So many orders are remembered: the doors ask for the same ones every few seconds. */
+  private static final int MOST_KNOWN = 20_000;
+
+  private final EventArchive archive;
+  private final PaidOrderHistory trail;
+  private final Map<Version, TicketPlaces> known = new ConcurrentHashMap<>();
+
+  public TicketPlaceLookup(EventArchive archive, EventAuditLog trail) {
+    this.archive = archive;
+    this.trail = new PaidOrderHistory(trail, EnumSet.of(OrderState.CAPTURED, OrderState.CONFIRMED));
+  }
+
+  /** An order as it was after its last change. */
+  private record Version(String group, String reference, long openedWallMillis, int corrections) {
+    static Version of(OrderView order) {
+      return new Version(
+          order.group(), order.reference(), order.openedWallMillis(), order.corrections().count());
+    }
+  }
+
+  /**
+   * The places of an order.
+   *
+   * @param home where it is
+   */
+  TicketPlaces of(Shard home, OrderView order) {
+    if (!isChanged(order)) {
+      return TicketPlaces.of(order.lines());
+    }
+    TicketPlaces before = known.get(Version.of(order));
+    return before == null ? keep(home, order, trail.of(order)) : before;
+  }
+
+  /** The places of many orders that were changed, by reference: their trail is read once. */
+  Map<String, TicketPlaces> of(Shard home, List<OrderView> changed) {
+    Map<String, TicketPlaces> places = new HashMap<>();
+    List<OrderView> unknown = new ArrayList<>();
+    for (OrderView order : changed) {
+      TicketPlaces its = known.get(Version.of(order));
+      if (its == null) {
+        unknown.add(order);
+      } else {
+        places.put(order.reference(), its);
+      }
+    }
+    if (!unknown.isEmpty()) {
+      Map<String, List<OrderRevision>> turns = trail.of(unknown);
+      for (OrderView order : unknown) {
+        places.put(
+            order.reference(), keep(home, order, turns.getOrDefault(order.reference(), List.of())));
+      }
+    }
+    return places;
+  }
+
+  /** Whether something was given back or added since an order was booked. */
+  public static boolean isChanged(OrderView order) {
+    return order.corrections().count() > 0;
+  }
+
+  private TicketPlaces keep(Shard home, OrderView order, List<OrderRevision> turns) {
+    TicketPlaces places = made(home, order, turns);
+    if (known.size() >= MOST_KNOWN) {
+      known.clear();
+    }
+    known.put(Version.of(order), places);
+    return places;
+  }
+
+  private TicketPlaces made(Shard home, OrderView order, List<OrderRevision> turns) {
+    if (turns.isEmpty()) {
+      return TicketPlaces.of(order.lines());
+    }
+    OrderRevisions its = OrderRevisions.of(order, turns);
+    List<Exchange> exchanges =
+        its.corrections().stream()
+            .map(each -> new Exchange(each.wallMillis(), each.returned(), each.taken()))
+            .toList();
+    Areas areas =
+        (event, object) ->
+            Boolean.TRUE.equals(
+                archive.living(home, event, view -> view.venue().areaOf(object) >= 0));
+    return TicketPlaces.of(its.first(), exchanges, order.lines(), areas);
+  }
+}

@@ -1,0 +1,351 @@
+package io.seatkeeper.server.api.tickets;
+
+import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.WorkspaceView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.context.EventArchive;
+import io.seatkeeper.server.api.context.EventAuditLog;
+import io.seatkeeper.server.api.context.EventDirectory;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.orders.DirectBookings;
+import io.seatkeeper.server.api.orders.OrderMapper;
+import io.seatkeeper.server.api.orders.OrderService;
+import io.seatkeeper.server.api.shows.OrganiserProfileStore;
+import io.seatkeeper.server.api.shows.ShowStore;
+import io.seatkeeper.server.api.shows.ShowsFeature;
+import io.seatkeeper.server.api.tickets.TicketEventDetails.Named;
+import io.seatkeeper.server.auth.HoldTokenSigner;
+import io.seatkeeper.server.auth.OrderKeys;
+import io.seatkeeper.server.auth.Secret;
+import io.seatkeeper.server.auth.SigningKey;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.text.Letterhead;
+import io.seatkeeper.server.ticket.TicketBodies.Ticket;
+import io.seatkeeper.server.ticket.TicketBodies.TicketShow;
+import io.seatkeeper.server.ticket.TicketBodies.Tickets;
+import io.seatkeeper.server.ticket.TicketCode;
+import io.seatkeeper.server.ticket.TicketEligibility;
+import io.seatkeeper.server.ticket.TicketPlace;
+import io.seatkeeper.server.ticket.TicketQrCode;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** The tickets of orders, made whenever they are asked for. Not for event loops. */
+public final class TicketService {
+  /** So many are made for one request at most: each is signed. */
+  static final int MOST = 500;
+
+  private final TimeSource time;
+  private final OrderService orders;
+  private final EventArchive archive;
+  private final ShowStore shows;
+  private final OrganiserProfileStore profiles;
+  private final DirectBookings booked;
+  private final TicketPlaceLookup places;
+  private final Map<String, SigningKey> keys = new ConcurrentHashMap<>();
+
+  public TicketService(
+      OrderService orders,
+      EventArchive archive,
+      ShowsFeature shows,
+      EventAuditLog auditLog,
+      TicketPlaceLookup places,
+      TimeSource time) {
+    this.time = time;
+    this.orders = orders;
+    this.archive = archive;
+    this.shows = shows.book;
+    this.profiles = shows.profiles;
+    this.booked = new DirectBookings(auditLog);
+    this.places = places;
+  }
+
+  /** Whether there are tickets. */
+  private enum State {
+    VALID,
+    UNPAID,
+    CANCELLED
+  }
+
+  /**
+   * What was booked under a reference.
+   *
+   * @param order null for places that were booked without an order
+   */
+  private record Booking(
+      EventMetadata event,
+      String reference,
+      State state,
+      @Nullable OrderView order,
+      List<TicketPlace> places) {
+    boolean isNamed(TicketPlace place, String ticket) {
+      return place.event() == event.number() && place.name().equals(ticket);
+    }
+
+    boolean hasTicket(String ticket) {
+      return places.stream().anyMatch(place -> isNamed(place, ticket));
+    }
+  }
+
+  /** The key that signs the tickets of a workspace that a shard knows. */
+  SigningKey keyOf(Shard shard, String workspace) {
+    return keys.computeIfAbsent(
+        workspace,
+        name ->
+            SigningKey.ofTickets(
+                new HoldTokenSigner(name, shard.read(view -> secret(view, name)))));
+  }
+
+  private static byte[] secret(ShardView view, String workspace) {
+    for (WorkspaceView each : view.workspaces()) {
+      if (each.workspace().equals(workspace)) {
+        return each.tokenSecret().toArray();
+      }
+    }
+    throw new IllegalStateException("no such workspace: " + workspace);
+  }
+
+  /**
+   * The tickets that a request asks for: all of an order, or the one that it names.
+   *
+   * @throws ProblemException when there is no such order, or it is not the caller's
+   */
+  Tickets read(Exchange exchange) {
+    EventMetadata event = orders.events().find(exchange);
+    String reference = reference(event, exchange.param("order"));
+    String name = exchange.query("ticket");
+    String shown = exchange.query("key");
+    OrderKeys orderKeys = orders.keysOf(event);
+    boolean single =
+        name != null
+            && shown != null
+            && orderKeys.isTicketKey(event.group(), reference, placeKey(event.key(), name), shown);
+    if (!single) {
+      orders.permit(event, reference, exchange, shown);
+    }
+    Booking booking = find(event, reference, shown != null);
+    int after = (int) exchange.query("after", 0, Integer.MAX_VALUE, 0);
+    return document(booking, exchange.buyersOrigin(), name, after, !single);
+  }
+
+  /**
+   * All tickets of an order, for its buyer.
+   *
+   * @param origin where buyers reach the pages
+   * @throws ProblemException when there is no such order
+   */
+  public Tickets of(EventMetadata event, String reference, String origin) {
+    return document(find(event, reference, false), origin, null, 0, true);
+  }
+
+  /**
+   * The tickets of a booking.
+   *
+   * @param name the only one that is asked for; null for all
+   * @param after how many to leave out
+   * @param whole whether the caller may see the whole order
+   */
+  private Tickets document(
+      Booking booking, String origin, @Nullable String name, int after, boolean whole) {
+    EventMetadata event = booking.event;
+    List<Ticket> tickets = new Maker(booking, origin).tickets(name, after);
+    boolean more = name == null && booking.places.size() - MOST > after;
+    State state =
+        name != null && booking.state == State.VALID && !booking.hasTicket(name)
+            ? State.CANCELLED
+            : booking.state;
+    String key =
+        whole
+            ? Secret.ORDER_KEY.shown(orders.keysOf(event).key(event.group(), booking.reference))
+            : null;
+    String link = key == null ? null : OrderMapper.link(event.key(), booking.reference, key);
+    Letterhead house = letterhead(event);
+    return new Tickets(
+        booking.reference,
+        event.key(),
+        facts(event, event.number()).map(TicketEventDetails::name).orElse(""),
+        state.name().toLowerCase(Locale.ROOT),
+        tickets,
+        key,
+        link,
+        link == null ? null : origin + link,
+        more ? Integer.toString(after + MOST) : null,
+        house.name().isEmpty() ? null : house.name(),
+        house.logo().isEmpty() ? null : house.logo());
+  }
+
+  /** Whose an event's tickets are. */
+  public Letterhead letterhead(EventMetadata event) {
+    return profiles.letterhead(event.workspace());
+  }
+
+  Letterhead letterhead(Exchange exchange) {
+    return letterhead(
+        orders.events().findKept(WorkspaceScope.of(exchange), exchange.param("event")));
+  }
+
+  /** Orders that were opened here have references of one form; others keep their own. */
+  private static String reference(EventMetadata event, String typed) {
+    String folded = OrderKeys.reference(typed);
+    return event.shard().read(view -> view.order(event.number(), folded) != null) ? folded : typed;
+  }
+
+  private Booking find(EventMetadata event, String reference, boolean keyed) {
+    try {
+      OrderService.Found found = orders.find(event, reference);
+      OrderView order = found.order();
+      State state =
+          TicketEligibility.hasTickets(order)
+              ? State.VALID
+              : TicketEligibility.isAwaited(order) ? State.UNPAID : State.CANCELLED;
+      if (EventDirectory.isDeleted(found.event())) {
+        // Whoever has its key now opens the doors to others.
+        state = State.CANCELLED;
+      }
+      return new Booking(
+          found.event(), reference, state, order, places.of(found.event().shard(), order).places());
+    } catch (ProblemException e) {
+      if (!e.problem().is(Rejection.ORDER_UNKNOWN)) {
+        throw e;
+      }
+      List<TicketPlace> there = DirectBookings.of(event, reference);
+      if (there.isEmpty() && !keyed) {
+        throw e;
+      }
+      // A key is given out with tickets only.
+      State state = there.isEmpty() ? State.CANCELLED : State.VALID;
+      return new Booking(event, reference, state, null, there);
+    }
+  }
+
+  private Optional<TicketEventDetails> facts(EventMetadata near, int event) {
+    return Optional.ofNullable(archive.living(near.shard(), event, TicketEventDetails::of));
+  }
+
+  private static String placeKey(String event, String name) {
+    return event + "/" + name;
+  }
+
+  /** Makes the tickets of one booking. */
+  private final class Maker {
+    private final Booking booking;
+    private final String origin;
+    private final SigningKey signer;
+    private final OrderKeys orderKeys;
+    private final Map<Integer, Optional<TicketEventDetails>> events = new HashMap<>();
+    private final Map<String, TicketShow> told = new HashMap<>();
+    private final Map<Integer, Long> bookedAt;
+    private final long now = time.millis();
+
+    Maker(Booking booking, String origin) {
+      EventMetadata event = booking.event;
+      this.booking = booking;
+      this.origin = origin;
+      this.signer = keyOf(event.shard(), event.workspace());
+      this.orderKeys = orders.keysOf(event);
+      this.bookedAt =
+          booking.order == null ? booked.times(event, booking.reference, booking.places) : Map.of();
+    }
+
+    /**
+     * The tickets there are; for one that is named and is not there any more, what it was.
+     *
+     * @param after how many to leave out
+     */
+    List<Ticket> tickets(@Nullable String name, int after) {
+      List<Ticket> tickets = new ArrayList<>();
+      int count = 0;
+      for (TicketPlace place :
+          booking.state == State.VALID ? booking.places : List.<TicketPlace>of()) {
+        count++;
+        boolean wanted =
+            name == null ? count > after && count - MOST <= after : booking.isNamed(place, name);
+        if (wanted) {
+          int number = count;
+          event(place).ifPresent(event -> tickets.add(ticket(event, place, number, true)));
+        }
+      }
+      if (name != null && tickets.isEmpty()) {
+        tickets.add(past(name));
+      }
+      return tickets;
+    }
+
+    private Ticket past(String name) {
+      TicketPlace place = TicketPlace.named(booking.event.number(), name);
+      TicketEventDetails event = place == null ? null : event(place).orElse(null);
+      if (place == null || event == null || place.object() >= event.venue().objectCount()) {
+        throw Problem.of(
+                ProblemCode.TICKET_UNKNOWN, "There is no ticket " + name + " in this order.")
+            .about("ticket")
+            .thrown();
+      }
+      return ticket(event, place, 0, false);
+    }
+
+    private Optional<TicketEventDetails> event(TicketPlace place) {
+      return events.computeIfAbsent(place.event(), number -> facts(booking.event, number));
+    }
+
+    private Ticket ticket(TicketEventDetails event, TicketPlace place, int count, boolean valid) {
+      String code = valid && Secret.TICKET.isShown() ? code(event, place).signed(signer) : null;
+      Named named = event.named(place.object());
+      EventMetadata about = booking.event;
+      String key =
+          Secret.TICKET.shown(
+              orderKeys.ticketKey(
+                  about.group(), booking.reference, placeKey(event.key(), place.name())));
+      String link =
+          OrderMapper.keyed(
+              OrderMapper.link(event.key(), booking.reference) + "/" + place.name(), key);
+      return new Ticket(
+          place.name(),
+          count == 0 ? booking.reference : booking.reference + "-" + count,
+          event.key(),
+          event.name(),
+          told.computeIfAbsent(
+              event.key(), show -> event.show(shows.of(about.workspace(), show).record())),
+          named.label(),
+          named.kind(),
+          named.entrance(),
+          named.section(),
+          named.row(),
+          named.seat(),
+          event.categoryName(place.object()),
+          place.ticketType(),
+          event.ticketTypeName(place.ticketType()),
+          about.mode() == Mode.TEST,
+          code,
+          code == null ? null : TicketQrCode.of(code).path(),
+          link,
+          origin + link);
+    }
+
+    private TicketCode code(TicketEventDetails event, TicketPlace place) {
+      OrderView order = booking.order;
+      long since =
+          order == null ? bookedAt.getOrDefault(place.object(), now) : order.changedWallMillis();
+      return new TicketCode(
+          TicketCode.eventNumber(event.key()),
+          place.object(),
+          place.ordinal(),
+          TicketCode.orderNumber(booking.reference),
+          event.ticketType(place.ticketType()),
+          since / 1000);
+    }
+  }
+}

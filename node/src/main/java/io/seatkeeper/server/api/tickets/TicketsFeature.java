@@ -1,0 +1,36 @@
+package io.seatkeeper.server.api.tickets;
+
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.ApiFeature;
+import io.seatkeeper.server.api.context.EventAuditLog;
+import io.seatkeeper.server.api.orders.OrdersFeature;
+import io.seatkeeper.server.api.shows.ShowsFeature;
+import io.seatkeeper.server.api.texts.CustomTextsFeature;
+
+/** Tickets and check-in. */
+public final class TicketsFeature extends ApiFeature {
+  public final TicketPlaceLookup places;
+  public final ScanStore scans;
+  public final TicketService tickets;
+
+  public TicketsFeature(
+      ApiContext context, ShowsFeature shows, CustomTextsFeature texts, OrdersFeature orders) {
+    EventAuditLog auditLog = context.trail();
+    places = new TicketPlaceLookup(context.past(), auditLog);
+    scans = new ScanStore(context.shards(), context.sender());
+    tickets =
+        new TicketService(orders.orders, context.past(), shows, auditLog, places, context.time());
+    attach(scans);
+    addRoutes(
+        new CheckInEndpoints(
+                new ScannerKeys(context.catalogue(), context.sender(), context.time()),
+                context.events(),
+                shows.book,
+                scans,
+                new CheckInNames(context.people(), shows.book, context.time()),
+                places,
+                context.time())
+            .routes());
+    addRoutes(new TicketEndpoints(tickets, context.shards(), texts.texts.pages()).routes());
+  }
+}

@@ -1,0 +1,136 @@
+package io.seatkeeper.server.api.waitingroom;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.MerkleProof;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.RoomCommand.Enter;
+import io.seatkeeper.core.outcome.Outcome.Entered;
+import io.seatkeeper.core.waitingroom.DrawHashes;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.context.PublicKeyRestrictions;
+import io.seatkeeper.server.api.context.TokenLeaseConverter;
+import io.seatkeeper.server.auth.Credential;
+import io.seatkeeper.server.auth.HoldToken;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
+import io.seatkeeper.server.json.ApiDoc;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.json.JsonBody;
+import io.seatkeeper.server.json.ResponseSchema;
+import java.security.SecureRandom;
+import java.util.List;
+
+/**
+ * The routes that read an event's queue, and that enter the sale from it: read by everybody, and
+ * left through the door.
+ */
+public final class QueueEndpoints {
+  private static final String PATH = "/v1/events/{event}/line";
+  private static final JsonBody<QueueRequests.Entry> ENTRY = JsonBody.of(QueueRequests.Entry.class);
+
+  private final TimeSource time;
+  private final QueueStatusCache cache;
+  private final CommandDispatcher dispatcher;
+  private final TokenLeaseConverter tokenLeaseConverter;
+  private final boolean signedBuyers;
+  private final SecureRandom random = new SecureRandom();
+
+  QueueEndpoints(
+      QueueStatusCache cache,
+      CommandDispatcher dispatcher,
+      TokenLeaseConverter tokenLeaseConverter,
+      boolean signedBuyers,
+      TimeSource time) {
+    this.time = time;
+    this.cache = cache;
+    this.dispatcher = dispatcher;
+    this.tokenLeaseConverter = tokenLeaseConverter;
+    this.signedBuyers = signedBuyers;
+  }
+
+  public List<Route> routes() {
+    return List.of(
+        Route.get(
+            PATH,
+            RouteAccess.OPEN,
+            exchange ->
+                cache.with(
+                    exchange, exchange.param("event"), notice -> exchange.answer(notice.answer()))),
+        Route.ask(PATH + "/entries", RouteAccess.PUBLIC, this::enter).allowing(BOX_OFFICE));
+  }
+
+  /** Somebody who was let in. */
+  @io.avaje.jsonb.Json
+  @ResponseSchema
+  record LetIn(
+      @ApiDoc("Holds places of the event.") String holdToken,
+      @ApiDoc("How long it holds.") long remainingMillis,
+      @ApiDoc("A JSON Web Token that says the same to your own pages.") String pass) {
+    static LetIn of(
+        Credential credential, String event, HoldToken token, long leftMillis, long nowMillis) {
+      long until = Math.ceilDiv(nowMillis + leftMillis, 1000);
+      return new LetIn(token.text(), leftMillis, credential.buyers().pass(event, until));
+    }
+  }
+
+  private void enter(Exchange exchange) {
+    QueueRequests.Entry body = exchange.body(ENTRY);
+    String key = exchange.param("event");
+    Bytes path = Bytes.copyOf(QueueRequests.bytes(body.path(), "/path"));
+    byte[] secret = QueueRequests.bytes(body.secret(), "/secret");
+    Bytes slip = Bytes.copyOf(new DrawHashes().slip(key, secret));
+    MerkleProof proof = new MerkleProof(body.batch(), body.leaf(), path);
+    String signed =
+        PublicKeyRestrictions.buyer(exchange.credential(), body.buyer(), body.buyerSignature());
+    cache.with(
+        exchange,
+        key,
+        notice -> {
+          EventMetadata event = notice.event();
+          event.permit(exchange.credential());
+          String registered = notice.registrations().buyerOf(secret);
+          if (signedBuyers && registered == null) {
+            PublicKeyRestrictions.requireSignature(
+                exchange.credential(), event.mode(), body.buyerSignature());
+          }
+          String buyer = signed.isEmpty() && registered != null ? registered : signed;
+          long inside = notice.insideMillis();
+          HoldToken token =
+              exchange
+                  .credential()
+                  .tokens()
+                  .make(random, tokenLeaseConverter.nowMillis(), Math.max(1, inside), buyer);
+          dispatcher.send(
+              exchange,
+              List.of(event),
+              shard ->
+                  Request.unkeyed(
+                      new Enter(event.number(), tokenLeaseConverter.in(shard, token), slip, proof)),
+              reply -> entered(exchange, token, buyer, reply));
+        });
+  }
+
+  /** Who comes in once more gets the token again that was let in first. */
+  private ApiResponse entered(Exchange exchange, HoldToken token, String buyer, Reply reply) {
+    Entered entered = (Entered) reply.outcome();
+    long left = Math.max(1, entered.deadlineLogMillis() - reply.logMillis());
+    HoldToken first =
+        entered.token() == token.lease().token()
+            ? token
+            : exchange
+                .credential()
+                .tokens()
+                .again(entered.token(), tokenLeaseConverter.nowMillis(), left, buyer);
+    return ApiResponse.json(
+        201,
+        Json.type(LetIn.class),
+        LetIn.of(exchange.credential(), exchange.param("event"), first, left, time.millis()));
+  }
+}

@@ -1,0 +1,38 @@
+package io.seatkeeper.server.api.waitingroom;
+
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.DocumentStore;
+import io.seatkeeper.server.api.context.EventAttachedData;
+import io.seatkeeper.server.api.context.EventMetadata;
+import java.util.function.UnaryOperator;
+
+/**
+ * Stores the notes of events' queues. A further date has a line of its own, and begins without any.
+ */
+final class QueueNotesStore implements EventAttachedData {
+
+  private final DocumentStore<LineNotes> documents;
+
+  QueueNotesStore(ApiContext context) {
+    this.documents = context.papers("line/", LineNotes.class, LineNotes.NONE);
+  }
+
+  LineNotes of(EventMetadata metadata) {
+    return documents.of(metadata.workspace(), metadata.key()).record();
+  }
+
+  DocumentStore.Changed<LineNotes> change(EventMetadata metadata, UnaryOperator<LineNotes> change)
+      throws InterruptedException {
+    return documents.change(metadata.workspace(), metadata.key(), change);
+  }
+
+  @Override
+  public String folder() {
+    return documents.folder();
+  }
+
+  @Override
+  public void forget(EventMetadata metadata) throws InterruptedException {
+    documents.forget(metadata);
+  }
+}

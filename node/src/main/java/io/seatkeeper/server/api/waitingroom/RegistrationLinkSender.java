@@ -1,0 +1,240 @@
+package io.seatkeeper.server.api.waitingroom;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.shows.OrganiserProfileStore;
+import io.seatkeeper.server.json.Base64Url;
+import io.seatkeeper.server.mail.ActiveMailServer;
+import io.seatkeeper.server.mail.EmailBody;
+import io.seatkeeper.server.mail.EmailMessage;
+import io.seatkeeper.server.mail.MailSettings;
+import io.seatkeeper.server.mail.SmtpClient;
+import io.seatkeeper.server.page.EmailTexts;
+import io.seatkeeper.server.page.PageTexts;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.webhook.WebhookClient;
+import io.vertx.core.json.JsonObject;
+import java.net.URLEncoder;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.UUID;
+import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends those who register for a line their link, while they wait: nothing is kept of them but, for
+ * some minutes, that they got it.
+ */
+final class RegistrationLinkSender implements AutoCloseable {
+
+  /** Less than a browser waits for the answer. */
+  private static final Duration PATIENCE = Duration.ofSeconds(12);
+
+  /** Nobody can flood somebody else's inbox or phone. */
+  private static final long PAUSE_NANOS = Duration.ofMinutes(10).toNanos();
+
+  private static final int MOST_REMEMBERED = 100_000;
+  private static final int MOST_WAITING = 64;
+
+  private final TimeSource time;
+  private final ActiveMailServer activeMailServer;
+  private final WebhookClient webhookClient;
+  private final QueueSigningKeys keys;
+  private final PageTexts texts;
+  private final OrganiserProfileStore profiles;
+  private final Semaphore waiting = new Semaphore(MOST_WAITING);
+  private final SequencedMap<String, Long> sentNanos = new LinkedHashMap<>();
+  private @Nullable MailSettings settings;
+  private @Nullable SmtpClient client;
+
+  RegistrationLinkSender(
+      ActiveMailServer activeMailServer,
+      WebhookClient webhookClient,
+      QueueSigningKeys keys,
+      PageTexts texts,
+      OrganiserProfileStore profiles,
+      TimeSource time) {
+    this.time = time;
+    this.activeMailServer = activeMailServer;
+    this.webhookClient = webhookClient;
+    this.keys = keys;
+    this.texts = texts;
+    this.profiles = profiles;
+  }
+
+  /**
+   * What a link leads to.
+   *
+   * @param origin where buyers open the pages
+   * @param shop where they go on to; empty for the node's own page
+   */
+  record Link(EventMetadata event, String origin, String shop, String language) {
+
+    String with(byte[] secret) {
+      String query = shop.isEmpty() ? "" : "?shop=" + URLEncoder.encode(shop, UTF_8);
+      return origin + "/e/" + event.key() + query + "#registration=" + Base64Url.of(secret);
+    }
+
+    String eventName() {
+      return event
+          .shard()
+          .read(
+              view -> {
+                EventView seen = view.event(event.number());
+                return seen == null || seen.name().isEmpty() ? event.key() : seen.name();
+              });
+    }
+  }
+
+  /** Where buyers open the pages. Never what a request says: that would send links anywhere. */
+  String requirePages() {
+    if (activeMailServer.pages().isEmpty()) {
+      throw Problem.of(
+              ProblemCode.REGISTRATION_NOT_OFFERED,
+              "A link needs the address of your pages. Name it in the box office's settings, or as"
+                  + " mail.pages in the configuration.")
+          .thrown();
+    }
+    return activeMailServer.pages();
+  }
+
+  /** Refuses what needs a mail server, where there is none. */
+  MailSettings requireMail(String workspace) {
+    if (!activeMailServer.serves(workspace)) {
+      throw Problem.of(ProblemCode.MAIL_NOT_POSSIBLE, "The trial has ended and sends no mail.")
+          .thrown();
+    }
+    MailSettings now = activeMailServer.settings();
+    if (now == null) {
+      throw Problem.of(
+              ProblemCode.MAIL_NOT_POSSIBLE, "There is no mail server yet. Name one first.")
+          .thrown();
+    }
+    return now;
+  }
+
+  void mail(Link link, String to, byte[] secret) throws InterruptedException {
+    MailSettings now = requireMail(link.event().workspace());
+    EmailTexts emailTexts = new EmailTexts(texts, link.language());
+    String name = link.eventName();
+    EmailBody emailBody =
+        new EmailBody()
+            .from(profiles.letterhead(link.event().workspace()))
+            .paragraph(emailTexts.greeting(""))
+            .paragraph(emailTexts.line(name))
+            .link(emailTexts.lineOpen(), link.with(secret))
+            .paragraph(emailTexts.lineNot());
+    String id = UUID.randomUUID() + now.from().substring(now.from().lastIndexOf('@'));
+    EmailMessage email =
+        new EmailMessage(
+            id,
+            to,
+            emailTexts.lineSubject(name),
+            emailBody,
+            emailTexts.language(),
+            null,
+            "",
+            null,
+            List.of());
+    once(
+        secret,
+        () -> {
+          SmtpClient.Delivery delivery = serverFor(now).send(email, PATIENCE).delivery();
+          if (delivery == SmtpClient.Delivery.REFUSED) {
+            throw noAddress();
+          }
+          return delivery == SmtpClient.Delivery.SENT;
+        });
+  }
+
+  void text(Link link, String phone, byte[] secret, String url) throws InterruptedException {
+    String address = link.with(secret);
+    String said =
+        new EmailTexts(texts, link.language()).lineSubject(link.eventName()) + " " + address;
+    byte[] body =
+        new JsonObject()
+            .put("event", link.event().key())
+            .put("phone", phone)
+            .put("url", address)
+            .put("text", said)
+            .toBuffer()
+            .getBytes();
+    once(
+        secret,
+        () ->
+            webhookClient
+                .send(url, keys.ofTexts(link.event()), "sms_" + UUID.randomUUID(), body)
+                .isDelivered());
+  }
+
+  static RuntimeException noAddress() {
+    return Problem.of(
+            ProblemCode.VALUE_INVALID, "No mail reaches this address. Check how it is written.")
+        .at("/mail")
+        .thrown();
+  }
+
+  /** Who has got the link lately is answered like everybody else, and gets nothing. */
+  private void once(byte[] secret, CommandDispatcher.Attempt<Boolean> send)
+      throws InterruptedException {
+    String person = Base64Url.of(secret);
+    if (!waiting.tryAcquire()) {
+      throw Problems.overloaded(2).thrown();
+    }
+    boolean sent = !begin(person);
+    try {
+      sent = sent || send.make();
+    } finally {
+      waiting.release();
+      if (!sent) {
+        forget(person);
+      }
+    }
+    if (!sent) {
+      throw Problem.of(
+              ProblemCode.UNAVAILABLE, "The link could not be sent. Try again in a minute.")
+          .retryAfter(60)
+          .thrown();
+    }
+  }
+
+  private synchronized boolean begin(String person) {
+    long now = time.nanos();
+    while (!sentNanos.isEmpty()
+        && (sentNanos.size() >= MOST_REMEMBERED
+            || now - sentNanos.firstEntry().getValue() > PAUSE_NANOS)) {
+      sentNanos.pollFirstEntry();
+    }
+    return sentNanos.putIfAbsent(person, now) == null;
+  }
+
+  private synchronized void forget(String person) {
+    sentNanos.remove(person);
+  }
+
+  /** These mails have connections of their own: tickets do not wait behind them. */
+  private synchronized SmtpClient serverFor(MailSettings now) {
+    if (client == null || !now.equals(settings)) {
+      close();
+      client = new SmtpClient(now);
+      settings = now;
+    }
+    return client;
+  }
+
+  @Override
+  public synchronized void close() {
+    if (client != null) {
+      client.close();
+      client = null;
+    }
+  }
+}

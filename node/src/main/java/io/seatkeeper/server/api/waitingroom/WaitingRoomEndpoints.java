@@ -1,0 +1,362 @@
+package io.seatkeeper.server.api.waitingroom;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+
+import io.seatkeeper.core.command.AdmissionPolicy;
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.RoomCommand;
+import io.seatkeeper.core.command.RoomCommand.LetIn;
+import io.seatkeeper.core.command.RoomCommand.SetDoor;
+import io.seatkeeper.core.command.RoomCommand.SetRoom;
+import io.seatkeeper.core.command.WaitingRoomSettings;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.WaitingRoomView;
+import io.seatkeeper.core.waitingroom.DrawHashes;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.EventDirectory;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.context.PublicKeyRestrictions;
+import io.seatkeeper.server.api.context.TokenLeaseConverter;
+import io.seatkeeper.server.auth.HoldToken;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Endpoint;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
+import io.seatkeeper.server.json.ApiDoc;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.json.JsonBody;
+import io.seatkeeper.server.json.ResponseSchema;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.text.NormalizedText;
+import io.seatkeeper.server.waitingroom.DrandBeacon;
+import io.seatkeeper.server.waitingroom.SeedDifficulty;
+import io.seatkeeper.server.waitingroom.WaitingRoomFigures;
+import io.seatkeeper.server.webhook.WebhookUrlPolicy;
+import io.vertx.core.http.HttpMethod;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The organiser's routes for waiting rooms. */
+public final class WaitingRoomEndpoints {
+  private static final String PATH = "/v1/events/{event}/waiting-room";
+  private static final JsonBody<QueueRequests.WaitingRoom> ROOM =
+      JsonBody.of(QueueRequests.WaitingRoom.class);
+  private static final JsonBody<QueueRequests.Door> DOOR = JsonBody.of(QueueRequests.Door.class);
+  private static final JsonBody<QueueRequests.Guest> GUEST = JsonBody.of(QueueRequests.Guest.class);
+
+  private static final JsonBody<QueueRequests.LineMessage> MESSAGE =
+      JsonBody.of(QueueRequests.LineMessage.class);
+  private static final JsonBody<QueueRequests.MoreTime> TIME =
+      JsonBody.of(QueueRequests.MoreTime.class);
+  private static final JsonBody<QueueRequests.MorePeople> PEOPLE =
+      JsonBody.of(QueueRequests.MorePeople.class);
+  private static final long OPENS_BEFORE_MILLIS = 3_600_000;
+  private static final long DRAW_BEFORE_MILLIS = 120_000;
+  private static final long INSIDE_MILLIS = 600_000;
+
+  /** With eight answers a phone needs a part of a second. */
+  private static final int PUZZLE_BITS = 13;
+
+  private final TimeSource time;
+  private final EventDirectory events;
+  private final CommandDispatcher dispatcher;
+  private final TokenLeaseConverter tokenLeaseConverter;
+  private final QueueNotesStore store;
+  private final WebhookUrlPolicy webhookUrlPolicy;
+  private final SecureRandom random = new SecureRandom();
+
+  WaitingRoomEndpoints(
+      EventDirectory events,
+      CommandDispatcher dispatcher,
+      TokenLeaseConverter tokenLeaseConverter,
+      QueueNotesStore store,
+      WebhookUrlPolicy webhookUrlPolicy,
+      TimeSource time) {
+    this.time = time;
+    this.store = store;
+    this.webhookUrlPolicy = webhookUrlPolicy;
+    this.events = events;
+    this.dispatcher = dispatcher;
+    this.tokenLeaseConverter = tokenLeaseConverter;
+  }
+
+  public List<Route> routes() {
+    return List.of(
+        Route.read(PATH, RouteAccess.SECRET, Endpoint.blocking(this::read))
+            .allowing(READER, BOX_OFFICE),
+        Route.put(PATH, RouteAccess.SECRET, Endpoint.blocking(this::set)),
+        Route.put(PATH + "/door", RouteAccess.SECRET, Endpoint.blocking(this::setDoor)),
+        Route.put(PATH + "/message", RouteAccess.SECRET, Endpoint.blocking(this::say)),
+        Route.change(
+            HttpMethod.POST,
+            PATH + "/extensions",
+            RouteAccess.SECRET,
+            Endpoint.blocking(this::addTime)),
+        Route.change(
+            HttpMethod.POST,
+            PATH + "/calls",
+            RouteAccess.SECRET,
+            Endpoint.blocking(this::callMore)),
+        Route.ask(PATH + "/guests", RouteAccess.SECRET, Endpoint.blocking(this::letIn))
+            .replaying(Route.Replay.CACHED)
+            .allowing(BOX_OFFICE));
+  }
+
+  /**
+   * A waiting room as its organiser sees it.
+   *
+   * @param figures null when nobody ever joined it
+   */
+  @io.avaje.jsonb.Json
+  @ResponseSchema(as = "WaitingRoomState")
+  record Room(
+      boolean on,
+      long opensBeforeMillis,
+      long drawBeforeMillis,
+      long insideMillis,
+      int puzzleBits,
+      boolean paused,
+      @ApiDoc("Left out: as many as the sale serves.") @Nullable Integer perMinute,
+      boolean drawn,
+      @Nullable WaitingRoomFigures figures,
+      @ApiDoc("Whether people who join get into a draw that is still to close.") boolean drawOpen,
+      @ApiDoc("How long one core of this node works for a seed.") long seedMillis,
+      @Nullable DrandBeacon beacon,
+      @ApiDoc("What all who wait are told; empty for nothing.") String message,
+      RegistrationEndpoints.Ways registration) {
+    static Room of(
+        WaitingRoomView room, WaitingRoomFigures figures, LineNotes notes, long stepsAMilli) {
+      WaitingRoomSettings plan = room.plan();
+      int perMinute = room.rule().perMinute();
+      return new Room(
+          plan.on(),
+          plan.opensBeforeMillis(),
+          plan.drawBeforeMillis(),
+          plan.insideMillis(),
+          plan.puzzleBits(),
+          room.rule().paused(),
+          perMinute == 0 ? null : Integer.valueOf(perMinute),
+          room.isDrawn(),
+          figures,
+          !room.draw().closed(),
+          plan.chainSteps() / stepsAMilli,
+          DrandBeacon.named(plan.beacon()),
+          notes.message(),
+          RegistrationEndpoints.Ways.of(notes, null));
+    }
+
+    static Room none(LineNotes notes) {
+      return new Room(
+          false,
+          OPENS_BEFORE_MILLIS,
+          DRAW_BEFORE_MILLIS,
+          INSIDE_MILLIS,
+          PUZZLE_BITS,
+          false,
+          null,
+          false,
+          null,
+          true,
+          DRAW_BEFORE_MILLIS / 2,
+          null,
+          notes.message(),
+          RegistrationEndpoints.Ways.of(notes, null));
+    }
+  }
+
+  private ApiResponse read(Exchange exchange) {
+    EventMetadata metadata = events.find(exchange);
+    return shown(metadata);
+  }
+
+  private ApiResponse shown(EventMetadata metadata) {
+    LineNotes notes = store.of(metadata);
+    long stepsAMilli = SeedDifficulty.stepsFor(1);
+    Room room =
+        metadata
+            .shard()
+            .read(
+                view -> {
+                  EventView seen = view.event(metadata.number());
+                  WaitingRoomView found = seen == null ? null : seen.room();
+                  return seen == null
+                      ? null
+                      : found == null
+                          ? Room.none(notes)
+                          : Room.of(
+                              found, WaitingRoomFigures.of(view, seen, found), notes, stepsAMilli);
+                });
+    if (room == null) {
+      throw Problems.eventUnknown(metadata.key()).thrown();
+    }
+    return ApiResponse.json(200, Json.type(Room.class), room);
+  }
+
+  private ApiResponse set(Exchange exchange) throws InterruptedException {
+    QueueRequests.WaitingRoom body = exchange.body(ROOM);
+    String beacon = body.beacon() == null ? "" : beacon(body.beacon()).name();
+    return change(
+        exchange,
+        metadata ->
+            Request.unkeyed(
+                new SetRoom(metadata.number(), plan(body, beacon, Standing.of(metadata)))));
+  }
+
+  private DrandBeacon beacon(QueueRequests.BeaconWish wish) {
+    DrandBeacon usual = DrandBeacon.QUICKNET;
+    DrandBeacon beacon =
+        new DrandBeacon(
+            wish.url() == null
+                ? usual.url()
+                : RegistrationEndpoints.reachable(
+                        wish.url(), usual.url(), webhookUrlPolicy, "/beacon/url")
+                    .replaceFirst("/+$", ""),
+            Objects.requireNonNullElse(wish.publicKey(), usual.publicKey())
+                .toLowerCase(Locale.ROOT),
+            or(wish.genesisSeconds(), usual.genesisSeconds()),
+            Objects.requireNonNullElse(wish.periodSeconds(), usual.periodSeconds()));
+    if (!beacon.hasKey()) {
+      throw Problem.of(
+              ProblemCode.VALUE_INVALID,
+              "This is no key of such a network. Take public_key from its /info.")
+          .at("/beacon/publicKey")
+          .thrown();
+    }
+    return beacon;
+  }
+
+  /**
+   * What of a waiting room the next command needs.
+   *
+   * @param isEmpty whether nobody has joined it
+   * @param maxHoldMillis how long anybody may hold places of the event
+   */
+  private record Standing(WaitingRoomSettings plan, boolean isEmpty, long maxHoldMillis) {
+    static final Standing NONE = new Standing(WaitingRoomSettings.NONE, true, 1);
+
+    static Standing of(EventMetadata metadata) {
+      return metadata
+          .shard()
+          .read(
+              view -> {
+                EventView seen = view.event(metadata.number());
+                WaitingRoomView room = seen == null ? null : seen.room();
+                return seen == null || room == null
+                    ? NONE
+                    : new Standing(
+                        room.plan(), room.people() == 0, seen.settings().maxHoldMillis());
+              });
+    }
+  }
+
+  /** The puzzle stays, and while people are in line so does the way to the seed. */
+  private WaitingRoomSettings plan(QueueRequests.WaitingRoom body, String beacon, Standing before) {
+    long draw = or(body.drawBeforeMillis(), DRAW_BEFORE_MILLIS);
+    boolean isNew = before.plan().puzzle().length() == 0;
+    boolean hasMoved = before.isEmpty() && draw != before.plan().drawBeforeMillis();
+    byte[] puzzle = new byte[DrawHashes.SECRET_BYTES];
+    random.nextBytes(puzzle);
+    return new WaitingRoomSettings(
+        body.on(),
+        Math.max(draw, or(body.opensBeforeMillis(), OPENS_BEFORE_MILLIS)),
+        draw,
+        or(body.insideMillis(), INSIDE_MILLIS),
+        isNew ? Bytes.copyOf(puzzle) : before.plan().puzzle(),
+        body.puzzleBits() == null ? PUZZLE_BITS : body.puzzleBits(),
+        isNew || hasMoved ? SeedDifficulty.stepsFor(draw / 2) : before.plan().chainSteps(),
+        beacon);
+  }
+
+  private static long or(@Nullable Long value, long otherwise) {
+    return value == null ? otherwise : value;
+  }
+
+  private ApiResponse setDoor(Exchange exchange) throws InterruptedException {
+    QueueRequests.Door body = exchange.body(DOOR);
+    int perMinute = body.perMinute() == null ? 0 : body.perMinute();
+    return change(
+        exchange,
+        metadata ->
+            Request.unkeyed(
+                new SetDoor(metadata.number(), new AdmissionPolicy(body.paused(), perMinute))));
+  }
+
+  private ApiResponse say(Exchange exchange) throws InterruptedException {
+    String text = NormalizedText.clean(exchange.body(MESSAGE).text());
+    EventMetadata metadata = events.find(exchange);
+    Reply reply =
+        store
+            .change(
+                metadata,
+                was -> new LineNotes(text, was.byMail(), was.smsUrl(), was.byCode(), was.codes()))
+            .reply();
+    return CommandDispatcher.stamped(shown(metadata), reply);
+  }
+
+  private ApiResponse addTime(Exchange exchange) throws InterruptedException {
+    long millis = exchange.body(TIME).millis();
+    return change(
+        exchange,
+        metadata ->
+            new Request(
+                new RoomCommand.AddTime(metadata.number(), millis),
+                exchange.requestKey(metadata.group(), null)));
+  }
+
+  private ApiResponse callMore(Exchange exchange) throws InterruptedException {
+    int people = exchange.body(PEOPLE).people();
+    return change(
+        exchange,
+        metadata ->
+            new Request(
+                new RoomCommand.CallMore(metadata.number(), people),
+                exchange.requestKey(metadata.group(), null)));
+  }
+
+  private ApiResponse change(Exchange exchange, Function<EventMetadata, Request> request)
+      throws InterruptedException {
+    return dispatcher.whileMoving(
+        () -> {
+          EventMetadata metadata = events.find(exchange);
+          Reply reply = dispatcher.sendAndWait(metadata.shard(), metadata, request.apply(metadata));
+          return CommandDispatcher.stamped(shown(metadata), reply);
+        });
+  }
+
+  private ApiResponse letIn(Exchange exchange) throws InterruptedException {
+    QueueRequests.Guest body = exchange.body(GUEST);
+    String buyer = PublicKeyRestrictions.buyer(exchange.credential(), body.buyer(), null);
+    return dispatcher.whileMoving(
+        () -> {
+          EventMetadata metadata = events.find(exchange);
+          Standing standing = Standing.of(metadata);
+          long inside =
+              Math.max(1, Math.min(standing.plan().insideMillis(), standing.maxHoldMillis()));
+          HoldToken token =
+              exchange
+                  .credential()
+                  .tokens()
+                  .make(random, tokenLeaseConverter.nowMillis(), inside, buyer);
+          LetIn command =
+              new LetIn(metadata.number(), tokenLeaseConverter.in(metadata.shard(), token));
+          Reply reply =
+              dispatcher.sendAndWait(metadata.shard(), metadata, Request.unkeyed(command));
+          QueueEndpoints.LetIn answer =
+              QueueEndpoints.LetIn.of(
+                  exchange.credential(), metadata.key(), token, inside, time.millis());
+          return CommandDispatcher.stamped(
+              ApiResponse.json(201, Json.type(QueueEndpoints.LetIn.class), answer), reply);
+        });
+  }
+}

@@ -1,0 +1,120 @@
+package io.seatkeeper.server.api.waitingroom;
+
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.RoomCommand;
+import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.ApiFeature;
+import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
+import io.seatkeeper.server.api.shows.EventCancellationBodies.CalledOff;
+import io.seatkeeper.server.api.shows.ShowsFeature;
+import io.seatkeeper.server.api.texts.CustomTextsFeature;
+import io.seatkeeper.server.metrics.CommandRates;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.scheduling.PeriodicTask;
+import io.seatkeeper.server.waitingroom.DrandClient;
+import io.seatkeeper.server.waitingroom.QueueJoinBatcher;
+import io.seatkeeper.server.waitingroom.RecentJoins;
+import io.seatkeeper.server.waitingroom.WaitingRoomTask;
+import io.seatkeeper.server.webhook.WebhookClient;
+import io.seatkeeper.server.webhook.WebhookUrlPolicy;
+import java.util.function.IntFunction;
+
+/** Waiting rooms. */
+public final class WaitingRoomFeature extends ApiFeature {
+  /** A hold that takes longer is too slow. */
+  private static final int GOAL_MICROS = 300_000;
+
+  public WaitingRoomFeature(
+      ApiContext context,
+      SalesRulesFeature terms,
+      ShowsFeature shows,
+      CustomTextsFeature texts,
+      WebhookUrlPolicy webhookUrlPolicy) {
+    QueueSigningKeys keys =
+        new QueueSigningKeys(context.events(), context.catalogue(), context.time());
+    QueueNotesStore store = new QueueNotesStore(context);
+    attach(store);
+    QueueJoinBatcher slips =
+        new QueueJoinBatcher(
+            (event, command) -> logged(context.sender(), event, command),
+            keys::sign,
+            context.time());
+    onClose(slips::close);
+    RecentJoins recent = new RecentJoins(context.time());
+    schedule(
+        scheduler ->
+            PeriodicTask.every(scheduler, RecentJoins.BEFORE_MILLIS, "recent-slips", recent::tidy));
+    WebhookClient webhookClient = new WebhookClient(webhookUrlPolicy, context.time());
+    onClose(webhookClient::close);
+    RegistrationLinkSender links =
+        new RegistrationLinkSender(
+            context.mail(),
+            webhookClient,
+            keys,
+            texts.texts.pages(),
+            shows.profiles,
+            context.time());
+    onClose(links::close);
+
+    QueueStatusCache cache =
+        new QueueStatusCache(
+            context.events(),
+            event -> {
+              CalledOff off = shows.calledOff.of(event.workspace(), event.key());
+              return new QueueBodies.Beside(
+                  terms.codes.of(event).hidden(), store.of(event), off == null ? null : off.note());
+            },
+            keys,
+            context.time());
+    addRoutes(
+        new QueueEndpoints(
+                cache, context.sender(), context.leases(), context.signedBuyers(), context.time())
+            .routes());
+    addRoutes(
+        new QueueJoinEndpoint(cache, slips, recent, context.signedBuyers(), context.time())
+            .route());
+    addRoutes(
+        new WaitingRoomEndpoints(
+                context.events(),
+                context.sender(),
+                context.leases(),
+                store,
+                webhookUrlPolicy,
+                context.time())
+            .routes());
+    addRoutes(
+        new RegistrationEndpoints(context, shows.calledOff, store, keys, links, webhookUrlPolicy)
+            .routes());
+    addRoutes(new DrawEndpoints(context.events(), keys, context.time()).routes());
+
+    WaitingRoomTask rooms =
+        new WaitingRoomTask(
+            context.shards().ofEvents(),
+            () -> isQuick(context.meters().commandRates()),
+            new DrandClient(webhookClient, context.time()),
+            context.time());
+    onStart(rooms::start);
+    onClose(rooms::close);
+  }
+
+  private static Outcome logged(
+      CommandDispatcher dispatcher, String event, IntFunction<RoomCommand> command)
+      throws InterruptedException {
+    Reply reply =
+        dispatcher.ask(
+            WorkspaceScope.any(), event, about -> Request.unkeyed(command.apply(about.number())));
+    if (reply.outcome() instanceof Outcome.Refused refused) {
+      throw Problem.of(refused).thrown();
+    }
+    return reply.outcome();
+  }
+
+  /** Whether nearly all commands of the last second were answered in time. */
+  private static boolean isQuick(CommandRates rates) {
+    return rates.series(1).slowMicros().getFirst() <= GOAL_MICROS;
+  }
+}

@@ -1,0 +1,254 @@
+package io.seatkeeper.server.auth;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.core.command.KeyRole;
+import io.seatkeeper.core.state.StoredDocument;
+import io.seatkeeper.core.state.WorkspaceKey;
+import io.seatkeeper.core.state.WorkspaceView;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import java.security.MessageDigest;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Every workspace's keys, by the hash of the key, as last read from the state.
+ *
+ * <p>What was not found is looked up again once the state has moved on. What was found may have
+ * been revoked since: whoever has the ring refreshes it several times a second.
+ */
+public final class ApiKeyCache {
+  /** How long a session lasts. */
+  public static final Duration SESSION = Duration.ofHours(12);
+
+  /** What the key of whoever runs a node is called. */
+  private static final String OPERATOR = "operator";
+
+  private static final int NONCE_BYTES = 16;
+
+  private final Predicate<Mode> pageSells;
+  private final Supplier<List<WorkspaceView>> workspaces;
+  private final Supplier<List<StoredDocument>> endedSessions;
+  private final LongSupplier stateIndex;
+  private final @Nullable String operatorKeyHash;
+  private volatile Ring ring = new Ring(-1, Read.NOTHING, Map.of(), Map.of(), Map.of(), Set.of());
+
+  /** What the state has of keys, and of sessions that were ended. */
+  private record Read(List<WorkspaceView> workspaces, List<StoredDocument> endedSessions) {
+    static final Read NOTHING = new Read(List.of(), List.of());
+  }
+
+  /**
+   * What follows from it.
+   *
+   * @param byHash the credentials by the hash of their key
+   * @param byMark those of secret keys by what sessions say of them
+   * @param seals by workspace
+   * @param ended the sessions that were ended
+   */
+  private record Ring(
+      long index,
+      Read read,
+      Map<String, Credential> byHash,
+      Map<String, Credential> byMark,
+      Map<String, SessionSigner> seals,
+      Set<String> ended) {
+    Ring at(long later) {
+      return new Ring(later, read, byHash, byMark, seals, ended);
+    }
+  }
+
+  /**
+   * A ring over a state.
+   *
+   * @param workspaces reads all workspaces; may block
+   * @param stateIndex the log index of the state, cheap
+   */
+  public ApiKeyCache(Supplier<List<WorkspaceView>> workspaces, LongSupplier stateIndex) {
+    this(workspaces, List::of, stateIndex, null, mode -> mode == Mode.TEST);
+  }
+
+  /**
+   * The same with a secret key for whoever runs this node.
+   *
+   * @param endedSessions reads the papers with {@link RevokedSessions} of all workspaces; may block
+   * @param operatorKey opens the {@linkplain #leading leading} workspace, here only; null for none
+   * @param pageSells whether the built-in page sells in workspaces of a mode
+   */
+  public ApiKeyCache(
+      Supplier<List<WorkspaceView>> workspaces,
+      Supplier<List<StoredDocument>> endedSessions,
+      LongSupplier stateIndex,
+      @Nullable String operatorKey,
+      Predicate<Mode> pageSells) {
+    this.workspaces = workspaces;
+    this.endedSessions = endedSessions;
+    this.stateIndex = stateIndex;
+    this.pageSells = pageSells;
+    this.operatorKeyHash = operatorKey == null ? null : WorkspaceKeys.hash(operatorKey);
+  }
+
+  /** The credential of a key, if it is known already; does not block. */
+  public @Nullable Credential known(String key) {
+    String hash = WorkspaceKeys.hash(key);
+    Credential found = ring.byHash.get(hash);
+    return found != null && sameHash(found.keyHash(), hash) ? found : null;
+  }
+
+  /** A session of who has shown a secret key, from now on. */
+  public Session begin(Credential credential, SecureRandom random, long wallMillis) {
+    if (!credential.secret()) {
+      throw new IllegalArgumentException("only a secret key begins a session");
+    }
+    byte[] nonce = new byte[NONCE_BYTES];
+    random.nextBytes(nonce);
+    return Objects.requireNonNull(ring.seals.get(credential.workspace()))
+        .begin(credential, nonce, wallMillis + SESSION.toMillis());
+  }
+
+  /** The session that a cookie holds, if it is one of those here and not over; does not block. */
+  public @Nullable Session session(String text, long wallMillis) {
+    Ring now = ring;
+    String key = SessionSigner.claimedKey(text);
+    Credential marked = key == null ? null : now.byMark.get(key);
+    Credential claimed = key == null || marked != null ? marked : now.byHash.get(key);
+    SessionSigner signer = claimed == null ? null : now.seals.get(claimed.workspace());
+    Session session =
+        claimed == null || !claimed.secret() || signer == null
+            ? null
+            : signer.open(text, claimed, wallMillis);
+    return session == null || now.ended.contains(session.id()) ? null : session;
+  }
+
+  /** Whether the state has moved on since it was read, so that {@link #refresh} may find more. */
+  public boolean mayHaveMore() {
+    return stateIndex.getAsLong() > ring.index;
+  }
+
+  /** Reads the workspaces again, unless somebody has just done so; may block. */
+  public synchronized void refresh() {
+    long index = stateIndex.getAsLong();
+    if (index <= ring.index) {
+      return;
+    }
+    Read read = new Read(workspaces.get(), endedSessions.get());
+    ring = read.equals(ring.read) ? ring.at(index) : ring(index, read);
+  }
+
+  private Ring ring(long index, Read read) {
+    Map<String, Credential> byHash = new LinkedHashMap<>();
+    Map<String, SessionSigner> seals = new LinkedHashMap<>();
+    for (WorkspaceView workspace : read.workspaces) {
+      byte[] tokenSecret = workspace.tokenSecret().toArray();
+      seals.put(workspace.workspace(), new SessionSigner(workspace.workspace(), tokenSecret));
+      Credentials credentials = Credentials.of(workspace, tokenSecret);
+      for (WorkspaceKey key : workspace.keys()) {
+        byHash.put(key.hash(), credentials.of(key.hash(), key.secret(), key.role(), key.name()));
+      }
+      if (pageSells.test(workspace.mode())) {
+        String hash = WorkspaceKeys.hash(PageKey.of(workspace.mode(), tokenSecret));
+        byHash.put(hash, credentials.of(hash));
+      }
+      if (workspace.mode() == Mode.LIVE) {
+        String hash = WorkspaceKeys.hash(PageKey.ofLine(workspace.mode(), tokenSecret));
+        byHash.put(hash, credentials.ofLine().of(hash));
+      }
+      if (operatorKeyHash != null && workspace.equals(leading(read.workspaces))) {
+        byHash.put(operatorKeyHash, credentials.of(operatorKeyHash, true, KeyRole.OWNER, OPERATOR));
+      }
+    }
+    Map<String, Credential> byMark = new HashMap<>();
+    byHash.forEach(
+        (hash, credential) -> {
+          SessionSigner signer = seals.get(credential.workspace());
+          if (credential.secret() && signer != null) {
+            byMark.put(signer.mark(hash), credential);
+          }
+        });
+    Set<String> ended =
+        read.endedSessions.stream()
+            .flatMap(paper -> RevokedSessions.of(paper).sessions().stream())
+            .map(RevokedSessions.Ended::id)
+            .collect(Collectors.toUnmodifiableSet());
+    return new Ring(index, read, Map.copyOf(byHash), byMark, Map.copyOf(seals), ended);
+  }
+
+  /** Makes the credentials of one workspace. */
+  private record Credentials(
+      WorkspaceView workspace, HoldTokenSigner tokens, BuyerSignatures buyers) {
+    static Credentials of(WorkspaceView workspace, byte[] tokenSecret) {
+      List<String> secretKeys =
+          workspace.keys().stream().filter(WorkspaceKey::isOwners).map(WorkspaceKey::hash).toList();
+      return new Credentials(
+          workspace,
+          new HoldTokenSigner(workspace.workspace(), tokenSecret),
+          new BuyerSignatures(secretKeys));
+    }
+
+    Credentials ofLine() {
+      return new Credentials(workspace, tokens.ofLine(), buyers);
+    }
+
+    /** The public key of a page of this node, which is in no list. */
+    Credential of(String keyHash) {
+      return of(keyHash, false, KeyRole.OWNER, "");
+    }
+
+    Credential of(String keyHash, boolean secret, KeyRole role, String name) {
+      return new Credential(
+          workspace.workspace(),
+          workspace.mode(),
+          secret,
+          role,
+          name,
+          keyHash,
+          secret ? workspace.secretKeyHash() : keyHash,
+          tokens,
+          buyers);
+    }
+  }
+
+  /** The workspace whose owner sets what holds for the nodes: the real one, once there is one. */
+  public static WorkspaceView leading(List<WorkspaceView> workspaces) {
+    return workspaces.stream()
+        .filter(workspace -> workspace.mode() == Mode.LIVE)
+        .findFirst()
+        .orElseGet(workspaces::getFirst);
+  }
+
+  /**
+   * Refuses the keys of a trial where real tickets are sold: they are not kept as well.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException when it is one
+   */
+  public void requireSay(Credential credential) {
+    if (credential.mode() == Mode.TEST && hasMode(Mode.LIVE)) {
+      throw Problem.of(
+              ProblemCode.REAL_WORKSPACE_NEEDED,
+              "This holds for the real sale, too. Use a key of the real workspace.")
+          .thrown();
+    }
+  }
+
+  /** Whether any workspace is of that mode. */
+  public boolean hasMode(Mode mode) {
+    return ring.byHash.values().stream().anyMatch(credential -> credential.mode() == mode);
+  }
+
+  private static boolean sameHash(String one, String other) {
+    return MessageDigest.isEqual(one.getBytes(US_ASCII), other.getBytes(US_ASCII));
+  }
+}

@@ -1,0 +1,66 @@
+package io.seatkeeper.server.auth;
+
+import io.seatkeeper.core.command.KeyRole;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The secret key for which a thread works: the audit trail tells of its name, and its role decides
+ * which {@link Secret secrets} an answer has. Buyers' public keys are not told.
+ */
+public final class CurrentApiKey {
+  private static final ScopedValue<String> CURRENT = ScopedValue.newInstance();
+  private static final ScopedValue<Reader> READER = ScopedValue.newInstance();
+
+  private CurrentApiKey() {}
+
+  /** Who reads the answer that one thread makes. */
+  private static final class Reader {
+    private final KeyRole role;
+    private boolean asBuyer;
+
+    Reader(KeyRole role) {
+      this.role = role;
+    }
+  }
+
+  /** The name that the trail tells of a credential; empty for none. */
+  public static String nameOf(@Nullable Credential credential) {
+    return credential != null && credential.secret() ? credential.name() : "";
+  }
+
+  /** The name of the key for which this thread works; empty for none. */
+  public static String name() {
+    return CURRENT.orElse("");
+  }
+
+  /** What the key may do for which this thread answers; null for buyers and the node itself. */
+  static @Nullable KeyRole role() {
+    return READER.isBound() && !READER.get().asBuyer ? READER.get().role : null;
+  }
+
+  /** Whoever has shown an order's own key reads from here on what its buyer does. */
+  public static void showedOrderKey() {
+    if (READER.isBound()) {
+      READER.get().asBuyer = true;
+    }
+  }
+
+  /** Does some work for who has shown a key, and reads the answer. */
+  public static <T> T call(@Nullable Credential credential, Callable<T> work) throws Exception {
+    return credential == null || !credential.secret()
+        ? work.call()
+        : ScopedValue.where(CURRENT, credential.name())
+            .where(READER, new Reader(credential.role()))
+            .call(work::call);
+  }
+
+  /** Does what a key has begun, of which nobody reads an answer. */
+  public static void run(String name, Runnable work) {
+    if (name.isEmpty()) {
+      work.run();
+    } else {
+      ScopedValue.where(CURRENT, name).run(work);
+    }
+  }
+}

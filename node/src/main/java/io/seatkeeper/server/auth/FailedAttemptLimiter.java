@@ -1,0 +1,92 @@
+package io.seatkeeper.server.auth;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Bounds how many wrong keys or codes an address may try in a minute. Remembers a bounded number of
+ * addresses, those that tried last. Safe for concurrent use.
+ */
+public final class FailedAttemptLimiter {
+  /** Wrong keys that an address may try in a minute. */
+  public static final int MOST_WRONG = 10;
+
+  static final int MOST_ADDRESSES = 10_000;
+  private static final long MINUTE_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+  private final int mostWrong;
+
+  private final Map<String, Minute> minutes =
+      new LinkedHashMap<>(16, 0.75f, true) {
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<String, Minute> eldest) {
+          return size() > MOST_ADDRESSES;
+        }
+      };
+
+  /** Tries of keys. */
+  public FailedAttemptLimiter() {
+    this(MOST_WRONG);
+  }
+
+  /** Tries of something of which an address may be wrong so often in a minute. */
+  public FailedAttemptLimiter(int mostWrong) {
+    this.mostWrong = mostWrong;
+  }
+
+  /**
+   * The wrong keys of an address since the first of them.
+   *
+   * @param once those that count once
+   */
+  private record Minute(long beganNanos, int wrong, List<Long> once) {
+    Minute oneMore() {
+      return new Minute(beganNanos, wrong + 1, once);
+    }
+
+    Minute oneMore(long tried) {
+      List<Long> all = new ArrayList<>(once);
+      all.add(tried);
+      return new Minute(beganNanos, wrong + 1, List.copyOf(all));
+    }
+  }
+
+  /** For how many seconds the address has to wait; 0 when it may try. */
+  public synchronized int waitSeconds(String address, long nowNanos) {
+    Minute minute = minutes.get(address);
+    long leftNanos = minute == null ? 0 : minute.beganNanos + MINUTE_NANOS - nowNanos;
+    if (minute == null || leftNanos <= 0 || minute.wrong < mostWrong) {
+      return 0;
+    }
+    return Math.toIntExact(Math.ceilDiv(leftNanos, TimeUnit.SECONDS.toNanos(1)));
+  }
+
+  /** The address has shown a wrong key. */
+  public synchronized void wrong(String address, long nowNanos) {
+    minutes.put(address, minute(address, nowNanos).oneMore());
+  }
+
+  /**
+   * The address has shown something wrong that counts once in its minute.
+   *
+   * @param tried tells it from others
+   */
+  public synchronized void wrongOnce(String address, long tried, long nowNanos) {
+    Minute minute = minute(address, nowNanos);
+    if (!minute.once.contains(tried)) {
+      minutes.put(address, minute.oneMore(tried));
+    }
+  }
+
+  private Minute minute(String address, long nowNanos) {
+    Minute minute = minutes.get(address);
+    return minute == null || nowNanos - minute.beganNanos >= MINUTE_NANOS
+        ? new Minute(nowNanos, 0, List.of())
+        : minute;
+  }
+}

@@ -1,0 +1,55 @@
+package io.seatkeeper.server.auth;
+
+import io.avaje.json.JsonException;
+import io.avaje.jsonb.Json;
+import io.avaje.jsonb.JsonType;
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.state.StoredDocument;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The stored list of a workspace's sessions that were logged out: whoever has copied the cookie
+ * cannot use it any more.
+ */
+@Json
+public record RevokedSessions(List<Ended> sessions) {
+  /** What the paper is called. */
+  public static final String PAPER = "sessions/ended";
+
+  private static final JsonType<RevokedSessions> TYPE =
+      io.seatkeeper.server.json.Json.lenient(RevokedSessions.class);
+  private static final RevokedSessions NONE = new RevokedSessions(List.of());
+
+  public RevokedSessions {
+    sessions = List.copyOf(sessions);
+  }
+
+  /**
+   * A session that was ended.
+   *
+   * @param untilMillis when it would have ended by itself: nobody need know of it after that
+   */
+  public record Ended(String id, long untilMillis) {}
+
+  /** What a paper has; nothing for none, and for one that cannot be read. */
+  public static RevokedSessions of(@Nullable StoredDocument document) {
+    if (document == null) {
+      return NONE;
+    }
+    try {
+      return TYPE.fromJson(document.bytes().toArray());
+    } catch (JsonException | IllegalStateException e) {
+      return NONE;
+    }
+  }
+
+  /** The same with another session. */
+  public Bytes with(Session session, long wallMillis) {
+    Stream<Ended> still = sessions.stream().filter(ended -> ended.untilMillis > wallMillis);
+    Ended more = new Ended(session.id(), session.untilMillis());
+    RevokedSessions all = new RevokedSessions(Stream.concat(still, Stream.of(more)).toList());
+    return Bytes.copyOf(TYPE.toJsonBytes(all));
+  }
+}

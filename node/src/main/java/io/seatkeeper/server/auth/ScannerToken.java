@@ -1,0 +1,33 @@
+package io.seatkeeper.server.auth;
+
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * The token that opens an entrance's check-in page: the staff's phones show it, and it opens
+ * nothing else.
+ *
+ * @param text as it stands in the page's link
+ * @param maker the {@link ScannerTokenSigner#maker mark} of the key with which it was made
+ * @param doors the events whose tickets are scanned there
+ * @param entrance what people call it
+ * @param until when it ends
+ */
+public record ScannerToken(
+    String text, String workspace, long maker, List<Door> doors, String entrance, Instant until) {
+  public ScannerToken {
+    doors = List.copyOf(doors);
+  }
+
+  /**
+   * The door of an event.
+   *
+   * @param series which of the event's series of passes opens it: a new one ends those before
+   */
+  public record Door(String event, int series) {}
+
+  /** The keys of the events whose tickets are scanned there. */
+  public List<String> events() {
+    return doors.stream().map(Door::event).toList();
+  }
+}

@@ -1,0 +1,165 @@
+package io.seatkeeper.server.auth;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.seatkeeper.server.auth.ScannerToken.Door;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import javax.crypto.spec.SecretKeySpec;
+
+/**
+ * Makes and verifies one workspace's {@link ScannerToken door passes}, signed with the workspace's
+ * secret, so that no node has to keep them.
+ *
+ * <p>The signed bytes, then 16 bytes of signature, in base64url: version 2, end in Unix seconds (4
+ * bytes), the mark of the key that made it (8), then workspace, entrance and each event's key, each
+ * with its length in one byte before it, and after each event's key its series (4). Version 1, of
+ * earlier builds, has neither mark nor series.
+ */
+public final class ScannerTokenSigner {
+  /** The longest text of a pass. */
+  public static final int MOST_CHARACTERS = 2200;
+
+  private static final int SIGNATURE_BYTES = 16;
+  private static final byte VERSION = 2;
+  private static final byte UNMARKED = 1;
+
+  /** The maker of a pass that does not say it, and of one that was made with no key of a list. */
+  private static final long NOBODY = 0;
+
+  /** Hold tokens, signed with the same secret, begin with another byte. */
+  private static final byte[] PURPOSE = "door-pass ".getBytes(US_ASCII);
+
+  private static final byte[] MAKER = "door-pass-maker ".getBytes(US_ASCII);
+
+  private final String workspace;
+  private final SecretKeySpec key;
+
+  /** Passes of a workspace, signed with its secret. */
+  public ScannerTokenSigner(String workspace, byte[] tokenSecret) {
+    this.workspace = workspace;
+    this.key = Hmac.key(tokenSecret);
+  }
+
+  /** What a pass says of the key that made it: it ends with the key, and does not tell its hash. */
+  public long maker(String keyHash) {
+    return ByteBuffer.wrap(Hmac.sign(key, MAKER, keyHash.getBytes(US_ASCII))).getLong();
+  }
+
+  /** A pass for an entrance. */
+  public ScannerToken make(long maker, List<Door> doors, String entrance, Instant until) {
+    ByteBuffer content = ByteBuffer.allocate(MOST_CHARACTERS);
+    content.put(VERSION).putInt((int) until.getEpochSecond()).putLong(maker);
+    put(content, workspace);
+    put(content, entrance);
+    for (Door door : doors) {
+      put(content, door.event());
+      content.putInt(door.series());
+    }
+    byte[] said = Arrays.copyOf(content.array(), content.position());
+    byte[] signed = Arrays.copyOf(said, said.length + SIGNATURE_BYTES);
+    System.arraycopy(sign(said), 0, signed, said.length, SIGNATURE_BYTES);
+    String text = Base64.getUrlEncoder().withoutPadding().encodeToString(signed);
+    return new ScannerToken(text, workspace, maker, doors, entrance, until);
+  }
+
+  private static void put(ByteBuffer content, String text) {
+    byte[] bytes = text.getBytes(UTF_8);
+    content.put((byte) bytes.length).put(bytes);
+  }
+
+  /**
+   * What a pass says, whoever made it: tells whose secret verifies it.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException when it is none
+   */
+  public static ScannerToken claimed(String text) {
+    byte[] signed = decoded(text);
+    int length = signed.length - SIGNATURE_BYTES;
+    if (length < 1 || (signed[0] != VERSION && signed[0] != UNMARKED)) {
+      throw invalid();
+    }
+    boolean marked = signed[0] == VERSION;
+    try {
+      ByteBuffer content = ByteBuffer.wrap(signed, 1, length - 1);
+      Instant until = Instant.ofEpochSecond(Integer.toUnsignedLong(content.getInt()));
+      long maker = marked ? content.getLong() : NOBODY;
+      String workspace = text(content);
+      String entrance = text(content);
+      List<Door> doors = new ArrayList<>();
+      while (content.hasRemaining()) {
+        doors.add(new Door(text(content), marked ? content.getInt() : 0));
+      }
+      return new ScannerToken(text, workspace, maker, doors, entrance, until);
+    } catch (BufferUnderflowException e) {
+      throw invalid();
+    }
+  }
+
+  /**
+   * Refuses a pass that was not made here, or has ended.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException when it is one
+   */
+  public void verify(ScannerToken claimed, Instant now) {
+    byte[] signed = decoded(claimed.text());
+    int length = signed.length - SIGNATURE_BYTES;
+    byte[] signature = Arrays.copyOfRange(signed, length, signed.length);
+    byte[] right = Arrays.copyOf(sign(Arrays.copyOf(signed, length)), SIGNATURE_BYTES);
+    if (!claimed.workspace().equals(workspace) || !MessageDigest.isEqual(signature, right)) {
+      throw invalid();
+    }
+    if (!claimed.until().isAfter(now)) {
+      throw over();
+    }
+  }
+
+  /** The refusal of a pass that was good. */
+  public static RuntimeException over() {
+    return Problem.of(
+            ProblemCode.DOOR_PASS_OVER,
+            "The door pass has ended. The box office makes another one, under Door.")
+        .about("pass")
+        .thrown();
+  }
+
+  /** The refusal of what is no pass of a workspace here. */
+  public static RuntimeException invalid() {
+    return Problem.of(
+            ProblemCode.DOOR_PASS_INVALID,
+            "The door pass was not made here, or is not complete. Scan the code that the box office"
+                + " shows under Door.")
+        .about("pass")
+        .thrown();
+  }
+
+  private byte[] sign(byte[] content) {
+    return Hmac.sign(key, PURPOSE, content);
+  }
+
+  private static byte[] decoded(String text) {
+    if (text.length() > MOST_CHARACTERS) {
+      throw invalid();
+    }
+    try {
+      return Base64.getUrlDecoder().decode(text);
+    } catch (IllegalArgumentException e) {
+      throw invalid();
+    }
+  }
+
+  private static String text(ByteBuffer fields) {
+    byte[] bytes = new byte[fields.get() & 0xFF];
+    fields.get(bytes);
+    return new String(bytes, UTF_8);
+  }
+}

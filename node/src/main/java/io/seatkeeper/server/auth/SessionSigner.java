@@ -1,0 +1,116 @@
+package io.seatkeeper.server.auth;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.HexFormat;
+import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Seals one workspace's sessions with HMAC-SHA-256, so that every node of the cluster knows them
+ * and none has to remember them.
+ *
+ * <p>The sealed bytes, then the seal, in base64url: version 2, a mark of the secret key (32 bytes),
+ * end by the wall clock in milliseconds (8), nonce (16). The sealing key is made of the workspace's
+ * token secret and is of no use for anything else. Version 1, of earlier builds, has the key's own
+ * hash where the mark is; that hash also signs buyers, so it has no business in a browser.
+ */
+final class SessionSigner {
+  /** The longest text of a session. */
+  static final int MOST_CHARACTERS = 160;
+
+  private static final byte VERSION = 2;
+  private static final byte HASHED = 1;
+  private static final int MARK_BYTES = 32;
+  private static final int NONCE_BYTES = 16;
+  private static final int CONTENT_BYTES = 1 + MARK_BYTES + 8 + NONCE_BYTES;
+  private static final int SEAL_BYTES = 32;
+
+  private final SecretKeySpec sealing;
+  private final SecretKeySpec csrf;
+  private final SecretKeySpec marking;
+
+  /** The seal of a workspace. */
+  SessionSigner(String workspace, byte[] tokenSecret) {
+    SecretKeySpec secret = Hmac.key(tokenSecret);
+    this.sealing = Hmac.key(Hmac.sign(secret, ("session of " + workspace).getBytes(UTF_8)));
+    this.csrf = Hmac.key(Hmac.sign(secret, ("csrf of " + workspace).getBytes(UTF_8)));
+    this.marking = Hmac.key(Hmac.sign(secret, ("key of " + workspace).getBytes(UTF_8)));
+  }
+
+  /** What sessions say of a secret key, hexadecimal. */
+  String mark(String keyHash) {
+    return HexFormat.of().formatHex(Hmac.sign(marking, keyHash.getBytes(US_ASCII)));
+  }
+
+  /**
+   * The mark of the secret key that a text claims, or its hash, hexadecimal; null when it is no
+   * session.
+   */
+  static @Nullable String claimedKey(String text) {
+    byte[] sealed = decode(text);
+    return sealed.length == CONTENT_BYTES + SEAL_BYTES
+            && (sealed[0] == VERSION || sealed[0] == HASHED)
+        ? HexFormat.of().formatHex(sealed, 1, 1 + MARK_BYTES)
+        : null;
+  }
+
+  /** A new session. */
+  Session begin(Credential credential, byte[] nonce, long untilMillis) {
+    byte[] content =
+        ByteBuffer.allocate(CONTENT_BYTES)
+            .put(VERSION)
+            .put(HexFormat.of().parseHex(mark(credential.keyHash())))
+            .putLong(untilMillis)
+            .put(nonce, 0, NONCE_BYTES)
+            .array();
+    byte[] sealed = Arrays.copyOf(content, CONTENT_BYTES + SEAL_BYTES);
+    System.arraycopy(Hmac.sign(sealing, content), 0, sealed, CONTENT_BYTES, SEAL_BYTES);
+    return session(credential, encode(sealed), content);
+  }
+
+  /**
+   * The session that a text is; null when it was not sealed here or is over.
+   *
+   * @param credential of the key that the text claims
+   */
+  @Nullable Session open(String text, Credential credential, long wallMillis) {
+    byte[] sealed = decode(text);
+    if (sealed.length != CONTENT_BYTES + SEAL_BYTES) {
+      return null;
+    }
+    byte[] content = Arrays.copyOf(sealed, CONTENT_BYTES);
+    byte[] seal = Arrays.copyOfRange(sealed, CONTENT_BYTES, sealed.length);
+    if (!MessageDigest.isEqual(seal, Hmac.sign(sealing, content))) {
+      return null;
+    }
+    Session session = session(credential, text, content);
+    return session.untilMillis() <= wallMillis ? null : session;
+  }
+
+  private Session session(Credential credential, String text, byte[] content) {
+    long untilMillis = ByteBuffer.wrap(content).getLong(1 + MARK_BYTES);
+    String id = HexFormat.of().formatHex(content, CONTENT_BYTES - NONCE_BYTES, CONTENT_BYTES);
+    return new Session(credential, id, text, encode(Hmac.sign(csrf, content)), untilMillis);
+  }
+
+  private static String encode(byte[] bytes) {
+    return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+  }
+
+  private static byte[] decode(String text) {
+    if (text.length() > MOST_CHARACTERS || !US_ASCII.newEncoder().canEncode(text)) {
+      return new byte[0];
+    }
+    try {
+      return Base64.getUrlDecoder().decode(text);
+    } catch (IllegalArgumentException e) {
+      return new byte[0];
+    }
+  }
+}

@@ -1,0 +1,78 @@
+package io.seatkeeper.server.auth;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.SecureRandom;
+import java.util.Base64;
+import javax.crypto.spec.SecretKeySpec;
+
+/**
+ * The codes of one list: {@code NNNN-SSSS-SSSS}, a number and its signature. A node knows them by
+ * the list's key, so that none of them has to be kept.
+ */
+public final class SignedPromoCodes {
+  /** So many numbers there are for all lists of an event: 26 to the power of 4. */
+  public static final int NUMBERS = 456_976;
+
+  /** What a text has to have, without dashes, to be such a code. */
+  public static final int CHARACTERS = 12;
+
+  private static final int GROUP = 4;
+  private static final int KEY_BYTES = 24;
+
+  private final SecretKeySpec key;
+
+  /** The codes of the list with a key that {@link #newKey} made. */
+  public SignedPromoCodes(String key) {
+    this.key = Hmac.key(Base64.getUrlDecoder().decode(key));
+  }
+
+  /** A key for a new list. */
+  public static String newKey(SecureRandom random) {
+    byte[] bytes = new byte[KEY_BYTES];
+    random.nextBytes(bytes);
+    return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+  }
+
+  /** The code with a number. */
+  public String code(int number) {
+    byte[] signature = Hmac.sign(key, ByteBuffer.allocate(Integer.BYTES).putInt(number).array());
+    String signed = letters(ByteBuffer.wrap(signature).getLong() >>> 1, 2 * GROUP);
+    return String.join(
+        "-", letters(number, GROUP), signed.substring(0, GROUP), signed.substring(GROUP));
+  }
+
+  /** Whether a text without dashes is the code with the number that it says. */
+  public boolean isCode(String plain) {
+    byte[] right = code(number(plain)).replace("-", "").getBytes(US_ASCII);
+    return MessageDigest.isEqual(right, plain.getBytes(US_ASCII));
+  }
+
+  /** The number that a text without dashes begins with; -1 when it cannot be such a code. */
+  public static int number(String plain) {
+    if (plain.length() != CHARACTERS) {
+      return -1;
+    }
+    int number = 0;
+    for (int at = 0; at < GROUP; at++) {
+      int digit = OrderKeys.ALPHABET.indexOf(plain.charAt(at));
+      if (digit < 0) {
+        return -1;
+      }
+      number = number * OrderKeys.ALPHABET.length() + digit;
+    }
+    return number;
+  }
+
+  private static String letters(long value, int count) {
+    char[] letters = new char[count];
+    long rest = value;
+    for (int at = count - 1; at >= 0; at--) {
+      letters[at] = OrderKeys.ALPHABET.charAt((int) (rest % OrderKeys.ALPHABET.length()));
+      rest /= OrderKeys.ALPHABET.length();
+    }
+    return new String(letters);
+  }
+}

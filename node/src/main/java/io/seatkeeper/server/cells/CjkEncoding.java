@@ -1,0 +1,89 @@
+package io.seatkeeper.server.cells;
+
+import java.nio.charset.Charset;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * The encodings of two bytes a character in which spreadsheets save CSV in Japan, Korea and China.
+ * Nearly any bytes can be read in them: a list makes sense in one if it has mostly common
+ * characters, which each keeps in a range of its own.
+ */
+enum CjkEncoding {
+  JAPANESE("windows-31j", 0x81, 0x98, 0x40),
+  // Korean can be read as Chinese, but Chinese seldom as Korean.
+  KOREAN("x-windows-949", 0xA1, 0xC8, 0xA1),
+  SIMPLIFIED_CHINESE("GBK", 0xA1, 0xD7, 0xA1),
+  TRADITIONAL_CHINESE("Big5", 0xA1, 0xC6, 0x40);
+
+  private static final int TELLING_BYTES = 64 << 10;
+  private static final int SHOWN_WORDS = 3;
+  private static final Pattern WORD = Pattern.compile("\\w*[^\\p{ASCII}][\\w[^\\p{ASCII}]]{0,19}");
+
+  private final String charset;
+  private final int leastFirst;
+  private final int mostFirst;
+  private final int leastSecond;
+
+  CjkEncoding(String charset, int leastFirst, int mostFirst, int leastSecond) {
+    this.charset = charset;
+    this.leastFirst = leastFirst;
+    this.mostFirst = mostFirst;
+    this.leastSecond = leastSecond;
+  }
+
+  /**
+   * Those in which a list makes sense, each with some of its words.
+   *
+   * @param leastInLine how many such characters a word must have: one alone may be a letter with an
+   *     accent and the letter behind it
+   */
+  static Map<Charset, String> likely(byte[] bytes, int leastInLine) {
+    Map<Charset, String> likely = new LinkedHashMap<>();
+    for (CjkEncoding encoding : values()) {
+      if (Charset.isSupported(encoding.charset) && encoding.fits(bytes, leastInLine)) {
+        Charset charset = Charset.forName(encoding.charset);
+        String text = new String(bytes, 0, Math.min(bytes.length, TELLING_BYTES), charset);
+        // The last character may have been cut.
+        if (text.lastIndexOf('\uFFFD', text.length() - 2) < 0) {
+          likely.put(charset, shown(text));
+        }
+      }
+    }
+    return likely;
+  }
+
+  private boolean fits(byte[] bytes, int leastInLine) {
+    int common = 0;
+    int rare = 0;
+    int inLine = 0;
+    int longest = 0;
+    int at = 0;
+    while (at < Math.min(bytes.length - 1, TELLING_BYTES)) {
+      int first = bytes[at++] & 0xFF;
+      if (first < 0x80) {
+        inLine = 0;
+      } else if (first >= leastFirst && first <= mostFirst && (bytes[at] & 0xFF) >= leastSecond) {
+        common++;
+        longest = Math.max(longest, ++inLine);
+        at++;
+      } else {
+        rare++;
+        at++;
+      }
+    }
+    return longest >= leastInLine && 10 * rare < common;
+  }
+
+  private static String shown(String text) {
+    return text.lines()
+        .flatMap(line -> WORD.matcher(line.substring(0, Math.min(line.length(), 200))).results())
+        .map(MatchResult::group)
+        .distinct()
+        .limit(SHOWN_WORDS)
+        .collect(Collectors.joining(", "));
+  }
+}

@@ -1,0 +1,31 @@
+package io.seatkeeper.server.cells;
+
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Finds what a spreadsheet has put in place of what somebody typed. */
+public final class CorruptedCellDetector {
+  /** As in {@code #REF!}, {@code #N/A} or {@code #NAME?}. */
+  private static final Pattern FAILED = Pattern.compile("#[\\p{Lu}/0]{2,12}[!?]?");
+
+  private CorruptedCellDetector() {}
+
+  /**
+   * What to tell of a date or an error where a name should stand; null for none.
+   *
+   * @param what the column, in a word
+   * @param hasRanges whether the column has texts such as 1-12, which CSV then has as dates
+   */
+  public static @Nullable String told(String cell, String what, boolean hasRanges) {
+    if (DateCorruptedRange.isOfWorkbook(cell) || (hasRanges && DateCorruptedRange.isOne(cell))) {
+      return "The spreadsheet has made a date of this line's "
+          + what
+          + ", such as 1-2. Format the column as text, and write it again.";
+    }
+    return cell.startsWith("#") && FAILED.matcher(cell).matches()
+        ? "The "
+            + what
+            + " of this line is a formula that has failed. Correct it, or write its result."
+        : null;
+  }
+}

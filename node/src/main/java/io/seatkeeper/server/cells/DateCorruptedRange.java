@@ -1,0 +1,54 @@
+package io.seatkeeper.server.cells;
+
+import java.util.regex.Pattern;
+
+/** Finds the dates that a spreadsheet has made of ranges such as 1-12, as it saves them in CSV. */
+public final class DateCorruptedRange {
+  private static final String MONTH =
+      "(?:jan|janv|jän|ene|gen|feb|fév|févr|fev|mar|mär|mrz|mars|mrt|apr|avr|abr|may|mai|mag|mei"
+          + "|jun|juin|giu|jul|juil|lug|aug|août|ago|sep|sept|set|oct|okt|ott|out|nov|dec|dez|déc"
+          + "|dic)\\.?";
+  private static final String YEAR = "(?:19|20)\\d\\d";
+  private static final String TIME = "(?:[ T]\\d\\d?:[\\d:]+)?";
+  private static final Pattern DATE =
+      Pattern.compile(
+          String.join(
+              "|",
+              "\\d\\d?(?:[-/]|\\. ?| )" + MONTH + "(?:[-/ ]\\d{2,4})?",
+              MONTH + "[-/ ]\\d{2,4}",
+              "\\d\\d?[-./]\\d\\d?[-./]" + YEAR + TIME,
+              YEAR + "[-./]\\d\\d?[-./]\\d\\d?" + TIME,
+              "\\d\\d?[月월] ?\\d\\d?[日일]"),
+          Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
+
+  /** No text of a cell has this sign. */
+  private static final String MARK = "\0";
+
+  private static final int SHORTEST = 4;
+
+  private DateCorruptedRange() {}
+
+  /** What stands in a cell of a workbook that has a date, which is given as in ISO 8601. */
+  public static String ofWorkbook(String date) {
+    return MARK + date;
+  }
+
+  /** Whether a workbook says that a cell has a date. */
+  public static boolean isOfWorkbook(String cell) {
+    return cell.startsWith(MARK);
+  }
+
+  /** A cell as people would read it. */
+  public static String shown(String cell) {
+    return isOfWorkbook(cell)
+        ? cell.substring(MARK.length()).replaceFirst("T00:00(:00)?$", "")
+        : cell;
+  }
+
+  /** Whether a cell has one. */
+  public static boolean isOne(String cell) {
+    return cell.length() >= SHORTEST
+        && !SeatRangeCell.isNumber(cell)
+        && DATE.matcher(cell).matches();
+  }
+}

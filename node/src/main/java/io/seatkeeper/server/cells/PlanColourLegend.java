@@ -1,0 +1,166 @@
+package io.seatkeeper.server.cells;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * The meaning of the colours in a seating plan. Its key says so: a coloured cell with a text in it,
+ * or an empty one with a text beside it. Other colours are called by their names.
+ */
+public final class PlanColourLegend {
+  /** The names of hues, each up to so many degrees of the colour wheel. */
+  private static final NavigableMap<Integer, String> HUES =
+      new TreeMap<>(
+          Map.of(
+              15,
+              "Red",
+              42,
+              "Orange",
+              70,
+              "Yellow",
+              165,
+              "Green",
+              190,
+              "Turquoise",
+              255,
+              "Blue",
+              290,
+              "Purple",
+              345,
+              "Pink",
+              360,
+              "Red"));
+
+  /** Red, green and blue of a grey are no further apart. */
+  private static final int GREY_SPREAD = 12;
+
+  /**
+   * A colour of seats.
+   *
+   * @param price what the key says they cost, as it is written; empty for nothing
+   * @param isInKey whether the plan has given it the name
+   */
+  public record Meaning(String name, String price, boolean isInKey) {}
+
+  private final CellFills fills;
+  private final Map<Integer, Meaning> meanings = new LinkedHashMap<>();
+  private final SpreadsheetSeatPlan plan;
+
+  /** Reads lines that are a plan. */
+  public PlanColourLegend(List<SheetRow> lines, CellFills fills) {
+    this.fills = fills;
+    SpreadsheetSeatPlan withKey = SpreadsheetSeatPlan.of(lines);
+    Map<String, Set<Integer>> ofSections = new HashMap<>();
+    Set<Integer> used = new LinkedHashSet<>();
+    for (SpreadsheetSeatPlan.Place place : withKey.places()) {
+      used.add(colourOf(place));
+      ofSections.computeIfAbsent(place.section(), _ -> new HashSet<>()).add(colourOf(place));
+    }
+    if (used.size() < 2 || fills.isFull()) {
+      plan = withKey;
+      return;
+    }
+    used.remove(CellFills.NONE);
+    plan =
+        SpreadsheetSeatPlan.of(
+            lines.stream().map(row -> withoutKey(row, used, ofSections)).toList());
+    Set<Integer> left = plan.places().stream().map(this::colourOf).collect(Collectors.toSet());
+    used.forEach(colour -> meanings.putIfAbsent(colour, new Meaning(nameOf(colour), "", false)));
+    meanings.keySet().retainAll(left.size() < 2 ? Set.of() : left);
+    numberNamesakes();
+  }
+
+  private SheetRow withoutKey(
+      SheetRow row, Set<Integer> used, Map<String, Set<Integer>> ofSections) {
+    List<String> cells = new ArrayList<>(row.cells());
+    for (int column = 0; column < row.width(); column++) {
+      int colour = fills.at(row.number(), column);
+      int end = used.contains(colour) ? endOfKey(row, column) : column;
+      List<String> texts = cells.subList(column, end);
+      List<String> said = texts.stream().filter(text -> !text.isEmpty()).toList();
+      if (!said.isEmpty()) {
+        boolean hasPrice = said.size() > 1 && CellPrice.isOne(said.getLast());
+        String name = hasPrice ? said.getFirst() : String.join(" ", said);
+        String price = hasPrice ? said.getLast() : CellPrice.in(name);
+        meanings.putIfAbsent(colour, new Meaning(name, price, true));
+        boolean isHeading =
+            price.isEmpty() && Set.of(colour).equals(ofSections.get(row.cell(column)));
+        if (!isHeading) {
+          Collections.fill(texts, "");
+        }
+      }
+    }
+    return new SheetRow(row.number(), cells);
+  }
+
+  /** Where the texts end that explain a coloured cell; at the cell itself if it is no key. */
+  private int endOfKey(SheetRow row, int column) {
+    String own = row.cell(column);
+    int end = column + 1;
+    while (end <= column + 3
+        && !row.cell(end).isEmpty()
+        && fills.at(row.number(), end) == CellFills.NONE) {
+      end++;
+    }
+    if (own.isEmpty()) {
+      boolean standsAlone =
+          row.cell(column - 1).isEmpty() && fills.at(row.number(), column - 1) == CellFills.NONE;
+      return standsAlone && end <= column + 3 && row.cell(end).isEmpty() ? end : column;
+    }
+    boolean hasPrice =
+        end == column + 2 && row.cell(end).isEmpty() && CellPrice.isOne(row.cell(column + 1));
+    if (SpreadsheetSeatPlan.isSeatOrRow(own) && row.filled() > (hasPrice ? 2 : 1)) {
+      return column;
+    }
+    return SpreadsheetSeatPlan.isStage(own) ? column : column + (hasPrice ? 2 : 1);
+  }
+
+  private static String nameOf(int colour) {
+    int red = colour >> 16;
+    int green = colour >> 8 & 0xFF;
+    int blue = colour & 0xFF;
+    if (Math.max(red, Math.max(green, blue)) - Math.min(red, Math.min(green, blue))
+        <= GREY_SPREAD) {
+      return "Grey";
+    }
+    double hue = Math.toDegrees(Math.atan2(Math.sqrt(3) * (green - blue), 2 * red - green - blue));
+    return HUES.tailMap(Math.floorMod((int) hue, 360), false).firstEntry().getValue();
+  }
+
+  /** Each colour is a category of its own, though two may both be blue. */
+  private void numberNamesakes() {
+    Map<String, Integer> counts = new HashMap<>();
+    meanings.replaceAll(
+        (_, meaning) -> {
+          int count = counts.merge(meaning.name(), 1, Integer::sum);
+          return count == 1
+              ? meaning
+              : new Meaning(meaning.name() + " " + count, meaning.price(), meaning.isInKey());
+        });
+  }
+
+  /** The plan without its key. */
+  public SpreadsheetSeatPlan plan() {
+    return plan;
+  }
+
+  /** The colour of a seat's cell. */
+  public int colourOf(SpreadsheetSeatPlan.Place place) {
+    return fills.at(place.line(), place.column());
+  }
+
+  /** By colour, those of the key first; none where colours tell no seats apart. */
+  public Map<Integer, Meaning> meanings() {
+    return meanings;
+  }
+}

@@ -1,0 +1,135 @@
+package io.seatkeeper.server.cells;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Reads several seats from one text, as in "1-12, 12b, 13-20" or "from 1 to 19 odd". */
+final class SeatRangeParser {
+  private static final int MOST_IN_RANGE = 1_000;
+  private static final int LONGEST_NUMBER = 6;
+  private static final Pattern WORD =
+      Pattern.compile("\\d++[A-Za-z](?![\\p{L}\\d])|\\d+|\\p{L}+|\\.{2,}|[^\\s()\\[\\].:°#]");
+  private static final Pattern NO_LETTERS = Pattern.compile("[^\\p{L}]+");
+
+  private static final Set<String> TO =
+      words("- – — ~ 〜 .. ... … to thru through till until bis à au a al hasta tot até");
+  private static final Set<String> AND = words(", ; + & 、 and und et y e");
+  private static final Set<String> AISLES = words("| aisle gang allée couloir pasillo corridoio");
+  private static final Set<String> ODD = words("odd ungerade impair impairs impar impares dispari");
+  private static final Set<String> EVEN = words("even gerade pair pairs par pares pari");
+  private static final Set<String> IDLE =
+      words(
+          "seat seats number numbers no nos nr n from platz plätze sitz sitze von place places"
+              + " siège sièges de du asiento asientos butacas del desde posto posti da dal 番 号");
+
+  private final List<String> names = new ArrayList<>();
+  private final List<Integer> aisles = new ArrayList<>();
+  private final SheetRow row;
+  private boolean namesSides;
+
+  /**
+   * Begins a cell.
+   *
+   * @param row whose other cells may say that only odd or even numbers are meant
+   */
+  SeatRangeParser(SheetRow row) {
+    this.row = row;
+  }
+
+  private static Set<String> words(String all) {
+    return Set.of(all.split(" ", -1));
+  }
+
+  static boolean isAisle(String text) {
+    return AISLES.contains(text.toLowerCase(Locale.ROOT));
+  }
+
+  /** The seats; null when a word is unknown, or a range cannot be meant. */
+  @Nullable SeatRangeCell read(String text) {
+    List<String> part = new ArrayList<>();
+    Matcher words = WORD.matcher(text);
+    while (words.find()) {
+      String word = words.group();
+      boolean isAisle = isAisle(word);
+      if (!isAisle && !AND.contains(word.toLowerCase(Locale.ROOT))) {
+        part.add(word);
+        continue;
+      }
+      if (!take(part)) {
+        return null;
+      }
+      part.clear();
+      if (isAisle && !names.isEmpty()) {
+        aisles.add(names.size() - 1);
+      }
+    }
+    return take(part) ? new SeatRangeCell("", "", names, aisles, namesSides) : null;
+  }
+
+  /** Takes a range, or single seats. */
+  private boolean take(List<String> part) {
+    List<String> numbers = new ArrayList<>();
+    int parity = -1;
+    int joinedAt = -1;
+    boolean isStrange = false;
+    for (String word : part) {
+      String small = word.toLowerCase(Locale.ROOT);
+      if (Character.isDigit(word.charAt(0))) {
+        numbers.add(word);
+      } else if (TO.contains(small)) {
+        joinedAt = joinedAt < 0 ? numbers.size() : joinedAt;
+      } else if (ODD.contains(small) || EVEN.contains(small)) {
+        parity = ODD.contains(small) ? 1 : 0;
+      } else {
+        isStrange |= !IDLE.contains(small);
+      }
+    }
+    // People say more of a side, such as "odd numbers, on the left".
+    if ((isStrange && parity < 0) || names.size() > MOST_IN_RANGE) {
+      return false;
+    }
+    if (joinedAt < 0) {
+      names.addAll(numbers);
+      return true;
+    }
+    return numbers.size() == 2 && joinedAt == 1 && range(numbers.get(0), numbers.get(1), parity);
+  }
+
+  /** In many theatres odd numbers are on one side and even ones on the other. */
+  private boolean range(String first, String last, int said) {
+    if (!isCounted(first) || !isCounted(last)) {
+      return false;
+    }
+    int from = Integer.parseInt(first);
+    int to = Integer.parseInt(last);
+    boolean isLineOfOneSide =
+        (to - from) % 2 == 0 && row.cells().stream().anyMatch(SeatRangeParser::namesSide);
+    int parity = said < 0 && isLineOfOneSide ? from % 2 : said;
+    if ((from > to && parity < 0) || Math.abs(to - from) > MOST_IN_RANGE) {
+      return false;
+    }
+    namesSides |= parity >= 0;
+    for (int step = 0; step <= Math.abs(to - from); step++) {
+      int number = from > to ? from - step : from + step;
+      if (parity < 0 || number % 2 == parity) {
+        names.add(Integer.toString(number));
+      }
+    }
+    return true;
+  }
+
+  private static boolean isCounted(String word) {
+    return word.length() <= LONGEST_NUMBER && SeatRangeCell.isNumber(word);
+  }
+
+  private static boolean namesSide(String text) {
+    return NO_LETTERS
+        .splitAsStream(text.toLowerCase(Locale.ROOT))
+        .anyMatch(word -> ODD.contains(word) || EVEN.contains(word));
+  }
+}

@@ -1,0 +1,72 @@
+package io.seatkeeper.server.cells;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/**
+ * A row of an imported table.
+ *
+ * @param number as a spreadsheet or an editor counts it, from 1
+ * @param cells trimmed; empty ones at the end may be missing
+ */
+public record SheetRow(int number, List<String> cells) {
+  private static final Set<String> TOTALS =
+      Set.of("total", "totals", "sum", "summe", "gesamt", "somme", "totale", "suma", "totaux");
+
+  private static final String FIRST_LETTERS = "GSTgst";
+  private static final int LONGEST_TOTAL = 8;
+
+  public SheetRow {
+    cells = List.copyOf(cells);
+  }
+
+  /** What stands in a column; empty for nothing, and for a column below 0. */
+  public String cell(int column) {
+    return column < 0 || column >= cells.size() ? "" : cells.get(column);
+  }
+
+  /** The same with a text in a column. */
+  public SheetRow with(int column, String text) {
+    List<String> changed = new ArrayList<>(cells);
+    changed.addAll(Collections.nCopies(Math.max(0, column + 1 - cells.size()), ""));
+    changed.set(column, text);
+    return new SheetRow(number, changed);
+  }
+
+  public boolean isEmpty() {
+    return width() == 0;
+  }
+
+  /** How many columns it has, down to the last one with a text. */
+  public int width() {
+    int width = cells.size();
+    while (width > 0 && cells.get(width - 1).isEmpty()) {
+      width--;
+    }
+    return width;
+  }
+
+  /** Whether it sums up the lines above. */
+  public boolean isTotal() {
+    for (String cell : cells) {
+      if (!cell.isEmpty()) {
+        return FIRST_LETTERS.indexOf(cell.charAt(0)) >= 0
+            && cell.length() <= LONGEST_TOTAL
+            && TOTALS.contains(cell.toLowerCase(Locale.ROOT).replace(":", ""));
+      }
+    }
+    return false;
+  }
+
+  /** How many of its cells have a text. */
+  public long filled() {
+    long filled = 0;
+    for (String cell : cells) {
+      filled += cell.isEmpty() ? 0 : 1;
+    }
+    return filled;
+  }
+}

@@ -1,0 +1,282 @@
+package io.seatkeeper.server.cells;
+
+import io.seatkeeper.server.cells.PlanRow.Cell;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A plan drawn in a spreadsheet: a seat's number in each cell, empty cells for aisles, the row's
+ * name at the side, and the names of sections above their rows.
+ */
+public final class SpreadsheetSeatPlan {
+  private static final int TELLING_LINES = 200;
+  private static final Pattern ROW =
+      Pattern.compile(
+          "(?iu)" + SeatPhrase.ROW + "[ .:]*([\\p{L}\\d]{1,4})|r(\\d{1,3})|(\\p{L}{1,3})");
+  private static final Set<String> STAGE =
+      Set.of(
+          "stage",
+          "screen",
+          "buhne",
+          "leinwand",
+          "scene",
+          "ecran",
+          "escenario",
+          "pantalla",
+          "palco",
+          "palcoscenico",
+          "schermo",
+          "podium");
+
+  /** What stands between rows, and is no section. */
+  private static final Set<String> WAYS =
+      Set.of(
+          "aisle",
+          "gangway",
+          "exit",
+          "entrance",
+          "door",
+          "stairs",
+          "gang",
+          "ausgang",
+          "eingang",
+          "treppe",
+          "allee",
+          "sortie",
+          "entree",
+          "pasillo",
+          "salida",
+          "entrada",
+          "corridoio",
+          "uscita",
+          "ingresso");
+
+  /** A seat, at its line and column of the sheet. */
+  public record Place(
+      int line, int column, String section, String row, String seat, boolean accessible) {}
+
+  private final List<Place> places = new ArrayList<>();
+  private final List<String> unread = new ArrayList<>();
+  private final Map<String, Integer> countedRows = new HashMap<>();
+  private List<Cell> sections = List.of();
+  private List<Cell> headings = List.of();
+  private String title = "";
+  private String stage = "";
+  private int stageLine = -1;
+
+  private SpreadsheetSeatPlan() {}
+
+  /**
+   * Whether lines are a plan: their numbers count on from cell to cell.
+   *
+   * @param leastWidth how many columns tell it from a list
+   */
+  public static boolean isOne(List<SheetRow> lines, int leastWidth) {
+    int numbered = 0;
+    int counting = 0;
+    boolean isWide = false;
+    for (SheetRow each : lines.subList(0, Math.min(lines.size(), TELLING_LINES))) {
+      PlanRow line = PlanRow.of(each);
+      int pairs = line.numbered().size() - 1;
+      int steps = line.steps();
+      numbered += pairs > 1 ? 1 : 0;
+      counting += steps > 1 && 2 * steps >= pairs ? 1 : 0;
+      isWide |= steps > 2 && each.width() >= leastWidth;
+    }
+    return isWide
+        && counting > 1
+        && 4 * counting >= 3 * numbered
+        && !SymbolSeatPlan.hasNoNumbers(lines);
+  }
+
+  /** Reads lines that are a plan. */
+  public static SpreadsheetSeatPlan of(List<SheetRow> sheet) {
+    SpreadsheetSeatPlan plan = new SpreadsheetSeatPlan();
+    List<PlanRow> lines = sheet.stream().map(PlanRow::of).toList();
+    List<PlanRow> rows = lines.stream().filter(SpreadsheetSeatPlan::isRow).toList();
+    Set<Integer> sides =
+        new HashSet<>(
+            List.of(PlanRow.numbersOfRows(rows, true), PlanRow.numbersOfRows(rows, false)));
+    boolean areNamed =
+        rows.stream().filter(row -> nameOf(row, sides).isEmpty()).count() * 2 < rows.size();
+    for (PlanRow line : lines) {
+      if (!isRow(line)) {
+        plan.takeTexts(line);
+      } else if (areNamed
+          && nameOf(line, sides).isEmpty()
+          && (line.equals(rows.getFirst()) || line.equals(rows.getLast()))) {
+        // It counts the columns.
+        plan.unread.add("line " + line.number() + " (numbers without a row)");
+      } else {
+        plan.takeRow(line, sides);
+      }
+    }
+    plan.headings.forEach(heading -> plan.unread.add(heading.text()));
+    return plan;
+  }
+
+  private static boolean isRow(PlanRow line) {
+    int seats = line.numbered().size();
+    return seats > 1
+        || (seats == 1
+            && line.filled().stream()
+                .anyMatch(cell -> !cell.isNumbered() && ROW.matcher(cell.text()).matches()));
+  }
+
+  /** Whether a text can be a seat's number or a row's name. */
+  static boolean isSeatOrRow(String text) {
+    return Cell.of(0, text).isNumbered() || ROW.matcher(text).matches();
+  }
+
+  static boolean isStage(String text) {
+    return STAGE.contains(HeaderNormalizer.plain(text));
+  }
+
+  /** The name that a cell gives its row; empty for a seat or another text. */
+  private static String rowIn(PlanRow line, Cell cell, Set<Integer> sides) {
+    if (cell.isNumbered() && cell.letters().isEmpty()) {
+      return sides.contains(cell.column()) ? cell.text() : "";
+    }
+    Matcher row = ROW.matcher(cell.text());
+    if (!row.matches() || (cell.isNumbered() && cell.letters().equals(lettersOf(line)))) {
+      return "";
+    }
+    return Stream.of(row.group(1), row.group(2), row.group(3))
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElse("");
+  }
+
+  /** What the seats of a line begin with, as in A1, A2, A3. */
+  private static String lettersOf(PlanRow line) {
+    return line.filled().get(line.filled().size() / 2).letters();
+  }
+
+  private static String nameOf(PlanRow line, Set<Integer> sides) {
+    return line.filled().stream()
+        .map(cell -> rowIn(line, cell, sides))
+        .filter(name -> !name.isEmpty())
+        .findFirst()
+        .orElseGet(() -> lettersOf(line));
+  }
+
+  private void takeTexts(PlanRow line) {
+    List<Cell> texts = new ArrayList<>();
+    boolean isStage = false;
+    for (Cell cell : line.filled()) {
+      String word = HeaderNormalizer.plain(cell.text());
+      if (STAGE.contains(word)) {
+        stageLine = line.number();
+        stage = cell.text();
+        isStage = true;
+      } else if (!WAYS.contains(word)) {
+        texts.add(cell);
+      }
+    }
+    if (isStage || !texts.isEmpty()) {
+      for (Cell heading : headings) {
+        if (title.isEmpty() && places.isEmpty()) {
+          title = heading.text();
+        } else {
+          unread.add(heading.text());
+        }
+      }
+      headings = texts;
+    }
+  }
+
+  private void takeRow(PlanRow line, Set<Integer> sides) {
+    sections = headings.isEmpty() ? sections : headings;
+    headings = List.of();
+    String name = nameOf(line, sides);
+    List<Cell> seats = new ArrayList<>();
+    for (Cell cell : line.filled()) {
+      String row = rowIn(line, cell, sides);
+      if (row.isEmpty() && cell.isNumbered()) {
+        seats.add(cell);
+      } else if (!row.equals(name) || row.isEmpty()) {
+        takeBeside(line, cell, row.isEmpty() && cell.equals(line.filled().getFirst()));
+      }
+    }
+    Map<String, String> rows = new HashMap<>();
+    int start = 0;
+    for (int end = 1; end <= seats.size(); end++) {
+      if (end == seats.size() || seats.get(end).column() > seats.get(end - 1).column() + 1) {
+        String section = sectionOver(seats.get(start).column(), seats.get(end - 1).column());
+        String row =
+            rows.computeIfAbsent(section, _ -> name.isEmpty() ? countedRow(section) : name);
+        for (Cell seat : seats.subList(start, end)) {
+          String called = seat.letters().equals(row) ? seat.name() : seat.letters() + seat.name();
+          places.add(
+              new Place(line.number(), seat.column(), section, row, called, seat.accessible()));
+        }
+        start = end;
+      }
+    }
+  }
+
+  /** Takes a text in a row's line: before the row it names the section. */
+  private void takeBeside(PlanRow line, Cell cell, boolean isFirst) {
+    String word = HeaderNormalizer.plain(cell.text());
+    if (WAYS.contains(word)) {
+      return;
+    }
+    if (isFirst && Character.isLetter(cell.text().codePointAt(0)) && !STAGE.contains(word)) {
+      sections = List.of(cell);
+    } else {
+      unread.add(cell.text() + " (line " + line.number() + ")");
+    }
+  }
+
+  private String countedRow(String section) {
+    return countedRows.merge(section, 1, Integer::sum).toString();
+  }
+
+  private String sectionOver(int from, int to) {
+    return sections.stream()
+        .min(
+            Comparator.comparingInt(
+                cell -> Math.max(0, Math.max(from - cell.column(), cell.column() - to))))
+        .map(Cell::text)
+        .orElse("");
+  }
+
+  /** The seats, line by line from the left. */
+  public List<Place> places() {
+    return places;
+  }
+
+  /** Texts that are neither a seat, a row, a section nor the stage. */
+  public List<String> unread() {
+    return unread;
+  }
+
+  /** What stands above everything; empty for nothing. */
+  public String title() {
+    return title;
+  }
+
+  /** What the plan calls its stage; empty for none. */
+  public String stage() {
+    return stage;
+  }
+
+  /** The line that has the stage; -1 for none. */
+  public int stageLine() {
+    return stageLine;
+  }
+
+  /** Whether some rows had no name, and were counted from the top. */
+  public boolean hasCountedRows() {
+    return !countedRows.isEmpty();
+  }
+}

@@ -1,0 +1,75 @@
+package io.seatkeeper.server.cells;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Names files that people bring instead of a list or a drawing, and says what to do with them. */
+public final class WrongFileDetector {
+  /** So many bytes tell the kind. */
+  public static final int TELLING_BYTES = 2_048;
+
+  private static final String TRACE =
+      " Trace it on the drawing table of the box office, or bring the seats as a list in .xlsx or"
+          + " CSV.";
+  private static final String SAVE = " Open it in a spreadsheet, and save it as .xlsx or CSV.";
+
+  private record Kind(Pattern beginning, String told) {
+    Kind(String beginning, String told) {
+      this(Pattern.compile(beginning, Pattern.DOTALL | Pattern.CASE_INSENSITIVE), told);
+    }
+  }
+
+  /** Markup, perhaps behind a byte order mark. */
+  private static final String MARKUP = "(?:\\xEF\\xBB\\xBF)?\\s*(?=<).*?";
+
+  private static final List<Kind> KINDS =
+      List.of(
+          new Kind("%PDF-", "This is a PDF, whose seats cannot be read." + TRACE),
+          new Kind(
+              "\\x89PNG|\\xFF\\xD8\\xFF", "This is a picture, whose seats cannot be read." + TRACE),
+          new Kind(
+              "GIF8[79]a|RIFF....WEBP|....ftyp(?:hei|avif)",
+              "This is a picture, whose seats cannot be read. Save it as PNG or JPEG." + TRACE),
+          new Kind(
+              MARKUP + "<(?:html|table|!doctype html)",
+              "This is a web page (HTML), as some programs export it in place of a workbook."
+                  + SAVE),
+          new Kind(
+              MARKUP + "<(?:svg|!doctype svg)",
+              "This is a picture (SVG), whose seats cannot be read." + TRACE),
+          new Kind(MARKUP + "<\\?xml", "This is an XML file." + SAVE),
+          new Kind(
+              "\\{\\\\rtf",
+              "This is a text document. Copy its table into a spreadsheet, and save that as"
+                  + " .xlsx."));
+
+  private static final Kind JSON =
+      new Kind(
+          "(?:\\xEF\\xBB\\xBF)?[\\s\\[]*\\{\\s*\"",
+          "This is JSON, and no table. Send a drawing with Content-Type: application/json, or bring"
+              + " the seats as a list in .xlsx or CSV.");
+
+  private WrongFileDetector() {}
+
+  /** The same as {@link #told} where only a table will do. */
+  public static @Nullable String toldOfTable(byte[] bytes) {
+    return JSON.beginning().matcher(beginning(bytes)).lookingAt() ? JSON.told() : told(bytes);
+  }
+
+  /** What to tell who has brought a file with this beginning; null for none of these kinds. */
+  public static @Nullable String told(byte[] bytes) {
+    String beginning = beginning(bytes);
+    for (Kind kind : KINDS) {
+      if (kind.beginning().matcher(beginning).lookingAt()) {
+        return kind.told();
+      }
+    }
+    return null;
+  }
+
+  private static String beginning(byte[] bytes) {
+    return new String(bytes, 0, Math.min(bytes.length, TELLING_BYTES), StandardCharsets.ISO_8859_1);
+  }
+}

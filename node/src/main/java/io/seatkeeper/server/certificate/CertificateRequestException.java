@@ -1,0 +1,66 @@
+package io.seatkeeper.server.certificate;
+
+import java.util.Locale;
+import org.shredzone.acme4j.Problem;
+
+/** The reason why no certificate could be obtained. */
+public final class CertificateRequestException extends Exception {
+  private final Cause kind;
+
+  /** What somebody has to look at. */
+  public enum Cause {
+    /** The node cannot open one of the two ports. */
+    PORT(
+        "This node cannot open the port. Stop the program that has it, or allow ports below 1024."),
+    /** The name leads nowhere. */
+    NAME("The name has no address in the DNS. Give it this machine's, and wait until it is known."),
+    /** Nothing answers where it leads. */
+    UNREACHABLE(
+        "The authority does not reach port 80 under the name. Open it in the firewall or router."),
+    /** Somebody else answers there. */
+    OTHER_SERVER("Another server answers under the name. Give the name this machine's address."),
+    /** The authority cannot be reached, or refuses for reasons of its own. */
+    AUTHORITY("The authority gives no certificate now.");
+
+    private final String advice;
+
+    Cause(String advice) {
+      this.advice = advice;
+    }
+
+    /** As the API has it. */
+    public String word() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+  }
+
+  CertificateRequestException(Cause kind, String detail) {
+    super(detail);
+    this.kind = kind;
+  }
+
+  /** What an authority means by one of the errors of RFC 8555, section 6.7. */
+  static CertificateRequestException of(Problem problem) {
+    String detail = problem.getDetail().orElseGet(problem::toString);
+    String type = problem.getType().toString();
+    return new CertificateRequestException(
+        switch (type.substring(type.lastIndexOf(':') + 1)) {
+          case "dns" -> Cause.NAME;
+          // Pebble tells a name without an address so.
+          case "connection" ->
+              detail.contains("could not resolve") ? Cause.NAME : Cause.UNREACHABLE;
+          case "unauthorized", "incorrectResponse" -> Cause.OTHER_SERVER;
+          default -> Cause.AUTHORITY;
+        },
+        detail);
+  }
+
+  Cause kind() {
+    return kind;
+  }
+
+  /** What to do, and what was said. */
+  String advice() {
+    return kind.advice + " (" + getMessage() + ")";
+  }
+}

@@ -1,0 +1,47 @@
+package io.seatkeeper.server.charts;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** A drawing of a plain house, for sales that are measured: rows of forty seats, and a floor. */
+public final class BenchmarkVenue {
+  private static final int SEATS_A_ROW = 40;
+  private static final int DISTANCE = 20;
+  private static final int SMALL_PLACES = 520;
+
+  private BenchmarkVenue() {}
+
+  /** A small house in Seats.io's format: twelve rows, and about fifty people on the floor. */
+  public static byte[] small() {
+    return drawing("Small house", SMALL_PLACES);
+  }
+
+  /** A house in Seats.io's format with so many places at least; a tenth of them is on the floor. */
+  public static byte[] drawing(String name, int places) {
+    int floor = Math.max(1, places / 10);
+    int rows = Math.max(1, Math.ceilDiv(places - floor, SEATS_A_ROW));
+    String all =
+        IntStream.rangeClosed(1, rows)
+            .mapToObj(row -> "{\"label\":\"%d\",\"seats\":[%s]}".formatted(row, seats(row)))
+            .collect(Collectors.joining(","));
+    return """
+    {"name":"%s","categories":{"list":[{"key":1,"label":"All","color":"#888888"}]},
+     "subChart":{"rows":[%s],
+       "generalAdmissionAreas":[{"label":"Floor","capacity":%d,"categoryKey":1,
+         "center":{"x":400,"y":0}}]}}
+    """
+        .formatted(name, all, floor)
+        .getBytes(UTF_8);
+  }
+
+  private static String seats(int row) {
+    return IntStream.rangeClosed(1, SEATS_A_ROW)
+        .mapToObj(
+            seat ->
+                "{\"label\":\"%d\",\"categoryKey\":1,\"x\":%d,\"y\":%d}"
+                    .formatted(seat, seat * DISTANCE, row * DISTANCE))
+        .collect(Collectors.joining(","));
+  }
+}

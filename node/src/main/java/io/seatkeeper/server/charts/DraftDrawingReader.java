@@ -1,0 +1,97 @@
+package io.seatkeeper.server.charts;
+
+import com.fasterxml.jackson.core.JsonParser;
+import io.seatkeeper.server.charts.Drawing.Floor;
+import io.seatkeeper.server.charts.Drawing.Part;
+import io.seatkeeper.server.charts.Drawing.Table;
+import io.seatkeeper.server.sheets.BoundedStream;
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * Reads what there is to say of a drawing that somebody is still at work on: what would keep it
+ * from being sold from is no fault yet.
+ */
+public final class DraftDrawingReader {
+  /** How many bytes a draft may have, unpacked. */
+  public static final int MOST_BYTES = 32 << 20;
+
+  private DraftDrawingReader() {}
+
+  /**
+   * A drawing that may not be finished.
+   *
+   * @param places people, with a table that is sold whole as one, as charts count them
+   * @param faults what makes it no drawing in Seatkeeper's own format; empty for a draft
+   */
+  public record Draft(String name, long places, List<ImportError> faults) {
+    /** Keeps its own list. */
+    public Draft {
+      faults = List.copyOf(faults);
+    }
+  }
+
+  /** Reads a draft to its end. */
+  public static Draft read(DrawingImporter.Source source) {
+    ImportErrors faults = new ImportErrors();
+    try (JsonParser parser =
+        DrawingImporter.parser(DrawingDecoder.of(new BoundedStream(source.open(), MOST_BYTES)))) {
+      parser.nextToken();
+      SeatkeeperReader reader =
+          new SeatkeeperReader(
+              new DrawingCursor(parser, faults, DrawingImporter.MOST_ELEMENTS), faults);
+      Drawing drawing = reader.read();
+      parser.skipChildren();
+      DrawingImporter.checkEnd(parser);
+      return new Draft(
+          drawing.name(), places(drawing), reader.knowsVersion() ? List.of() : other());
+    } catch (BoundedStream.TooLongException _) {
+      return refused(
+          new ImportError(
+              "",
+              "",
+              ImportError.Code.TOO_LARGE,
+              "The drawing has more than the "
+                  + (MOST_BYTES >> 20)
+                  + " MiB that a draft may have: leave out pictures, or split the venue."));
+    } catch (IOException e) {
+      return refused(DrawingImporter.faultOf(e));
+    }
+  }
+
+  private static Draft refused(ImportError error) {
+    return new Draft("", 0, List.of(error));
+  }
+
+  private static List<ImportError> other() {
+    return List.of(
+        new ImportError(
+            SeatkeeperReader.VERSION_FIELD,
+            "",
+            ImportError.Code.UNKNOWN_FORMAT,
+            "A draft is a drawing in Seatkeeper's own format, with \"seatkeeperDrawing\": 1. Import"
+                + " others with POST /v1/charts/{chart}, and read them back as such."));
+  }
+
+  private static long places(Drawing drawing) {
+    long places = 0;
+    for (Floor floor : drawing.floors()) {
+      for (Part part : floor.parts()) {
+        places += part.rows().stream().mapToLong(row -> row.seats().size()).sum();
+        places += part.tables().stream().mapToLong(DraftDrawingReader::places).sum();
+        places += part.booths().size();
+        places +=
+            part.areas().stream()
+                .mapToDouble(Drawing.Area::capacity)
+                .filter(people -> people >= 1 && people <= DrawingImporter.LARGEST_AREA)
+                .mapToLong(people -> (long) people)
+                .sum();
+      }
+    }
+    return places;
+  }
+
+  private static long places(Table table) {
+    return table.whole() ? 1 : table.chairs().size();
+  }
+}

@@ -1,0 +1,66 @@
+package io.seatkeeper.server.charts;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.seatkeeper.server.cells.EncodingDetector;
+import java.io.ByteArrayInputStream;
+import java.io.CharConversionException;
+import java.io.FilterReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.io.SequenceInputStream;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.util.Arrays;
+
+/**
+ * Makes text of a drawing's bytes, in the encoding that they show. Encodings of one byte a
+ * character show none: what reads as French in one is Czech in another, so they are refused.
+ */
+final class DrawingDecoder extends FilterReader {
+  private static final int MARK = 0xFEFF;
+
+  private final Charset charset;
+
+  private DrawingDecoder(Reader text, Charset charset) {
+    super(text);
+    this.charset = charset;
+  }
+
+  /** The text of a drawing, without a byte order mark. */
+  static Reader of(InputStream drawing) throws IOException {
+    byte[] first = drawing.readNBytes(3);
+    Charset charset = EncodingDetector.unicodeOf(first);
+    int marked = new String(first, charset).indexOf(MARK) == 0 ? marked(charset) : 0;
+    InputStream rest = new ByteArrayInputStream(Arrays.copyOfRange(first, marked, first.length));
+    InputStream all = new SequenceInputStream(rest, drawing);
+    return new DrawingDecoder(new InputStreamReader(all, charset.newDecoder()), charset);
+  }
+
+  private static int marked(Charset charset) {
+    return charset.equals(UTF_8) ? 3 : 2;
+  }
+
+  /**
+   * Reads on.
+   *
+   * @throws CharConversionException when its encoding is not known; the message is for people
+   */
+  @Override
+  public int read(char[] characters, int from, int most) throws IOException {
+    try {
+      return super.read(characters, from, most);
+    } catch (CharacterCodingException e) {
+      CharConversionException refused =
+          new CharConversionException(
+              charset.equals(UTF_8)
+                  ? "The drawing is not in UTF-8 but most likely in Windows-1252, which Notepad"
+                      + " calls ANSI. Save or export it again as UTF-8."
+                  : "The drawing is in UTF-16, and damaged. Save or export it again as UTF-8.");
+      refused.initCause(e);
+      throw refused;
+    }
+  }
+}

@@ -1,0 +1,320 @@
+package io.seatkeeper.server.charts;
+
+import io.seatkeeper.server.charts.Drawing.Area;
+import io.seatkeeper.server.charts.Drawing.Booth;
+import io.seatkeeper.server.charts.Drawing.Given;
+import io.seatkeeper.server.charts.Drawing.Part;
+import io.seatkeeper.server.charts.Drawing.Position;
+import io.seatkeeper.server.charts.Drawing.Row;
+import io.seatkeeper.server.charts.Drawing.Scenery;
+import io.seatkeeper.server.charts.Drawing.Seat;
+import io.seatkeeper.server.charts.Drawing.Shape;
+import io.seatkeeper.server.charts.Drawing.Table;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Reads one object of a drawing in Seatkeeper's own format. Its type may come after its other
+ * fields, so all are kept until its end.
+ */
+final class DrawingObjectReader {
+  /** How many characters of JSON the drawing table may keep with a thing. */
+  static final int LONGEST_PLAN = 20_000;
+
+  /** A letter's height is this part of a text's: so much of a decoration the map fills with it. */
+  static final double LETTER_PART = 0.3;
+
+  private final DrawingCursor cursor;
+  private final ImportErrors errors;
+  private final String place;
+  private final NameFields names;
+  private final GeometryFields plane;
+  private final List<Row> rows = new ArrayList<>();
+  private final List<Seat> seats = new ArrayList<>();
+  private String type = "";
+  private String section = "";
+  private String sectionShown = "";
+  private String zone = "";
+  private String entrance = "";
+  private String category = "";
+  private String kind = "";
+  private String text = "";
+  private String color = "";
+  private double capacity = Double.NaN;
+  private double size;
+  private boolean whole;
+  private boolean wheelchair;
+  private boolean restrictedView;
+
+  DrawingObjectReader(DrawingCursor cursor, ImportErrors errors) {
+    this.cursor = cursor;
+    this.errors = errors;
+    this.place = cursor.place();
+    this.names = new NameFields(cursor);
+    this.plane = new GeometryFields(cursor);
+  }
+
+  void readInto(FloorContent floor) throws IOException {
+    cursor.object(this::field);
+    if (!plane.at().isDrawable()) {
+      errors.add(
+          place,
+          names.name(),
+          ImportError.Code.BAD_POSITION,
+          "This thing has no usable position: give it an x and a y, no farther than "
+              + (long) DrawingImporter.FARTHEST_COORDINATE
+              + " from the origin.");
+      return;
+    }
+    cursor.countObjects(objects());
+    switch (type) {
+      case "block" -> floor.add(part(turnedRows(), List.of(), List.of(), List.of()));
+      case "table" -> floor.add(part(List.of(), List.of(table()), List.of(), List.of()));
+      case "booth" -> floor.add(part(List.of(), List.of(), List.of(booth()), List.of()));
+      case "area" -> floor.add(part(List.of(), List.of(), List.of(), List.of(area())));
+      case "shape" -> {
+        Scenery shape = new Scenery(text, color, plane.drawn());
+        if (kind.equals("stage")) {
+          floor.addStage(shape);
+        } else {
+          floor.add(shape);
+        }
+      }
+      case "text" -> floor.add(new Scenery(text, color, letters()));
+      default ->
+          errors.add(
+              place,
+              names.name(),
+              type.isEmpty() ? ImportError.Code.MISSING_FIELD : ImportError.Code.WRONG_TYPE,
+              "This thing has no known type: make it a block, table, booth, area, shape or text.");
+    }
+  }
+
+  private int objects() {
+    return switch (type) {
+      case "block" -> rows.stream().mapToInt(row -> row.seats().size()).sum();
+      case "table" -> whole ? 1 : seats.size();
+      case "booth", "area" -> 1;
+      default -> 0;
+    };
+  }
+
+  private void field(String field) throws IOException {
+    switch (field) {
+      case "type" -> type = cursor.text();
+      case "section" -> section = cursor.text();
+      case "sectionShown" -> sectionShown = cursor.text();
+      case "zone" -> zone = cursor.text();
+      case "entrance" -> entrance = cursor.text();
+      case "category" -> category = cursor.text();
+      case "kind" -> kind = cursor.text();
+      case "text" -> text = cursor.beginning();
+      case "color" -> color = cursor.beginning();
+      case "capacity" -> capacity = cursor.number();
+      case "size" -> size = cursor.number();
+      case "whole" -> whole = cursor.flag();
+      case "wheelchair" -> wheelchair = cursor.flag();
+      case "restrictedView" -> restrictedView = cursor.flag();
+      case "rows" -> cursor.array(() -> rows.add(row()));
+      case "seats" -> cursor.array(() -> seats.add(seat(place, seats.size())));
+      case "plan" -> checkPlan();
+      default -> {
+        names.field(field);
+        plane.field(field);
+      }
+    }
+  }
+
+  private void checkPlan() throws IOException {
+    String at = cursor.place();
+    if (cursor.skip() > LONGEST_PLAN) {
+      errors.add(
+          at,
+          "",
+          ImportError.Code.BEYOND_LIMITS,
+          "The plan has more than the "
+              + LONGEST_PLAN
+              + " characters that it may have: leave it out, the seats are what counts.");
+    }
+  }
+
+  private Part part(List<Row> rows, List<Table> tables, List<Booth> booths, List<Area> areas) {
+    return new Part(
+        place,
+        section,
+        sectionShown,
+        section,
+        zone,
+        entrance,
+        category,
+        plane.at(),
+        rows,
+        tables,
+        booths,
+        areas);
+  }
+
+  private Row row() throws IOException {
+    NameFields row = new NameFields(cursor);
+    List<Seat> inRow = new ArrayList<>();
+    List<Integer> aisles = new ArrayList<>();
+    boolean[] hasAisles = {false};
+    String at = cursor.place();
+    cursor.object(
+        field -> {
+          switch (field) {
+            case "seats" -> cursor.array(() -> inRow.add(seat(at, inRow.size())));
+            case "aisles" -> {
+              hasAisles[0] = !cursor.isNull();
+              cursor.array(() -> aisles.add((int) cursor.number()));
+            }
+            default -> row.field(field);
+          }
+        });
+    return new Row(
+        at, row.name(), row.shown(), Position.ORIGIN, inRow, hasAisles[0] ? aisles : null);
+  }
+
+  private Seat seat(String within, int order) throws IOException {
+    var read =
+        new Object() {
+          String category = "";
+          double x = Double.NaN;
+          double y = Double.NaN;
+          boolean wheelchair;
+          boolean companion;
+          boolean restrictedView;
+        };
+    NameFields seat = new NameFields(cursor);
+    cursor.object(
+        field -> {
+          switch (field) {
+            case "category" -> read.category = cursor.text();
+            case "x" -> read.x = cursor.number();
+            case "y" -> read.y = cursor.number();
+            case "wheelchair" -> read.wheelchair = cursor.flag();
+            case "companion" -> read.companion = cursor.flag();
+            case "restrictedView" -> read.restrictedView = cursor.flag();
+            default -> seat.field(field);
+          }
+        });
+    return new Seat(
+        within,
+        order,
+        "",
+        seat.name(),
+        seat.shown(),
+        read.category,
+        new Position(read.x, read.y),
+        read.wheelchair,
+        read.companion,
+        read.restrictedView,
+        seat.given());
+  }
+
+  private List<Row> turnedRows() {
+    return plane.isTurned()
+        ? rows.stream()
+            .map(
+                row ->
+                    new Row(
+                        row.place(),
+                        row.label(),
+                        row.displayed(),
+                        row.offset(),
+                        turned(row.seats()),
+                        row.aisles()))
+            .toList()
+        : rows;
+  }
+
+  private List<Seat> turned(List<Seat> drawn) {
+    return plane.isTurned()
+        ? drawn.stream().map(seat -> seat.at(plane.turned(seat.at()))).toList()
+        : drawn;
+  }
+
+  private Table table() throws IOException {
+    return new Table(
+        place,
+        names.name(),
+        names.shown(),
+        category,
+        whole,
+        plane.around(),
+        turned(seats),
+        names.given());
+  }
+
+  private Booth booth() throws IOException {
+    return new Booth(
+        place,
+        names.name(),
+        names.shown(),
+        category,
+        wheelchair,
+        restrictedView,
+        plane.around(),
+        names.given());
+  }
+
+  private Area area() throws IOException {
+    return new Area(
+        place,
+        names.name(),
+        names.shown(),
+        category,
+        whole,
+        capacity,
+        restrictedView,
+        plane.around(),
+        names.given());
+  }
+
+  /** A point; one with a size is a line so high that the map writes letters of that size on it. */
+  private Shape letters() {
+    if (!(size > 0 && size < DrawingImporter.FARTHEST_COORDINATE)) {
+      return new Shape(plane.at(), List.of());
+    }
+    Position half = new Position(0, size / LETTER_PART / 2);
+    return new Shape(
+        plane.at(),
+        List.of(plane.at().plus(new Position(-half.x(), -half.y())), plane.at().plus(half)));
+  }
+
+  /** The fields that name a thing, a row or a seat. */
+  private static final class NameFields {
+    private final DrawingCursor cursor;
+    private String name = "";
+    private String shown = "";
+    private String label = "";
+    private String labelShown = "";
+
+    NameFields(DrawingCursor cursor) {
+      this.cursor = cursor;
+    }
+
+    void field(String field) throws IOException {
+      switch (field) {
+        case "name" -> name = cursor.text();
+        case "shown" -> shown = cursor.text();
+        case "label" -> label = cursor.text();
+        case "labelShown" -> labelShown = cursor.text();
+        default -> {}
+      }
+    }
+
+    String name() {
+      return name;
+    }
+
+    String shown() {
+      return shown;
+    }
+
+    Given given() {
+      return label.isEmpty() && labelShown.isEmpty() ? Given.NOTHING : new Given(label, labelShown);
+    }
+  }
+}

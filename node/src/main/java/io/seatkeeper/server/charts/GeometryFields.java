@@ -1,0 +1,122 @@
+package io.seatkeeper.server.charts;
+
+import io.seatkeeper.server.charts.Drawing.Position;
+import io.seatkeeper.server.charts.Drawing.Shape;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The fields that say where a thing of Seatkeeper's own format stands, how it is turned, and how
+ * far it reaches. The corners of its outline are measured from where it stands.
+ */
+final class GeometryFields {
+  static final int ROUND_CORNERS = 32;
+  private static final int MOST_CORNERS = 10_000;
+
+  private final DrawingCursor cursor;
+  private final List<Position> outline = new ArrayList<>();
+  private double x = Double.NaN;
+  private double y = Double.NaN;
+  private double degrees;
+  private double width;
+  private double height;
+  private boolean round;
+
+  GeometryFields(DrawingCursor cursor) {
+    this.cursor = cursor;
+  }
+
+  /** Reads a field; others are left. */
+  void field(String field) throws IOException {
+    switch (field) {
+      case "x" -> x = cursor.number();
+      case "y" -> y = cursor.number();
+      case "turn" -> degrees = cursor.number();
+      case "width" -> width = cursor.number();
+      case "height" -> height = cursor.number();
+      case "shape" -> round = cursor.text().equals("round");
+      case "outline" ->
+          cursor.array(
+              () -> {
+                if (outline.size() < MOST_CORNERS) {
+                  outline.add(cursor.pair());
+                }
+              });
+      default -> {}
+    }
+  }
+
+  Position at() {
+    return new Position(x, y);
+  }
+
+  boolean isTurned() {
+    return Double.isFinite(degrees) && degrees % 360 != 0;
+  }
+
+  /** A point of the thing, measured from where it stands, when the thing has been turned. */
+  Position turned(Position point) {
+    if (!isTurned()) {
+      return point;
+    }
+    double angle = Math.toRadians(degrees);
+    double cos = Math.cos(angle);
+    double sin = Math.sin(angle);
+    return new Position(point.x() * cos - point.y() * sin, point.x() * sin + point.y() * cos);
+  }
+
+  /**
+   * How far the thing reaches, measured from where it stands. Its middle is where it stands, or
+   * that of its outline if it stands outside of that.
+   */
+  Shape around() throws IOException {
+    List<Position> corners = corners();
+    if (corners.isEmpty()) {
+      return new Shape(Position.ORIGIN, corners);
+    }
+    boolean inside =
+        corners.stream().mapToDouble(Position::x).min().orElse(0) < 0
+            && corners.stream().mapToDouble(Position::x).max().orElse(0) > 0
+            && corners.stream().mapToDouble(Position::y).min().orElse(0) < 0
+            && corners.stream().mapToDouble(Position::y).max().orElse(0) > 0;
+    return new Shape(inside ? Position.ORIGIN : ShapeReader.middle(corners), corners);
+  }
+
+  /** The same where the floor's own origin is what counts. */
+  Shape drawn() throws IOException {
+    List<Position> corners = corners().stream().map(corner -> corner.plus(at())).toList();
+    return new Shape(corners.isEmpty() ? at() : ShapeReader.middle(corners), corners);
+  }
+
+  private List<Position> corners() throws IOException {
+    List<Position> corners = outline;
+    if (corners.size() < 3) {
+      corners = List.of();
+      if (width > 0 && height > 0) {
+        cursor.countCorners(round ? ROUND_CORNERS : 4);
+        corners = sized(round, width, height);
+      }
+    }
+    return isTurned() ? corners.stream().map(this::turned).toList() : corners;
+  }
+
+  /** The outline of a thing with a width and a height. */
+  static List<Position> sized(boolean round, double width, double height) {
+    double right = width / 2;
+    double lower = height / 2;
+    if (!round) {
+      return List.of(
+          new Position(-right, -lower),
+          new Position(right, -lower),
+          new Position(right, lower),
+          new Position(-right, lower));
+    }
+    List<Position> corners = new ArrayList<>(ROUND_CORNERS);
+    for (int corner = 0; corner < ROUND_CORNERS; corner++) {
+      double angle = 2 * Math.PI * corner / ROUND_CORNERS;
+      corners.add(new Position(right * Math.cos(angle), lower * Math.sin(angle)));
+    }
+    return corners;
+  }
+}

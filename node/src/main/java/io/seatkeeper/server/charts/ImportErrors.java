@@ -1,0 +1,58 @@
+package io.seatkeeper.server.charts;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Collects a bounded number of errors, and the notes, of one drawing's import. */
+final class ImportErrors {
+  private final List<ImportError> faults = new ArrayList<>();
+  private final List<String> notes = new ArrayList<>();
+  private @Nullable ListQuestion question;
+  private long more;
+
+  void add(String place, String label, ImportError.Code code, String message) {
+    if (faults.size() < DrawingImporter.MOST_FAULTS - 1) {
+      faults.add(new ImportError(place, label, code, message));
+    } else {
+      more++;
+    }
+  }
+
+  /** Says something that keeps nobody from selling: one sentence a kind. */
+  void note(String sentence) {
+    notes.add(sentence);
+  }
+
+  /** Asks what would make a fault go away: one thing at a time. */
+  void ask(ListQuestion asked) {
+    question = question == null ? asked : question;
+  }
+
+  @Nullable ListQuestion question() {
+    return question;
+  }
+
+  /** What was said besides faults. */
+  List<String> notes() {
+    return notes;
+  }
+
+  boolean isEmpty() {
+    return faults.isEmpty();
+  }
+
+  /** The faults in the order in which they were found. */
+  List<ImportError> list() {
+    List<ImportError> all = new ArrayList<>(faults);
+    if (more > 0) {
+      all.add(
+          new ImportError(
+              "",
+              "",
+              ImportError.Code.MORE_FAULTS,
+              "There are " + more + " more faults: correct these first, then import again."));
+    }
+    return all;
+  }
+}

@@ -1,0 +1,117 @@
+package io.seatkeeper.server.charts;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import java.io.BufferedReader;
+import java.io.FilterReader;
+import java.io.IOException;
+import java.io.Reader;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The response of pretix's API for a seating plan: the plan stands in the field {@code layout}, as
+ * an object or as a text that holds its JSON.
+ */
+final class PretixApiResponse {
+  private PretixApiResponse() {}
+
+  /** The plan's own JSON, or null when there is no plan in the answer, which is sound JSON. */
+  static @Nullable RereadableJson plan(RereadableJson answer) throws IOException {
+    try (JsonParser parser = DrawingImporter.parser(answer.open())) {
+      if (parser.nextToken() != JsonToken.START_OBJECT) {
+        return null;
+      }
+      while (parser.nextToken() == JsonToken.FIELD_NAME) {
+        boolean isLayout = parser.currentName().equals("layout");
+        JsonToken value = parser.nextToken();
+        long start = parser.currentTokenLocation().getCharOffset();
+        parser.skipChildren();
+        if (isLayout && value == JsonToken.START_OBJECT) {
+          long end = parser.currentLocation().getCharOffset();
+          return () -> new Excerpt(after(answer, start), end - start);
+        }
+        if (isLayout && value == JsonToken.VALUE_STRING) {
+          RereadableJson text = () -> new Quoted(after(answer, start + 1));
+          return beginsAnObject(text) ? text : null;
+        }
+      }
+      return null;
+    }
+  }
+
+  /** Other programs have a layout too, such as "grid". */
+  private static boolean beginsAnObject(RereadableJson text) throws IOException {
+    try (Reader reader = text.open()) {
+      char[] next = {' '};
+      while (Character.isWhitespace(next[0])) {
+        if (reader.read(next) < 0) {
+          return false;
+        }
+      }
+      return next[0] == '{';
+    }
+  }
+
+  private static Reader after(RereadableJson text, long characters) throws IOException {
+    Reader reader = text.open();
+    reader.skip(characters);
+    return reader;
+  }
+
+  /** The next characters of a text, so many. */
+  private static final class Excerpt extends FilterReader {
+    private long left;
+
+    private Excerpt(Reader text, long characters) {
+      super(text);
+      this.left = characters;
+    }
+
+    @Override
+    public int read(char[] characters, int from, int most) throws IOException {
+      int read = left == 0 ? -1 : super.read(characters, from, (int) Math.min(most, left));
+      left -= Math.max(0, read);
+      return read;
+    }
+  }
+
+  /** What a JSON string says, up to its end; it stands behind the first quote. */
+  private static final class Quoted extends FilterReader {
+    private static final String ESCAPED = "bfnrt";
+    private static final String MEANT = "\b\f\n\r\t";
+    private static final int HEX_DIGITS = 4;
+
+    private boolean ended;
+
+    private Quoted(Reader text) {
+      super(new BufferedReader(text));
+    }
+
+    @Override
+    public int read(char[] characters, int from, int most) throws IOException {
+      int read = 0;
+      while (read < most && !ended) {
+        int next = in.read();
+        if (next == '"' || next < 0) {
+          ended = true;
+        } else {
+          characters[from + read++] = next == '\\' ? escaped() : (char) next;
+        }
+      }
+      return read == 0 && most > 0 ? -1 : read;
+    }
+
+    private char escaped() throws IOException {
+      int escape = in.read();
+      if (escape != 'u') {
+        int known = ESCAPED.indexOf(escape);
+        return known < 0 ? (char) escape : MEANT.charAt(known);
+      }
+      int character = 0;
+      for (int digit = 0; digit < HEX_DIGITS; digit++) {
+        character = character * 16 + Character.digit(in.read(), 16);
+      }
+      return (char) character;
+    }
+  }
+}

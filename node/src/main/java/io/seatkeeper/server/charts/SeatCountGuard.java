@@ -1,0 +1,59 @@
+package io.seatkeeper.server.charts;
+
+import io.seatkeeper.server.cells.ListColumns;
+import io.seatkeeper.server.cells.ListColumns.Column;
+import io.seatkeeper.server.cells.SeatRangeCell;
+import io.seatkeeper.server.cells.SheetRow;
+import io.seatkeeper.server.sheets.RowCollector;
+import io.seatkeeper.server.sheets.RowInspector;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts the places of a list while its lines come in, so that one with too many is not kept and
+ * understood first. Only lines count that have a place whatever is made of the list later: those
+ * with a number where the seats are. {@link SeatListReader} counts the others.
+ */
+final class SeatCountGuard implements RowInspector {
+  private final boolean isRead;
+  private @Nullable ListColumns columns;
+  private int lines;
+  private int places;
+
+  /**
+   * Begins before the first line of a sheet. Nothing counts where somebody has said what the
+   * columns are, or that another sheet has the seats.
+   *
+   * @param sheet what it is called; empty for the only one of a text
+   */
+  SeatCountGuard(String sheet, ListOptions options) {
+    this.isRead =
+        options.columns().isEmpty()
+            && (sheet.isEmpty()
+                || options.sheet().isEmpty()
+                || options.sheet().equals(ListOptions.ALL_SHEETS)
+                || options.sheet().equals(sheet));
+  }
+
+  /**
+   * Looks at the next line.
+   *
+   * @throws RowCollector.TooMuchException when there are more places than a house has
+   */
+  @Override
+  public void count(SheetRow row) throws RowCollector.TooMuchException {
+    if (!isRead) {
+      return;
+    }
+    ListColumns named =
+        columns == null && lines >= ListHeaderRow.WITHIN ? null : ListColumns.of(row);
+    lines++;
+    if (named != null) {
+      columns = named;
+    } else if (columns != null
+        && SeatRangeCell.isNumber(row.cell(columns.at(Column.SEAT)))
+        && !row.isTotal()) {
+      places++;
+      SeatListReader.requirePlaces(places, row);
+    }
+  }
+}

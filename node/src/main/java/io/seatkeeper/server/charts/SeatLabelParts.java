@@ -1,0 +1,110 @@
+package io.seatkeeper.server.charts;
+
+import io.seatkeeper.core.chart.Section;
+import io.seatkeeper.core.chart.VenueObject;
+import java.util.List;
+
+/**
+ * The names of a place in Seatkeeper's own format, out of its labels in a venue.
+ *
+ * @param name what it is called in its row, at its table, or in its section
+ * @param shown what buyers read instead of the name, empty for the same
+ * @param label the whole label, empty where section, row and name make it
+ * @param labelShown what buyers read instead of the whole label, empty where the parts make it
+ */
+record SeatLabelParts(String name, String shown, String label, String labelShown) {
+  private static final String NO_NAME = "?";
+
+  /**
+   * A row or table.
+   *
+   * @param name empty for none
+   * @param shown what buyers read instead, empty for the same
+   */
+  record Group(String name, String shown) {
+    static final Group NONE = new Group("", "");
+
+    /** What the labels of a row's seats, or a table's chairs, have in common. */
+    static Group of(Section section, List<VenueObject> seats) {
+      String name = shared(section.label(), seats.stream().map(VenueObject::label).toList());
+      String shown = shared(RowNames.label(section), seats.stream().map(RowNames::label).toList());
+      return name.equals(NO_NAME)
+          ? NONE
+          : new Group(name, shown.equals(name) || name.isEmpty() ? "" : shown);
+    }
+
+    /** What stands between the section and the last dash before the seats differ. */
+    private static String shared(String section, List<String> labels) {
+      String first = labels.getFirst();
+      int start = section.isEmpty() ? 0 : section.length() + 1;
+      int same = first.length();
+      for (String label : labels) {
+        if (!isIn(section, label)) {
+          return "";
+        }
+        same = Math.min(same, sameLength(first, label));
+      }
+      // A number of one seat may be how another one begins: 1 and 12.
+      int end = first.lastIndexOf('-', labels.size() > 1 ? same - 1 : same);
+      return end > start ? first.substring(start, end) : "";
+    }
+
+    private static int sameLength(String one, String other) {
+      int most = Math.min(one.length(), other.length());
+      int same = 0;
+      while (same < most && one.charAt(same) == other.charAt(same)) {
+        same++;
+      }
+      return same;
+    }
+  }
+
+  /** The names of a seat in a row, of a chair at a table, or of what stands alone. */
+  static SeatLabelParts of(Section section, Group group, VenueObject object) {
+    String name = rest(object.label(), section.label(), group.name());
+    boolean made =
+        !name.isEmpty()
+            && !name.equals(NO_NAME)
+            && joined(section.label(), group.name(), name).equals(object.label());
+    String named = name.isEmpty() || name.equals(NO_NAME) ? object.label() : name;
+    String read = RowNames.label(object);
+    String groupShown = group.shown().isEmpty() ? group.name() : group.shown();
+    String shown = rest(read, RowNames.label(section), groupShown);
+    shown = shown.equals(named) ? "" : shown;
+    boolean nothingShown =
+        section.displayedLabel().isEmpty() && group.shown().isEmpty() && shown.isEmpty();
+    String shownByParts =
+        nothingShown
+            ? object.label()
+            : joined(RowNames.label(section), groupShown, shown.isEmpty() ? named : shown);
+    return shownByParts.equals(read)
+        ? new SeatLabelParts(named, shown, made ? "" : object.label(), "")
+        : new SeatLabelParts(named, "", made ? "" : object.label(), read);
+  }
+
+  /** What follows the section and the row in a label; the whole label where it has others. */
+  private static String rest(String label, String section, String group) {
+    String before = joined(section, group);
+    return isIn(before, label)
+        ? label.substring(before.isEmpty() ? 0 : before.length() + 1)
+        : label;
+  }
+
+  private static boolean isIn(String before, String label) {
+    return before.isEmpty()
+        || (label.length() > before.length()
+            && label.startsWith(before)
+            && label.charAt(before.length()) == '-');
+  }
+
+  /** The parts of a label that are not empty, with dashes between them. */
+  static String joined(String... parts) {
+    StringBuilder label = new StringBuilder();
+    for (String part : parts) {
+      if (!part.isEmpty()) {
+        label.append(label.isEmpty() ? "" : "-").append(part);
+      }
+    }
+    return label.toString();
+  }
+}

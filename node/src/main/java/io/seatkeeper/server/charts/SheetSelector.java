@@ -1,0 +1,115 @@
+package io.seatkeeper.server.charts;
+
+import io.seatkeeper.server.cells.ListColumns;
+import io.seatkeeper.server.cells.ListColumns.Column;
+import io.seatkeeper.server.cells.SheetRow;
+import io.seatkeeper.server.charts.ListQuestion.Choice;
+import io.seatkeeper.server.charts.ListQuestion.Code;
+import io.seatkeeper.server.sheets.NamedSheet;
+import io.seatkeeper.server.sheets.RowCollector;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** Finds the sheet of a workbook that has the seats. */
+final class SheetSelector {
+  private SheetSelector() {}
+
+  /** Its lines; none, with a fault, when there is no such sheet, or several. */
+  static List<SheetRow> lines(List<NamedSheet> sheets, ListOptions options, ImportErrors errors)
+      throws RowCollector.TooMuchException {
+    List<NamedSheet> headed =
+        sheets.stream().filter(sheet -> ListHeaderRow.find(sheet.lines()) >= 0).toList();
+    // A plan beside a list is only its picture.
+    List<NamedSheet> lists =
+        headed.isEmpty()
+            ? sheets.stream().filter(sheet -> PlanReader.isPlan(sheet.lines())).toList()
+            : headed;
+    if (options.sheet().equals(ListOptions.ALL_SHEETS)) {
+      return together(headed.isEmpty() ? sheets : headed);
+    }
+    if (!options.sheet().isEmpty()) {
+      return sheets.stream()
+          .filter(sheet -> sheet.name().equals(options.sheet()))
+          .findFirst()
+          .map(NamedSheet::lines)
+          .orElseGet(
+              () -> {
+                errors.add(
+                    "",
+                    "",
+                    ImportError.Code.MISSING_FIELD,
+                    "The workbook has no sheet with this name, or nothing is in it.");
+                return List.of();
+              });
+    }
+    if (lists.size() > 1) {
+      errors.add(
+          "",
+          "",
+          ImportError.Code.TOO_MANY_OBJECTS,
+          lists.size()
+              + " sheets of the workbook have seats. Put all seats into one, or save one sheet a"
+              + " house.");
+      errors.ask(headed.isEmpty() ? whichPlan(lists) : question(lists));
+    }
+    return lists.stream()
+        .findFirst()
+        .or(() -> sheets.stream().max(Comparator.comparingInt(sheet -> sheet.lines().size())))
+        .map(NamedSheet::lines)
+        .orElse(List.of());
+  }
+
+  private static ListQuestion whichPlan(List<NamedSheet> plans) {
+    return new ListQuestion(
+        Code.SHEET,
+        "sheet",
+        plans.getFirst().name(),
+        List.of(),
+        plans.stream().map(sheet -> new Choice(sheet.name(), "")).toList(),
+        ListSample.of(plans.getFirst().lines(), 0, ListColumns.chosen(List.of())));
+  }
+
+  private static ListQuestion question(List<NamedSheet> lists)
+      throws RowCollector.TooMuchException {
+    List<Choice> choices = new ArrayList<>();
+    choices.add(new Choice(ListOptions.ALL_SHEETS, ""));
+    lists.forEach(sheet -> choices.add(new Choice(sheet.name(), "")));
+    List<SheetRow> all = together(lists);
+    int header = ListHeaderRow.find(all);
+    return new ListQuestion(
+        Code.SHEET,
+        "sheet",
+        ListOptions.ALL_SHEETS,
+        List.of(),
+        choices,
+        ListSample.of(all, header, ListColumns.named(all.get(header))));
+  }
+
+  /**
+   * The lines of all sheets behind each other. Those of a sheet without sections get its name as
+   * theirs, in a column behind its last one; each sheet has its own headers.
+   */
+  private static List<SheetRow> together(List<NamedSheet> sheets)
+      throws RowCollector.TooMuchException {
+    int width =
+        sheets.stream()
+            .flatMap(sheet -> sheet.lines().stream())
+            .mapToInt(SheetRow::width)
+            .max()
+            .orElse(0);
+    List<SheetRow> all = new ArrayList<>();
+    RowCollector collector = new RowCollector();
+    for (NamedSheet sheet : sheets) {
+      int header = ListHeaderRow.find(sheet.lines());
+      boolean isSection =
+          header < 0 || !ListColumns.named(sheet.lines().get(header)).has(Column.SECTION);
+      for (int at = Math.max(0, header); at < sheet.lines().size(); at++) {
+        SheetRow row = sheet.lines().get(at);
+        collector.count(row.number(), isSection ? width + 1 : row.width());
+        all.add(isSection ? row.with(width, at == header ? "Section" : sheet.name()) : row);
+      }
+    }
+    return all;
+  }
+}

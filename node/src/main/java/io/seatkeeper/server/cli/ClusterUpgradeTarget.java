@@ -1,0 +1,236 @@
+package io.seatkeeper.server.cli;
+
+import io.seatkeeper.core.state.PlacementView;
+import io.seatkeeper.replication.cluster.ClusterSetup;
+import io.seatkeeper.replication.cluster.PeerStatus;
+import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerUnreachableException;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.upgrade.RequestCounts;
+import io.seatkeeper.server.upgrade.UpgradeTarget;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * A running cluster as an upgrade's stage: asked as an operator asks, its builds kept by a fleet.
+ */
+public final class ClusterUpgradeTarget implements UpgradeTarget {
+  private static final int LEAST_VOTERS = 3;
+  private static final Duration ANSWER = Duration.ofSeconds(5);
+
+  private final ClusterSetup operator;
+  private final Map<String, URI> urls;
+  private final Fleet fleet;
+  private final HttpClient client = NodeReadiness.client();
+
+  /** Who keeps the nodes running, and what they run. */
+  interface Fleet {
+    /** Which build a node was told to run last, as a text that {@link #install} takes. */
+    String build(String node);
+
+    /** Has a node stopped in order and started with a build; does not wait for it. */
+    void install(String node, String build) throws IOException, InterruptedException;
+
+    /** Why a node cannot be given a build now; empty when it can. */
+    String whatIsWrong(String node);
+
+    /** What a node said last; empty where that is not known. */
+    String lastWords(String node);
+  }
+
+  /**
+   * A cluster.
+   *
+   * @param urls where each of its nodes answers, by its name
+   */
+  public ClusterUpgradeTarget(ClusterSetup operator, Map<String, URI> urls, Fleet fleet) {
+    this.operator = operator;
+    this.urls = new TreeMap<>(urls);
+    this.fleet = fleet;
+  }
+
+  @Override
+  public List<String> nodes() {
+    return List.copyOf(urls.keySet());
+  }
+
+  @Override
+  public String build(String node) {
+    return fleet.build(node);
+  }
+
+  @Override
+  public void install(String node, String build) throws IOException, InterruptedException {
+    fleet.install(node, build);
+  }
+
+  @Override
+  public String words(String build) {
+    return new ProgramBuild(build).words();
+  }
+
+  @Override
+  public String lastWords(String node) {
+    return fleet.lastWords(node);
+  }
+
+  @Override
+  public String whatIsWrong() throws InterruptedException {
+    try {
+      List<PeerStatus> hellos = operator.hellos();
+      String wrong = wrongWithNodes(hellos);
+      if (wrong.isEmpty()) {
+        wrong = wrongWithLogs(hellos);
+      }
+      return wrong.isEmpty() ? wrongWithGroups() : wrong;
+    } catch (PeerUnreachableException | PeerRefusedException e) {
+      return String.valueOf(e.getMessage());
+    }
+  }
+
+  private String wrongWithNodes(List<PeerStatus> hellos) throws InterruptedException {
+    Set<String> unheard = new HashSet<>(urls.keySet());
+    for (PeerStatus status : hellos) {
+      if (!urls.containsKey(status.name())) {
+        return status.name()
+            + " is a node of the cluster, too, and nobody said where it answers. Name every node.";
+      }
+      unheard.remove(status.name());
+      if (status.draining()) {
+        return status.name() + " is drained: start it again, or end that with admin drain --end.";
+      }
+    }
+    if (!unheard.isEmpty()) {
+      return String.join(", ", unheard) + " does not answer the other nodes: start it first.";
+    }
+    for (String node : urls.keySet()) {
+      String wrong = fleet.whatIsWrong(node);
+      if (!wrong.isEmpty()) {
+        return wrong;
+      }
+      NodeReadiness readiness = NodeReadiness.ask(client, url(node));
+      if (!readiness.whole()) {
+        return node + " at " + urls.get(node) + " is not ready: " + why(readiness);
+      }
+    }
+    return "";
+  }
+
+  private static String why(NodeReadiness readiness) {
+    for (NodeReadiness.ShardHealth shard : readiness.shards()) {
+      if (readiness.ready() && !shard.ready()) {
+        return "it does not take part in " + shard.shard() + " yet.";
+      }
+    }
+    return readiness.reason().isEmpty() ? "its log says why." : readiness.reason();
+  }
+
+  private static String wrongWithLogs(List<PeerStatus> hellos) {
+    Set<String> live = new HashSet<>();
+    hellos.forEach(status -> live.add(status.node()));
+    for (PeerStatus status : hellos) {
+      for (PeerStatus.Log log : status.groups()) {
+        List<String> voters =
+            log.peers().stream().filter(PeerStatus.Peer::voter).map(PeerStatus.Peer::id).toList();
+        if (voters.stream().filter(live::contains).count() < LEAST_VOTERS) {
+          return log.group()
+              + " has fewer than three voters that live: without one of them nobody could sell."
+              + " Join and start another node.";
+        }
+        if (!live.containsAll(voters)) {
+          return "A voter of " + log.group() + " is away: start it, or wait for the repair.";
+        }
+        if (hellos.stream().filter(each -> leads(each, log.group())).count() != 1) {
+          return log.group() + " has no leader just now: try again in a second.";
+        }
+      }
+    }
+    return "";
+  }
+
+  private String wrongWithGroups() {
+    for (PlacementView placement : operator.placements()) {
+      String target = placement.movingTo();
+      if (target != null) {
+        return "Group "
+            + placement.group()
+            + " is moving to "
+            + target
+            + ": try again when it is there (admin groups).";
+      }
+    }
+    return "";
+  }
+
+  private static boolean leads(PeerStatus node, String group) {
+    return node.groups().stream().anyMatch(log -> log.group().equals(group) && log.leads());
+  }
+
+  @Override
+  public boolean leads(String node) {
+    try {
+      return operator.hellos().stream()
+          .filter(status -> status.name().equals(node))
+          .flatMap(status -> status.groups().stream())
+          .anyMatch(PeerStatus.Log::leads);
+    } catch (PeerUnreachableException | PeerRefusedException _) {
+      return true;
+    }
+  }
+
+  @Override
+  public void drain(String node, boolean draining) throws IOException {
+    try {
+      operator.drain(node, draining);
+    } catch (PeerUnreachableException | PeerRefusedException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  @Override
+  public boolean isReady(String node) throws InterruptedException {
+    return NodeReadiness.ask(client, url(node)).whole();
+  }
+
+  @Override
+  public Optional<RequestCounts> figures(String node) throws InterruptedException {
+    HttpRequest request =
+        HttpRequest.newBuilder(url(node).resolve("/metrics")).timeout(ANSWER).build();
+    try {
+      HttpResponse<String> answer = client.send(request, HttpResponse.BodyHandlers.ofString());
+      return answer.statusCode() == 200
+          ? Optional.of(RequestCounts.parse(answer.body()))
+          : Optional.empty();
+    } catch (IOException | NumberFormatException _) {
+      return Optional.empty();
+    }
+  }
+
+  private URI url(String node) {
+    URI url = urls.get(node);
+    if (url == null) {
+      throw new IllegalArgumentException("there is no node " + node);
+    }
+    return url;
+  }
+
+  @Override
+  public void pause(long millis) throws InterruptedException {
+    TimeSource.SYSTEM.sleep(Duration.ofMillis(millis));
+  }
+
+  @Override
+  public long clockMillis() {
+    return TimeSource.SYSTEM.nanos() / 1_000_000;
+  }
+}

@@ -1,0 +1,60 @@
+package io.seatkeeper.server.cli;
+
+import io.seatkeeper.replication.FatalHandler;
+import io.seatkeeper.replication.storage.Stop;
+import io.seatkeeper.replication.time.TimeSource;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Ends this process once its node is broken: says why on one line, lets health checks and monitors
+ * read it for a moment, and halts.
+ */
+final class FatalExit implements FatalHandler {
+  private final long millis;
+  private final boolean aloud;
+  private final SystemdNotifier services;
+  private final AtomicReference<@Nullable Stop> heard = new AtomicReference<>();
+
+  /**
+   * Last words.
+   *
+   * @param millis how long others have to read them
+   * @param aloud whether they go to standard error besides the log, which has the same line: where
+   *     programs read it, it stays theirs
+   * @param services is told as well
+   */
+  FatalExit(long millis, boolean aloud, SystemdNotifier services) {
+    this.millis = millis;
+    this.aloud = aloud;
+    this.services = services;
+  }
+
+  @Override
+  public void broken(Stop stop, @Nullable Throwable cause) {
+    heard.set(stop);
+    // First of all: whatever else there is to say may wait for a disk.
+    Thread.ofPlatform().name("end").daemon().start(() -> halt(stop));
+    if (aloud) {
+      System.err.println("seatkeeper: " + stop.line());
+      System.err.flush();
+    }
+    services.stopping("ends itself (" + stop.reason().word() + "): " + stop.line());
+  }
+
+  private void halt(Stop stop) {
+    try {
+      TimeSource.SYSTEM.sleep(Duration.ofMillis(millis));
+    } catch (InterruptedException _) {
+      // Whoever is in such a hurry gets its way.
+    }
+    Runtime.getRuntime().halt(ExitCode.of(stop.reason()));
+  }
+
+  /** The exit code of a process that was asked to end: the node may have broken before. */
+  int exitCode() {
+    Stop stop = heard.get();
+    return stop == null ? ExitCode.WELL : ExitCode.of(stop.reason());
+  }
+}

@@ -1,0 +1,90 @@
+package io.seatkeeper.server.cli;
+
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.http.OperatorKey;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.problem.Problem;
+import java.io.IOException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Asks the node on this machine for something, with its operator's key. */
+record LocalNodeClient(OperatorKey key) {
+  private static final Duration ANSWER = Duration.ofSeconds(15);
+  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(15);
+  private static final long PAUSE_MILLIS = 250;
+  private static final int UNAVAILABLE = 503;
+
+  /**
+   * Asks the node that runs on a data directory.
+   *
+   * @throws CommandException when none does
+   */
+  static LocalNodeClient on(Path dataDirectory) {
+    try {
+      return new LocalNodeClient(OperatorKey.read(dataDirectory));
+    } catch (NoSuchFileException _) {
+      throw new CommandException(
+          ExitCode.NOT_VERIFIED,
+          "No node runs on "
+              + dataDirectory
+              + ". Start it, or name the directory of one that runs.");
+    } catch (IOException e) {
+      throw new CommandException(
+          ExitCode.NOT_VERIFIED, "The operator's key cannot be read: " + e.getMessage(), e);
+    }
+  }
+
+  /**
+   * Asks, and again under the same idempotency key while nobody leads.
+   *
+   * @return the answer's body
+   * @throws CommandException when it is refused, or nobody answers
+   */
+  String ask(String method, String path, @Nullable String body) throws InterruptedException {
+    return ask(method, path, body, ANSWER);
+  }
+
+  /** The same with another time for an answer. */
+  String ask(String method, String path, @Nullable String body, Duration answer)
+      throws InterruptedException {
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(key.url().resolve(path))
+            .timeout(answer)
+            .header("authorization", "Bearer " + key.secretKey())
+            .method(method, body == null ? BodyPublishers.noBody() : BodyPublishers.ofString(body));
+    if (body != null) {
+      request.header("content-type", "application/json");
+      request.header("idempotency-key", UUID.randomUUID().toString());
+    }
+    long beganNanos = TimeSource.SYSTEM.nanos();
+    try (HttpClient client = HttpClient.newHttpClient()) {
+      while (true) {
+        HttpResponse<String> said = client.send(request.build(), BodyHandlers.ofString());
+        if (said.statusCode() < 300) {
+          return said.body();
+        }
+        if (said.statusCode() != UNAVAILABLE
+            || TimeSource.SYSTEM.nanos() - beganNanos > PATIENCE_NANOS) {
+          Problem problem = Json.type(Problem.class).fromJson(said.body());
+          throw new CommandException(ExitCode.NOT_VERIFIED, problem.detail());
+        }
+        TimeSource.SYSTEM.sleep(Duration.ofMillis(PAUSE_MILLIS));
+      }
+    } catch (IOException e) {
+      throw new CommandException(
+          ExitCode.NOT_VERIFIED,
+          "The node does not answer at " + key.url() + ": start it, then try again.",
+          e);
+    }
+  }
+}

@@ -1,0 +1,137 @@
+package io.seatkeeper.server.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.avaje.json.JsonException;
+import io.avaje.jsonb.JsonType;
+import io.seatkeeper.replication.QuorumStatus;
+import io.seatkeeper.replication.QuorumStatus.Member;
+import io.seatkeeper.replication.cluster.ClusterSetup;
+import io.seatkeeper.replication.cluster.PeerStatus;
+import io.seatkeeper.server.cluster.ClusterEndpoints;
+import io.seatkeeper.server.cluster.ClusterResponses.Cluster;
+import io.seatkeeper.server.cluster.ClusterResponses.ClusterNode;
+import io.seatkeeper.server.cluster.ClusterResponses.ClusterReplica;
+import io.seatkeeper.server.json.Json;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A cluster as an operator's command sees it: what the nodes that answer say of themselves, and
+ * what they know of those that do not.
+ *
+ * @param nodes who answers; at least one
+ * @param known what one of them knows of all; null where no build among them says it
+ */
+record ObservedCluster(List<PeerStatus> nodes, @Nullable Cluster known) {
+  private static final JsonType<Cluster> CLUSTER = Json.lenient(Cluster.class);
+
+  ObservedCluster {
+    nodes = List.copyOf(nodes);
+  }
+
+  /**
+   * Looks at a cluster.
+   *
+   * @throws io.seatkeeper.replication.peer.PeerUnreachableException when nobody answers
+   */
+  static ObservedCluster of(ClusterSetup operator) {
+    List<PeerStatus> nodes = operator.hellos();
+    return new ObservedCluster(
+        nodes,
+        operator.report(nodes, ClusterEndpoints.WHOLE).map(ObservedCluster::read).orElse(null));
+  }
+
+  private static @Nullable Cluster read(byte[] report) {
+    try {
+      return CLUSTER.fromJson(new String(report, UTF_8));
+    } catch (JsonException | IllegalStateException e) {
+      // Of a build that words it otherwise.
+      return null;
+    }
+  }
+
+  /** Who votes in each log: as its leader has it, or else who has come furthest. */
+  List<QuorumStatus> votes() {
+    Map<String, PeerStatus.Log> logs = new LinkedHashMap<>();
+    for (PeerStatus node : nodes) {
+      for (PeerStatus.Log log : node.groups()) {
+        logs.merge(log.group(), log, ObservedCluster::better);
+      }
+    }
+    return logs.values().stream().map(this::votes).toList();
+  }
+
+  private static PeerStatus.Log better(PeerStatus.Log one, PeerStatus.Log other) {
+    return Comparator.comparing(PeerStatus.Log::leads)
+                .thenComparingLong(PeerStatus.Log::term)
+                .thenComparingLong(PeerStatus.Log::appliedIndex)
+                .compare(one, other)
+            < 0
+        ? other
+        : one;
+  }
+
+  private QuorumStatus votes(PeerStatus.Log log) {
+    List<Member> voters = new ArrayList<>();
+    List<Member> followers = new ArrayList<>();
+    for (PeerStatus.Peer peer : log.peers()) {
+      (peer.voter() ? voters : followers).add(member(peer));
+    }
+    return new QuorumStatus(log.group(), log.leads(), voters, followers, null);
+  }
+
+  private Member member(PeerStatus.Peer peer) {
+    for (PeerStatus node : nodes) {
+      if (node.node().equals(peer.id())) {
+        return new Member(node.name(), peer.id(), peer.address(), true);
+      }
+    }
+    return word(peer.id())
+        .map(node -> new Member(node.name(), peer.id(), peer.address(), node.alive()))
+        .orElseGet(() -> new Member("", peer.id(), peer.address(), false));
+  }
+
+  /** What is known of a node by its id, whether it answers or not. */
+  Optional<ClusterNode> word(String id) {
+    return known == null
+        ? Optional.empty()
+        : known.nodes().stream().filter(node -> node.id().equals(id)).findFirst();
+  }
+
+  /** The copy of a shard that a node has which did not answer, as others heard it last. */
+  Optional<ClusterReplica> copy(String shard, ClusterNode node) {
+    return known == null
+        ? Optional.empty()
+        : known.shards().stream()
+            .filter(each -> each.shard().equals(shard))
+            .flatMap(each -> each.replicas().stream())
+            .filter(copy -> copy.node().equals(node.name()) && copy.heard() == node.alive())
+            .findFirst();
+  }
+
+  /** The members that did not answer, each once. */
+  List<Member> silent() {
+    Map<String, Member> silent = new LinkedHashMap<>();
+    for (QuorumStatus log : votes()) {
+      log.voters().forEach(member -> silent.putIfAbsent(member.id(), member));
+      log.followers().forEach(member -> silent.putIfAbsent(member.id(), member));
+    }
+    nodes.forEach(node -> silent.remove(node.node()));
+    return List.copyOf(silent.values());
+  }
+
+  /** Whether a node that answers follows another one as the leader of a log. */
+  boolean isFollowed(String id, String shard) {
+    return nodes.stream()
+        .flatMap(node -> node.groups().stream())
+        .filter(log -> log.group().equals(shard) && log.role().equals("follower"))
+        .anyMatch(log -> Objects.equals(log.leader(), id));
+  }
+}

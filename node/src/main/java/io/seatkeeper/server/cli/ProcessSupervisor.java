@@ -1,0 +1,265 @@
+package io.seatkeeper.server.cli;
+
+import io.seatkeeper.replication.time.TimeSource;
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps a program running: starts it, and starts it again whenever it has ended, after a pause that
+ * grows while it does not run for long.
+ */
+public final class ProcessSupervisor implements AutoCloseable {
+  private final Launcher launcher;
+  private final Backoff backoff;
+  private final Thread thread;
+  private final Object lock = new Object();
+  private State state = State.STARTING;
+  private @Nullable Child child;
+  private String lastWords = "";
+  private int starts;
+  private int ends;
+  private boolean killed;
+  private boolean held;
+  private boolean restarting;
+  private boolean closing;
+
+  /** What a supervised program does just now. */
+  public enum State {
+    STARTING,
+    RUNNING,
+    /** It has ended and will be started again after a pause. */
+    WAITING,
+    /** It was killed and is not to be started yet. */
+    HELD,
+    /** It is not started again. */
+    ENDED
+  }
+
+  /** A program in a process of its own. */
+  public interface Child extends AutoCloseable {
+    long pid();
+
+    /** Completes when the process has ended. */
+    CompletableFuture<?> ended();
+
+    /** What it said last. */
+    String lastWords();
+
+    /** Ends it at once with SIGKILL, and waits until it is gone. */
+    public void kill();
+
+    /** Ends it in order. */
+    @Override
+    void close();
+  }
+
+  /** Starts the program. */
+  @FunctionalInterface
+  public interface Launcher {
+    /**
+     * Starts it and waits until it works.
+     *
+     * @throws IOException when it does not; the message says why
+     */
+    Child launch() throws IOException, InterruptedException;
+  }
+
+  /**
+   * How it fares.
+   *
+   * @param pid 0 while there is no process that works
+   * @param restarts how often it was started again
+   * @param ends how often it ended, or did not start, though nobody had ended it
+   * @param lastWords what it said when it ended last; empty for nothing
+   */
+  public record Status(State state, long pid, int restarts, int ends, String lastWords) {}
+
+  private ProcessSupervisor(String name, Launcher launcher, Backoff backoff) {
+    this.launcher = launcher;
+    this.backoff = backoff;
+    this.thread = Thread.ofPlatform().name("supervisor of " + name).daemon().unstarted(this::run);
+  }
+
+  /** Starts a program and keeps it running until it is closed. */
+  public static ProcessSupervisor start(String name, Launcher launcher, Backoff backoff) {
+    ProcessSupervisor supervisor = new ProcessSupervisor(name, launcher, backoff);
+    supervisor.thread.start();
+    return supervisor;
+  }
+
+  public Status status() {
+    synchronized (lock) {
+      return new Status(
+          state, child == null ? 0 : child.pid(), Math.max(0, starts - 1), ends, lastWords);
+    }
+  }
+
+  /**
+   * Kills the process with SIGKILL; it is started again by itself.
+   *
+   * @return its process id; 0 when there was none to kill
+   */
+  public long kill() {
+    Child running;
+    synchronized (lock) {
+      running = child;
+      killed = running != null;
+    }
+    if (running == null) {
+      return 0;
+    }
+    running.kill();
+    return running.pid();
+  }
+
+  /** {@link #kill}, without another start until {@link #resume}. */
+  public long killAndHold() {
+    synchronized (lock) {
+      held = true;
+    }
+    return kill();
+  }
+
+  /** Starts it again after {@link #killAndHold}. */
+  public void resume() {
+    synchronized (lock) {
+      held = false;
+      lock.notifyAll();
+    }
+  }
+
+  /**
+   * Ends the program in order and starts it again at once, however often it did not start before;
+   * gives up a start that is under way. What is held stays so.
+   */
+  public void restart() {
+    Child running;
+    synchronized (lock) {
+      if (held) {
+        return;
+      }
+      restarting = true;
+      running = child;
+      if (running == null && !closing) {
+        thread.interrupt();
+      }
+    }
+    if (running != null) {
+      running.close();
+    }
+  }
+
+  private void run() {
+    int shortRuns = 0;
+    while (true) {
+      long startNanos = TimeSource.SYSTEM.nanos();
+      try {
+        runOnce();
+        boolean well = backoff.ranWell(millisSince(startNanos)) || isRestarting();
+        shortRuns = well ? 0 : shortRuns + 1;
+        if (!isRestarting() && !pause(backoff.pauseMillis(shortRuns))) {
+          return;
+        }
+      } catch (InterruptedException _) {
+        // Whatever was being started has been ended by its launcher.
+        shortRuns = 0;
+        if (!isRestarting()) {
+          Thread.currentThread().interrupt();
+          return;
+        }
+      }
+    }
+  }
+
+  private boolean isRestarting() {
+    synchronized (lock) {
+      return restarting && !closing;
+    }
+  }
+
+  private void runOnce() throws InterruptedException {
+    synchronized (lock) {
+      state = State.STARTING;
+      starts++;
+      if (restarting && !closing) {
+        // It came between two starts: this one is the one that is wanted.
+        boolean _ = Thread.interrupted();
+      }
+      restarting = false;
+      killed = false;
+    }
+    try (Child started = launcher.launch()) {
+      synchronized (lock) {
+        child = started;
+        state = State.RUNNING;
+      }
+      // Not join: whoever closes this may find it here, before the process was theirs to end.
+      started.ended().get();
+      hasEnded(started.lastWords());
+    } catch (IOException | ExecutionException e) {
+      hasEnded(String.valueOf(e.getMessage()));
+    } finally {
+      synchronized (lock) {
+        child = null;
+      }
+    }
+  }
+
+  private void hasEnded(String words) {
+    synchronized (lock) {
+      lastWords = words;
+      if (!killed && !restarting && !closing) {
+        ends++;
+      }
+    }
+  }
+
+  /** Waits before the next start, or until {@link #resume}; false when there is to be none. */
+  private boolean pause(long millis) throws InterruptedException {
+    long startNanos = TimeSource.SYSTEM.nanos();
+    boolean wasHeld = false;
+    synchronized (lock) {
+      while (!closing) {
+        long leftMillis = millis - millisSince(startNanos);
+        if (!held && (wasHeld || leftMillis <= 0)) {
+          return true;
+        }
+        wasHeld = held;
+        state = held ? State.HELD : State.WAITING;
+        lock.wait(held ? 0 : leftMillis);
+      }
+      return false;
+    }
+  }
+
+  private static long millisSince(long nanos) {
+    return TimeUnit.NANOSECONDS.toMillis(TimeSource.SYSTEM.nanos() - nanos);
+  }
+
+  /** Ends the program in order, and starts it no more. */
+  @Override
+  public void close() {
+    Child running;
+    synchronized (lock) {
+      closing = true;
+      lock.notifyAll();
+      running = child;
+    }
+    if (running != null) {
+      running.close();
+    } else {
+      thread.interrupt();
+    }
+    try {
+      thread.join();
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+    synchronized (lock) {
+      state = State.ENDED;
+    }
+  }
+}

@@ -1,0 +1,63 @@
+package io.seatkeeper.server.cli;
+
+import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Nodes that something else keeps running, which a shell command of the operator's tells to run a
+ * build: it finds the node's name in {@code SEATKEEPER_NODE}, the build in {@code
+ * SEATKEEPER_BUILD}, stops the node in order and starts it.
+ */
+final class ShellCommandFleet implements ClusterUpgradeTarget.Fleet {
+  private static final long MOST_SECONDS = 120;
+
+  private final String command;
+  private final String previous;
+  private final Map<String, String> builds = new ConcurrentHashMap<>();
+
+  /**
+   * A fleet.
+   *
+   * @param previous what every node runs now
+   */
+  ShellCommandFleet(String command, String previous) {
+    this.command = command;
+    this.previous = previous;
+  }
+
+  @Override
+  public String build(String node) {
+    return builds.getOrDefault(node, previous);
+  }
+
+  @Override
+  public void install(String node, String build) throws IOException, InterruptedException {
+    builds.put(node, build);
+    ProcessBuilder builder = new ProcessBuilder("/bin/sh", "-c", command).inheritIO();
+    builder.environment().put("SEATKEEPER_NODE", node);
+    builder.environment().put("SEATKEEPER_BUILD", build);
+    Process process = builder.start();
+    try {
+      if (!process.waitFor(MOST_SECONDS, TimeUnit.SECONDS)) {
+        throw new IOException("the command did not end within " + MOST_SECONDS + " s");
+      }
+      if (process.exitValue() != 0) {
+        throw new IOException("the command ended with " + process.exitValue());
+      }
+    } finally {
+      process.destroyForcibly();
+    }
+  }
+
+  @Override
+  public String whatIsWrong(String node) {
+    return "";
+  }
+
+  @Override
+  public String lastWords(String node) {
+    return "";
+  }
+}

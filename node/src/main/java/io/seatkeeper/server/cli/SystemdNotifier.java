@@ -1,0 +1,106 @@
+package io.seatkeeper.server.cli;
+
+import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tells systemd how the process fares, by the protocol of {@code sd_notify}; nobody where nothing
+ * listens for it. While the process is live, the watchdog hears of it twice in each of its
+ * intervals; a process that is not, or hangs, is missed and started anew.
+ */
+final class SystemdNotifier implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(SystemdNotifier.class);
+  private static final long STATUS_NANOS = TimeUnit.SECONDS.toNanos(10);
+  private static final int MOST_STATUS_CHARACTERS = 400;
+
+  private final String socket;
+  private final long watchdogNanos;
+  private final CountDownLatch closed = new CountDownLatch(1);
+  private @Nullable Thread thread;
+
+  private SystemdNotifier(String socket, long watchdogNanos) {
+    this.socket = socket;
+    this.watchdogNanos = watchdogNanos;
+  }
+
+  /**
+   * The service manager that a process's environment names.
+   *
+   * @param pid the process's own id: a watchdog may be meant for another one
+   */
+  static SystemdNotifier of(Map<String, String> environment, long pid) {
+    String socket = environment.getOrDefault("NOTIFY_SOCKET", "");
+    String meant = environment.getOrDefault("WATCHDOG_PID", "");
+    boolean ours = meant.isEmpty() || meant.equals(String.valueOf(pid));
+    String micros = ours ? environment.getOrDefault("WATCHDOG_USEC", "") : "";
+    return new SystemdNotifier(
+        socket.startsWith("/") || socket.startsWith("@") ? socket : "",
+        micros.matches("[1-9][0-9]{0,17}")
+            ? TimeUnit.MICROSECONDS.toNanos(Long.parseLong(micros))
+            : 0);
+  }
+
+  /**
+   * The process takes requests. From now on the watchdog hears of it.
+   *
+   * @param live whether it does what it should
+   * @param status how it fares, in a line
+   */
+  void ready(BooleanSupplier live, Supplier<String> status) {
+    tell("READY=1\n" + status(status.get()));
+    if (!socket.isEmpty()) {
+      thread = Thread.ofPlatform().name("service manager").daemon().start(() -> run(live, status));
+    }
+  }
+
+  /** The process is about to end. */
+  void stopping(String why) {
+    tell("STOPPING=1\n" + status(why));
+  }
+
+  private void run(BooleanSupplier live, Supplier<String> status) {
+    long everyNanos = watchdogNanos == 0 ? STATUS_NANOS : Math.max(1, watchdogNanos / 2);
+    try {
+      while (!closed.await(everyNanos, TimeUnit.NANOSECONDS)) {
+        if (live.getAsBoolean()) {
+          tell((watchdogNanos == 0 ? "" : "WATCHDOG=1\n") + status(status.get()));
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private static String status(String text) {
+    String line = text.replaceAll("\\p{Cntrl}", " ");
+    return "STATUS=" + line.substring(0, Math.min(MOST_STATUS_CHARACTERS, line.length()));
+  }
+
+  private void tell(String message) {
+    if (socket.isEmpty()) {
+      return;
+    }
+    try {
+      UnixDatagram.send(socket, message);
+    } catch (IOException | RuntimeException | LinkageError e) {
+      LOG.warn("The service manager does not hear of this process: {}", e.toString());
+    }
+  }
+
+  /** Tells nothing more. */
+  @Override
+  public void close() {
+    closed.countDown();
+    Thread running = thread;
+    if (running != null) {
+      running.interrupt();
+    }
+  }
+}

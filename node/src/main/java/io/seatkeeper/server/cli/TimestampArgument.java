@@ -1,0 +1,85 @@
+package io.seatkeeper.server.cli;
+
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Parses and prints timestamps on the command line: a date, a time, and a zone where it is not
+ * their own.
+ */
+final class TimestampArgument {
+  private static final Pattern FORM =
+      Pattern.compile(
+          "(?:(\\d{4}-\\d{2}-\\d{2})[T ])?(\\d{2}:\\d{2}(?::\\d{2}(?:\\.\\d{1,9})?)?)"
+              + " ?([A-Za-z+-]\\S*)?");
+
+  private static final DateTimeFormatter SHOWN =
+      DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS xxx", Locale.ROOT);
+
+  private TimestampArgument() {}
+
+  /**
+   * Reads a moment.
+   *
+   * @param own the zone where the text names none
+   * @param now a time without a date is the last one before this
+   * @throws CommandException when it is none, or a change of the clocks makes it two or none
+   */
+  static Instant read(String text, ZoneId own, Instant now) {
+    Matcher form = FORM.matcher(text.strip());
+    if (!form.matches()) {
+      throw wrong(
+          text, "write it as 2026-12-18 20:15:30, with +01:00, Z or Europe/Paris behind it");
+    }
+    try {
+      ZoneId zone = form.group(3) == null ? own : ZoneId.of(form.group(3));
+      LocalTime time = LocalTime.parse(form.group(2));
+      if (form.group(1) != null) {
+        return instant(text, LocalDate.parse(form.group(1)).atTime(time), zone);
+      }
+      LocalDate today = now.atZone(zone).toLocalDate();
+      Instant last = instant(text, today.atTime(time), zone);
+      return last.isAfter(now) ? instant(text, today.minusDays(1).atTime(time), zone) : last;
+    } catch (DateTimeException e) {
+      throw wrong(text, String.valueOf(e.getMessage()));
+    }
+  }
+
+  private static Instant instant(String text, LocalDateTime local, ZoneId zone) {
+    List<ZoneOffset> offsets = zone.getRules().getValidOffsets(local);
+    if (offsets.isEmpty()) {
+      throw wrong(text, "the clocks of " + zone + " were put forward over it");
+    }
+    if (offsets.size() > 1) {
+      throw wrong(
+          text,
+          "the clocks of "
+              + zone
+              + " were put back, so it came twice; write "
+              + offsets.get(0)
+              + " or "
+              + offsets.get(1)
+              + " behind it");
+    }
+    return local.toInstant(offsets.getFirst());
+  }
+
+  private static CommandException wrong(String text, String why) {
+    return new CommandException(ExitCode.USAGE, "'" + text + "' is no moment: " + why + ".");
+  }
+
+  /** A moment in somebody's zone, and the same in UTC. */
+  static String show(Instant moment, ZoneId own) {
+    return SHOWN.format(moment.atZone(own)) + " (" + moment + ")";
+  }
+}

@@ -1,0 +1,107 @@
+package io.seatkeeper.server.exchange;
+
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.auth.HoldToken;
+import io.seatkeeper.server.exchange.AdaptiveAdmission.Ended;
+import io.seatkeeper.server.exchange.Route.Step;
+import io.seatkeeper.server.metrics.MetricRegistry;
+import io.seatkeeper.server.problem.ProblemException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Admits new purchases: as many as somebody has set, or else as many as are answered quickly.
+ * Whoever is turned away is counted for the event that the path names.
+ */
+final class AdmissionController {
+  private static final int UNAVAILABLE = 503;
+
+  private final FixedRateAdmission limited;
+  private final @Nullable AdaptiveAdmission measured;
+  private final MetricRegistry metricRegistry;
+
+  AdmissionController(Rate limit, MetricRegistry metricRegistry) {
+    this.limited = new FixedRateAdmission(limit);
+    this.measured = AdaptiveAdmission.unlessLimited(limit);
+    this.metricRegistry = metricRegistry;
+    AdaptiveAdmission.watch(metricRegistry, limited, measured);
+  }
+
+  /**
+   * Looks at a request before its body is read.
+   *
+   * @throws ProblemException when there is no place
+   */
+  void approach(Exchange exchange, Step step) {
+    if (step == Step.NONE || step == Step.REPORTS) {
+      return;
+    }
+    long nowNanos = EventLoopMailbox.nanos();
+    try {
+      if (measured == null) {
+        if (step == Step.BEGINS) {
+          limited.pass(nowNanos);
+        }
+      } else if (step == Step.PREPARES) {
+        measured.prepare(nowNanos, exchange.loop().behindNanos(nowNanos));
+      } else {
+        measured.requirePlace(nowNanos);
+      }
+    } catch (ProblemException e) {
+      throw asked(exchange, e);
+    }
+  }
+
+  /**
+   * Lets a request in that is here in whole, so that slow ones keep nobody out.
+   *
+   * @throws ProblemException when there is no place
+   */
+  void enter(Exchange exchange) {
+    exchange.request().response().closeHandler(_ -> exchange.left());
+    if (measured != null) {
+      long nowNanos = EventLoopMailbox.nanos();
+      try {
+        measured.enter(nowNanos);
+      } catch (ProblemException e) {
+        throw asked(exchange, e);
+      }
+      exchange.entered(nowNanos);
+    }
+  }
+
+  /** Reports the age of an admitted hold's token, by the catalogue's elapsed time. */
+  void sawToken(Exchange exchange, HoldToken token, ShardRouter shards) {
+    Exchange.Entry entry = exchange.entryOrNull();
+    if (measured != null && entry != null) {
+      long leftMillis = token.lease().deadlineLogMillis() - shards.catalogue().logMillis();
+      measured.sawToken(entry.nanos(), token.holdMillis() - leftMillis, token.holdMillis());
+    }
+  }
+
+  private ProblemException asked(Exchange exchange, ProblemException toWait) {
+    exchange.askedToWait();
+    metricRegistry.askedToWait(exchange.paramOr("event", ""));
+    return toWait;
+  }
+
+  /** Where a loop's callers wait who begin a purchase; null where a limit is configured. */
+  @Nullable AdmissionQueue doorway(EventLoopMailbox loop, ResponseWriter writer) {
+    return AdmissionQueue.unlessLimited(
+        loop,
+        measured,
+        writer,
+        nanos -> {
+          metricRegistry.answered(AdmissionQueue.HOLD_TOKENS, "POST", UNAVAILABLE, nanos);
+          metricRegistry.askedToWait("");
+        });
+  }
+
+  /** A request has its answer. */
+  void leave(Exchange exchange) {
+    Exchange.Entry entry = exchange.entryOrNull();
+    if (measured != null && entry != null) {
+      Ended how = exchange.shardOrNull() == null ? Ended.WITHOUT_WORK : Ended.ANSWERED;
+      measured.leave(entry.nanos(), EventLoopMailbox.nanos(), entry.waitedNanos(), how);
+    }
+  }
+}

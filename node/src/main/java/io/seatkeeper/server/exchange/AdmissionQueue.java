@@ -1,0 +1,282 @@
+package io.seatkeeper.server.exchange;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelDuplexHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPromise;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpStatusClass;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.util.ReferenceCountUtil;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Queue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Queues new purchases on one event loop while more arrive than are admitted. Everything else
+ * passes them.
+ *
+ * <p>They are let in in the order in which they came. When that takes long, the last ones are told
+ * to come back later. Telling one of them costs about a tenth of what a sale does, so it only gets
+ * a share of the loop's time: ten times as many people would otherwise leave none to sell. On the
+ * loop only.
+ */
+public final class AdmissionQueue {
+  public static final String HOLD_TOKENS = "/v1/hold-tokens";
+  private static final String HOLDS = "/holds";
+
+  /** What Vert.x calls its own handler, before which requests wait. */
+  private static final String NEXT = "handler";
+
+  /** When the first in line has waited for longer, too many wait. */
+  private static final long LONG_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+  /** A tenth of the time goes to turning people away while others could be let in. */
+  private static final int SHARE = 10;
+
+  /** And a quarter while they could not. */
+  private static final int SHARE_WHEN_FULL = 4;
+
+  /** After so much work for those who wait, the others are looked after. */
+  private static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+
+  private static final long PAUSE_MICROS = 1000;
+  private static final long MOST_SAVED_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+
+  private final EventLoopMailbox loop;
+  private final AdaptiveAdmission admission;
+  private final ResponseWriter writer;
+  private final LongConsumer turnedAway;
+
+  /** They have a hold token, and ask for seats: after all who finish and came in the same round. */
+  private final Queue<ChannelHandlerContext> prepared = new ArrayDeque<>();
+
+  private final Deque<ChannelHandlerContext> newcomers = new ArrayDeque<>();
+  private boolean turning;
+
+  /** What may be spent on turning people away. */
+  private long savedNanos = MOST_SAVED_NANOS;
+
+  private long savedSinceNanos = EventLoopMailbox.nanos();
+
+  /**
+   * The doorway of a loop; null where a limit is configured.
+   *
+   * @param admission null where a limit is configured
+   * @param turnedAway is told of everybody who is turned away here, and after how many nanoseconds
+   */
+  public static @Nullable AdmissionQueue unlessLimited(
+      EventLoopMailbox loop,
+      @Nullable AdaptiveAdmission admission,
+      ResponseWriter writer,
+      LongConsumer turnedAway) {
+    return admission == null ? null : new AdmissionQueue(loop, admission, writer, turnedAway);
+  }
+
+  AdmissionQueue(
+      EventLoopMailbox loop,
+      AdaptiveAdmission admission,
+      ResponseWriter writer,
+      LongConsumer turnedAway) {
+    this.loop = loop;
+    this.admission = admission;
+    this.writer = writer;
+    this.turnedAway = turnedAway;
+  }
+
+  /** A connection was made, and nothing of it was read yet. */
+  public void came(Channel channel) {
+    channel.pipeline().addBefore(NEXT, "doorway", new Caller());
+  }
+
+  private boolean mustWait(HttpRequest request) {
+    if (!request.method().equals(HttpMethod.POST)) {
+      return false;
+    }
+    return (isNew(request) || request.uri().endsWith(HOLDS))
+        && (!prepared.isEmpty() || !newcomers.isEmpty() || isCrowded());
+  }
+
+  private static boolean isNew(HttpRequest request) {
+    return request.uri().equals(HOLD_TOKENS);
+  }
+
+  private boolean isCrowded() {
+    long nowNanos = EventLoopMailbox.nanos();
+    return loop.behindNanos(nowNanos) > LONG_NANOS || admission.isCrowded(nowNanos);
+  }
+
+  private void joined(Channel channel) {
+    if (!turning) {
+      turning = true;
+      channel.eventLoop().execute(() -> turn(channel));
+    }
+  }
+
+  private void turn(Channel any) {
+    long nowNanos = EventLoopMailbox.nanos();
+    long endNanos = nowNanos + TURN_NANOS;
+    save(nowNanos);
+    boolean moved = true;
+    while (moved && nowNanos - endNanos < 0) {
+      boolean letIn = letIn(nowNanos);
+      moved = turnAwayTheLast() || letIn;
+      nowNanos = EventLoopMailbox.nanos();
+    }
+    turning = !prepared.isEmpty() || !newcomers.isEmpty();
+    if (turning) {
+      // Even without a pause not at once: what has come meanwhile is read first.
+      var _ =
+          any.eventLoop()
+              .schedule(() -> turn(any), moved ? 0 : PAUSE_MICROS, TimeUnit.MICROSECONDS);
+    }
+  }
+
+  private void save(long nowNanos) {
+    int share = admission.hasPlace(nowNanos) ? SHARE : SHARE_WHEN_FULL;
+    savedNanos = Math.min(MOST_SAVED_NANOS, savedNanos + (nowNanos - savedSinceNanos) / share);
+    savedSinceNanos = nowNanos;
+  }
+
+  /** Those who are prepared have waited before, and do not wait for a place again. */
+  private boolean letIn(long nowNanos) {
+    boolean moved = !prepared.isEmpty();
+    for (int more = 2; more > 0 && !prepared.isEmpty(); more--) {
+      go(prepared.remove(), nowNanos);
+    }
+    if (!newcomers.isEmpty() && admission.hasPlace(nowNanos)) {
+      moved = true;
+      go(newcomers.remove(), nowNanos);
+    }
+    return moved;
+  }
+
+  private boolean turnAwayTheLast() {
+    long nowNanos = EventLoopMailbox.nanos();
+    if (savedNanos <= 0 || !tooManyWait(nowNanos)) {
+      return false;
+    }
+    turnAway(newcomers.removeLast(), nowNanos);
+    savedNanos -= EventLoopMailbox.nanos() - nowNanos;
+    return true;
+  }
+
+  private boolean tooManyWait(long nowNanos) {
+    while (!newcomers.isEmpty() && caller(newcomers.element()).waiting.isEmpty()) {
+      // They have gone.
+      newcomers.remove();
+    }
+    return !newcomers.isEmpty() && nowNanos - caller(newcomers.element()).sinceNanos > LONG_NANOS;
+  }
+
+  private static Caller caller(ChannelHandlerContext here) {
+    return (Caller) here.handler();
+  }
+
+  private void go(ChannelHandlerContext here, long nowNanos) {
+    Caller caller = caller(here);
+    loop.putOff(nowNanos - caller.sinceNanos);
+    caller.go(here);
+    loop.putOff(0);
+  }
+
+  private void turnAway(ChannelHandlerContext here, long nowNanos) {
+    Caller caller = caller(here);
+    HttpRequest request = caller.only();
+    if (request == null) {
+      caller.go(here);
+      return;
+    }
+    caller.waiting.forEach(ReferenceCountUtil::release);
+    caller.waiting.clear();
+    turnedAway.accept(nowNanos - caller.sinceNanos);
+    var _ = here.writeAndFlush(writer.comeBack(request, admission.secondsAway(nowNanos)));
+  }
+
+  /** One connection, and what has come over it while it waits. */
+  private final class Caller extends ChannelDuplexHandler {
+    private final Deque<Object> waiting = new ArrayDeque<>(2);
+    private long sinceNanos;
+    private int unanswered;
+    private boolean silenced;
+
+    @Override
+    public void channelRead(ChannelHandlerContext here, Object message) {
+      if (!waiting.isEmpty()) {
+        keep(here, message);
+      } else if (message instanceof HttpRequest request && mustWait(request)) {
+        sinceNanos = EventLoopMailbox.nanos();
+        waiting.add(message);
+        (isNew(request) ? newcomers : prepared).add(here);
+        joined(here.channel());
+      } else {
+        pass(here, message);
+      }
+    }
+
+    private void keep(ChannelHandlerContext here, Object message) {
+      waiting.add(message);
+      if (waiting.size() > 2 && !silenced) {
+        // No more of it, or somebody could fill the memory while they wait.
+        silenced = true;
+        here.channel().config().setAutoRead(false);
+      }
+    }
+
+    private void pass(ChannelHandlerContext here, Object message) {
+      unanswered += message instanceof HttpRequest ? 1 : 0;
+      here.fireChannelRead(message);
+    }
+
+    @Override
+    public void write(ChannelHandlerContext here, Object message, ChannelPromise promise) {
+      unanswered -= endsAnswer(message) ? 1 : 0;
+      var _ = here.write(message, promise);
+    }
+
+    private static boolean endsAnswer(Object message) {
+      return message instanceof LastHttpContent
+          && !(message instanceof HttpResponse response
+              && response.status().codeClass() == HttpStatusClass.INFORMATIONAL);
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext here) {
+      waiting.forEach(ReferenceCountUtil::release);
+      waiting.clear();
+      here.fireChannelInactive();
+    }
+
+    /** The request that waits, if it is whole and alone, so that it can be answered here. */
+    @Nullable HttpRequest only() {
+      return unanswered == 0
+              && waiting.size() == 2
+              && waiting.getLast() instanceof LastHttpContent
+              && waiting.getFirst() instanceof HttpRequest request
+              && request.decoderResult().isSuccess()
+              && HttpUtil.isKeepAlive(request)
+          ? request
+          : null;
+    }
+
+    void go(ChannelHandlerContext here) {
+      if (waiting.isEmpty()) {
+        return;
+      }
+      while (!waiting.isEmpty()) {
+        pass(here, waiting.remove());
+      }
+      here.fireChannelReadComplete();
+      if (silenced) {
+        silenced = false;
+        here.channel().config().setAutoRead(true);
+      }
+    }
+  }
+}

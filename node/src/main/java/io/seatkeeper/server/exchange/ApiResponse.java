@@ -1,0 +1,77 @@
+package io.seatkeeper.server.exchange;
+
+import io.avaje.jsonb.JsonType;
+import io.vertx.core.buffer.Buffer;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The status, headers and body of a response.
+ *
+ * @param status the HTTP status
+ * @param contentType the body's type; empty for no body
+ * @param body the body, not changed any more
+ * @param headers names and values in turn
+ */
+public record ApiResponse(int status, String contentType, Buffer body, List<String> headers) {
+  /** The type of every answer that is neither a problem nor a page. */
+  public static final String JSON = "application/json";
+
+  private static final Buffer NO_BODY = Buffer.buffer();
+
+  public ApiResponse {
+    headers = List.copyOf(headers);
+  }
+
+  /** A JSON document. */
+  public static ApiResponse json(int status, byte[] body) {
+    return of(status, JSON, body);
+  }
+
+  /** A record in its JSON form. */
+  public static <T> ApiResponse json(int status, JsonType<T> type, T value) {
+    return json(status, type.toJsonBytes(value));
+  }
+
+  /** A body of some other type. */
+  public static ApiResponse of(int status, String contentType, byte[] body) {
+    return new ApiResponse(status, contentType, Buffer.buffer(body), List.of());
+  }
+
+  /** Nothing but a status. */
+  public static ApiResponse empty(int status) {
+    return new ApiResponse(status, "", NO_BODY, List.of());
+  }
+
+  /**
+   * The same for whoever asks, from whichever site: caches may keep it for a second, also those
+   * that do not tell sites apart.
+   */
+  public ApiResponse forEverybody() {
+    return forEverybody(CacheHeaders.SECOND);
+  }
+
+  /** The same by another rule of {@link CacheHeaders}. */
+  public ApiResponse forEverybody(String rule) {
+    return with("cache-control", rule).with("access-control-allow-origin", AllowedOrigins.ANY);
+  }
+
+  /** The same with a header more. */
+  public ApiResponse with(String name, String value) {
+    List<String> more = new ArrayList<>(headers);
+    more.add(name);
+    more.add(value);
+    return new ApiResponse(status, contentType, body, more);
+  }
+
+  /** The same with a header in place of the one of its name. */
+  public ApiResponse replacing(String name, String value) {
+    List<String> others = new ArrayList<>();
+    for (int at = 0; at < headers.size(); at += 2) {
+      if (!headers.get(at).equals(name)) {
+        others.addAll(headers.subList(at, at + 2));
+      }
+    }
+    return new ApiResponse(status, contentType, body, others).with(name, value);
+  }
+}

@@ -1,0 +1,125 @@
+package io.seatkeeper.server.exchange;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.zip.Deflater;
+import java.util.zip.GZIPOutputStream;
+
+/**
+ * Makes gzip of a body while it arrives, on the event loop: fast rather than well.
+ *
+ * <p>Text that repeats itself is packed at once. Pictures take ten times as long and do not become
+ * smaller: so it looks what has come of the last piece, and takes less trouble with the next ones.
+ */
+final class BodyCompressor {
+  /** After so many bytes it looks what has come of them. */
+  private static final int LOOK_BYTES = 256 * 1024;
+
+  /** After so many bytes with less trouble it tries whether more is worth it again. */
+  private static final int EASY_BYTES = 8 << 20;
+
+  private static final double LITTLE = 0.6;
+  private static final double NOTHING = 0.95;
+
+  private final ByteArrayOutputStream packed = new ByteArrayOutputStream();
+  private final Stream stream;
+  private Effort effort = Effort.FULL;
+  private long lookedAtRead;
+  private long lookedAtWritten;
+  private long easySince;
+  private long fullBytes;
+
+  /** What is looked for. */
+  private enum Effort {
+    /** Texts that were there before. */
+    FULL(Deflater.BEST_SPEED, Deflater.DEFAULT_STRATEGY),
+    /** Bytes that are more frequent than others, as in pictures that are written in letters. */
+    SOME(Deflater.BEST_SPEED, Deflater.HUFFMAN_ONLY),
+    NONE(Deflater.NO_COMPRESSION, Deflater.DEFAULT_STRATEGY);
+
+    private final int level;
+    private final int strategy;
+
+    Effort(int level, int strategy) {
+      this.level = level;
+      this.strategy = strategy;
+    }
+  }
+
+  private static final class Stream extends GZIPOutputStream {
+    private Stream(ByteArrayOutputStream packed) throws IOException {
+      super(packed, 16 * 1024);
+    }
+
+    private Deflater deflater() {
+      return def;
+    }
+  }
+
+  BodyCompressor() {
+    try {
+      stream = new Stream(packed);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    take(Effort.FULL);
+  }
+
+  /** What there is to keep after the next bytes; often nothing. */
+  byte[] pack(byte[] bytes) {
+    try {
+      stream.write(bytes);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    fullBytes += effort == Effort.FULL ? bytes.length : 0;
+    look();
+    return taken();
+  }
+
+  /** What there is to keep at the end. */
+  byte[] finish() {
+    try {
+      stream.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return taken();
+  }
+
+  /** How many bytes were looked through for texts that were there before. */
+  long fullBytes() {
+    return fullBytes;
+  }
+
+  private void look() {
+    long read = stream.deflater().getBytesRead() - lookedAtRead;
+    if (read < LOOK_BYTES) {
+      return;
+    }
+    double left = (double) (stream.deflater().getBytesWritten() - lookedAtWritten) / read;
+    lookedAtRead += read;
+    lookedAtWritten = stream.deflater().getBytesWritten();
+    if (effort == Effort.FULL) {
+      easySince = lookedAtRead;
+      take(left > LITTLE ? Effort.SOME : Effort.FULL);
+    } else if (lookedAtRead - easySince >= EASY_BYTES) {
+      take(Effort.FULL);
+    } else if (left > NOTHING) {
+      take(Effort.NONE);
+    }
+  }
+
+  private void take(Effort next) {
+    effort = next;
+    stream.deflater().setLevel(next.level);
+    stream.deflater().setStrategy(next.strategy);
+  }
+
+  private byte[] taken() {
+    byte[] taken = packed.toByteArray();
+    packed.reset();
+    return taken;
+  }
+}

@@ -1,0 +1,77 @@
+package io.seatkeeper.server.exchange;
+
+import io.seatkeeper.core.command.TokenLease;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Rate limits for the buyers of live workspaces: each of them little, and one address as much as
+ * thousands of them, because mobile networks, offices and schools put so many behind one.
+ *
+ * <p>A buyer is whoever shows a hold token or, before there is one, has a connection. Both are free
+ * to get, so what is asked and how many tokens are made is counted for the address, too. Where that
+ * is nearly too much, those pass who have asked little. Knows no clock; safe for concurrent use.
+ */
+final class BuyerRateLimiter {
+  private static final int MOST_BUYERS = 65_536;
+
+  private final @Nullable RateBuckets<ClientConnection> connections;
+  private final @Nullable RateBuckets<Buyer> buyers;
+  private final @Nullable RateBuckets<Long> addresses;
+  private final @Nullable RateBuckets<Long> tokens;
+
+  private record Buyer(String workspace, String name) {}
+
+  /**
+   * Who has asked too often.
+   *
+   * @param whose in words
+   * @param nanos for how long nothing passes
+   * @param own whether it is the caller's own doing, and nobody else's at its address
+   */
+  record Excess(String whose, long nanos, boolean own) {}
+
+  BuyerRateLimiter(Rate buyer, Rate address, Rate tokens) {
+    this.connections = buckets(buyer);
+    this.buyers = buckets(buyer);
+    this.addresses = buckets(address);
+    this.tokens = buckets(tokens);
+  }
+
+  private static <K> @Nullable RateBuckets<K> buckets(Rate rate) {
+    return rate.isLimited() ? new RateBuckets<>(rate, MOST_BUYERS) : null;
+  }
+
+  /**
+   * Counts a request before anything of it is known but its connection.
+   *
+   * @param makesToken whether it asks for a hold token
+   * @return null when it may pass
+   */
+  @Nullable Excess take(ClientConnection from, boolean makesToken, long nowNanos) {
+    boolean modest = true;
+    if (connections != null) {
+      modest = from.isOwn() && connections.hasMostLeft(from, nowNanos);
+      long nanos = from.isOwn() ? connections.take(from, nowNanos) : 0;
+      if (nanos > 0) {
+        return new Excess("your connection", nanos, true);
+      }
+    }
+    long address = from.network();
+    long nanos = addresses == null ? 0 : addresses.take(address, nowNanos, modest);
+    if (nanos == 0 && makesToken && tokens != null) {
+      nanos = tokens.take(address, nowNanos, modest);
+    }
+    return nanos == 0 ? null : new Excess("your address", nanos, false);
+  }
+
+  /**
+   * Counts a request for the buyer whose hold token it shows.
+   *
+   * @return null when it may pass
+   */
+  @Nullable Excess take(TokenLease lease, long nowNanos) {
+    Buyer buyer = new Buyer(lease.workspace(), lease.buyer());
+    long nanos = buyers == null ? 0 : buyers.take(buyer, nowNanos);
+    return nanos == 0 ? null : new Excess("this buyer", nanos, true);
+  }
+}

@@ -1,0 +1,137 @@
+package io.seatkeeper.server.exchange;
+
+import io.seatkeeper.replication.time.TimeSource;
+import io.vertx.core.Context;
+import java.util.ArrayDeque;
+import java.util.LinkedHashSet;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * An event loop with a mailbox: what other threads post is run there, one hop for all that waits.
+ *
+ * <p>Whoever posts is an exchange in progress or an offloaded read, both of which are bounded.
+ */
+public final class EventLoopMailbox implements Executor {
+  private static final Logger LOG = LoggerFactory.getLogger(EventLoopMailbox.class);
+  private static final int BURST = 256;
+
+  /** How often it looks whether it keeps up. */
+  public static final long TICK_MILLIS = 50;
+
+  private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(TICK_MILLIS);
+
+  private final Context context;
+  private final Queue<Runnable> mailbox = new ConcurrentLinkedQueue<>();
+  private final AtomicBoolean awake = new AtomicBoolean();
+  private final Set<BodyReader> bodies = new LinkedHashSet<>();
+  private long tickedNanos = nanos();
+  private long behindNanos;
+  private long putOffNanos;
+
+  /** The loop of a context. */
+  public EventLoopMailbox(Context context) {
+    this.context = context;
+  }
+
+  /**
+   * The monotonic clock of event loops, socket timeouts, request latency and admission control. It
+   * is real time: by the node's time source, an advance would look like an overloaded machine.
+   */
+  public static long nanos() {
+    return TimeSource.SYSTEM.nanos();
+  }
+
+  /** Runs {@code task} on the loop, soon; never, once it has ended. Any thread may call. */
+  public void post(Runnable task) {
+    mailbox.add(task);
+    if (awake.compareAndSet(false, true)) {
+      try {
+        context.runOnContext(_ -> drain());
+      } catch (RejectedExecutionException _) {
+        // The node stops, and its connections are closed. The log's thread, which may be the one
+        // that posts, must go on to its last snapshot.
+      }
+    }
+  }
+
+  /** The same. */
+  @Override
+  public void execute(Runnable task) {
+    post(task);
+  }
+
+  /** Runs {@code task} on the loop after a while. On the loop only. */
+  void later(long millis, Runnable task) {
+    context.owner().setTimer(millis, _ -> task.run());
+  }
+
+  /** Whatever a task throws, even for want of memory: those behind it are run. */
+  private void drain() {
+    try {
+      for (int count = 0; count < BURST; count++) {
+        Runnable task = mailbox.poll();
+        if (task == null) {
+          break;
+        }
+        try {
+          task.run();
+        } catch (RuntimeException | Error e) {
+          LOG.error("A task of the event loop failed", e);
+        }
+      }
+    } finally {
+      awake.set(false);
+      if (!mailbox.isEmpty() && awake.compareAndSet(false, true)) {
+        context.runOnContext(_ -> drain());
+      }
+    }
+  }
+
+  /** Called on the loop each {@value #TICK_MILLIS} ms, or later when it has too much to do. */
+  public void tick() {
+    long nowNanos = nanos();
+    behindNanos = Math.max(0, nowNanos - tickedNanos - TICK_NANOS);
+    tickedNanos = nowNanos;
+  }
+
+  /**
+   * For how long a request that it takes up now has waited unread, about: the loop reads whatever
+   * has come since its last round. On the loop only.
+   */
+  public long behindNanos(long nowNanos) {
+    return Math.max(putOffNanos, Math.max(behindNanos, nowNanos - tickedNanos - TICK_NANOS));
+  }
+
+  /** For how long the request that is taken up now was put off for others; 0 afterwards. */
+  void putOff(long nanos) {
+    putOffNanos = nanos;
+  }
+
+  void reading(BodyReader body) {
+    bodies.add(body);
+  }
+
+  void read(BodyReader body) {
+    bodies.remove(body);
+  }
+
+  /** Gives up bodies that began to arrive before {@code beganBefore}. */
+  void giveUpBodies(long beganBefore) {
+    Queue<BodyReader> late = new ArrayDeque<>();
+    for (BodyReader body : bodies) {
+      if (body.beganNanos() - beganBefore >= 0) {
+        break;
+      }
+      late.add(body);
+    }
+    late.forEach(BodyReader::giveUp);
+  }
+}

@@ -1,0 +1,126 @@
+package io.seatkeeper.server.exchange;
+
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.auth.ApiKeyCache;
+import io.seatkeeper.server.auth.Credential;
+import io.seatkeeper.server.auth.Session;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.vertx.core.http.HttpServerRequest;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import org.jspecify.annotations.Nullable;
+
+/** The unverified API key or session cookie of a request. */
+sealed interface PresentedCredential {
+  /** The query parameter that carries an order's own key. */
+  String ORDER_KEY = "key";
+
+  /** Whose it is, if that is known already; does not block. */
+  @Nullable Credential known(ApiKeyCache keys, TimeSource time);
+
+  /** The refusal of what nobody knows. */
+  RuntimeException unknown(ApiKeyCache keys);
+
+  /**
+   * What a request shows; null when it shows nothing. A key goes before a cookie, and so does an
+   * order's own.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException when a key is malformed, or a cookie
+   *     comes from another site's page to a route that needs a key
+   */
+  static @Nullable PresentedCredential by(Exchange exchange, Route route) {
+    HttpServerRequest request = exchange.request();
+    boolean tolerant = route.access() == RouteAccess.TOLERANT;
+    String key = tolerant ? RequestValidator.keyOrNull(request) : RequestValidator.key(request);
+    if (key != null) {
+      return new Key(key);
+    }
+    String cookie = SessionCookie.of(request);
+    if (cookie == null) {
+      return null;
+    }
+    if (route.access().needsKey()) {
+      SessionCookie.refuseForeign(request);
+      return new Cookie(cookie, request);
+    }
+    boolean asStranger =
+        exchange.query(ORDER_KEY) != null
+            || SessionCookie.isForeign(request)
+            || (!SessionCookie.isRead(request) && request.getHeader(SessionCookie.CSRF) == null);
+    return asStranger ? null : new Pass(cookie, route, request);
+  }
+
+  /** A workspace key. */
+  record Key(String text) implements PresentedCredential {
+    @Override
+    public @Nullable Credential known(ApiKeyCache keys, TimeSource time) {
+      return keys.known(text);
+    }
+
+    @Override
+    public RuntimeException unknown(ApiKeyCache keys) {
+      return RequestValidator.keyUnknown(keys, text);
+    }
+  }
+
+  /** The cookie of a session; whoever changes something must know its token too. */
+  record Cookie(String text, HttpServerRequest request) implements PresentedCredential {
+    @Override
+    public @Nullable Credential known(ApiKeyCache keys, TimeSource time) {
+      Session session = keys.session(text, time.millis());
+      if (session == null) {
+        return null;
+      }
+      if (!mayAsk(session, request)) {
+        throw Problem.of(
+                ProblemCode.CSRF_TOKEN_WRONG,
+                "A change by a session's cookie needs the header Seatkeeper-Csrf with what GET"
+                    + " /admin/session says. Load the page again.")
+            .about("Seatkeeper-Csrf")
+            .thrown();
+      }
+      return session.credential();
+    }
+
+    /** Whether a request only reads, or brings the session's token. */
+    private static boolean mayAsk(Session session, HttpServerRequest request) {
+      String brought = request.getHeader(SessionCookie.CSRF);
+      return SessionCookie.isRead(request)
+          || (brought != null
+              && MessageDigest.isEqual(
+                  brought.getBytes(StandardCharsets.UTF_8),
+                  session.csrf().getBytes(StandardCharsets.UTF_8)));
+    }
+
+    @Override
+    public RuntimeException unknown(ApiKeyCache keys) {
+      return Problem.of(
+              ProblemCode.SESSION_UNKNOWN,
+              "The session is over, or was begun elsewhere. Log in again at /admin.")
+          .about("Cookie")
+          .thrown();
+    }
+  }
+
+  /**
+   * The cookie of a session where everybody may ask: whoever is logged in can do at least what a
+   * stranger can, so what is wrong with it makes it as good as none.
+   */
+  record Pass(String text, Route route, HttpServerRequest request) implements PresentedCredential {
+    @Override
+    public @Nullable Credential known(ApiKeyCache keys, TimeSource time) {
+      Session session = keys.session(text, time.millis());
+      return session != null
+              && Cookie.mayAsk(session, request)
+              && RequestValidator.permits(route, request, session.credential())
+          ? session.credential()
+          : null;
+    }
+
+    @Override
+    public RuntimeException unknown(ApiKeyCache keys) {
+      throw new IllegalStateException("whoever shows no key here is a stranger");
+    }
+  }
+}

@@ -1,0 +1,120 @@
+package io.seatkeeper.server.exchange;
+
+import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.auth.ApiKeyCache;
+import io.seatkeeper.server.auth.Credential;
+import io.seatkeeper.server.auth.HoldToken;
+import io.seatkeeper.server.exchange.BuyerRateLimiter.Excess;
+import io.seatkeeper.server.exchange.Route.Step;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.vertx.core.http.HttpServerRequest;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies the rate limits per buyer, address and public key; who shows the secret key is not
+ * counted.
+ */
+final class RateLimiter {
+  private static final int MOST_KEYS = 1024;
+
+  private final TimeSource time;
+  private final TrustedProxies proxies;
+  private final ApiKeyCache keys;
+  private final BuyerRateLimiter live;
+  private final BuyerRateLimiter test;
+  private final @Nullable RateBuckets<String> publicKeys;
+  private final LongAdder refused = new LongAdder();
+
+  RateLimiter(RateLimits limits, ApiKeyCache keys, TimeSource time) {
+    this.time = time;
+    this.proxies = limits.proxies();
+    this.keys = keys;
+    this.live = new BuyerRateLimiter(limits.liveBuyer(), limits.liveAddress(), limits.liveTokens());
+    this.test = new BuyerRateLimiter(Rate.UNLIMITED, limits.testAddress(), Rate.UNLIMITED);
+    this.publicKeys =
+        limits.publicKey().isLimited() ? new RateBuckets<>(limits.publicKey(), MOST_KEYS) : null;
+  }
+
+  /** Requests refused since the start. */
+  long refused() {
+    return refused.sum();
+  }
+
+  /**
+   * Counts a request.
+   *
+   * @param step what it is to a purchase: what prepares one makes a hold token
+   * @param credential the key that it shows, where the route looks at one
+   * @throws io.seatkeeper.server.problem.ProblemException when there were too many
+   */
+  void pass(Exchange exchange, Step step, @Nullable Credential credential) {
+    if (credential != null && credential.secret()) {
+      return;
+    }
+    HttpServerRequest request = exchange.request();
+    long now = time.nanos();
+    boolean isLive = credential == null ? keys.hasMode(Mode.LIVE) : credential.mode() == Mode.LIVE;
+    ClientConnection from = proxies.connection(request);
+    if (from != null && step == Step.REPORTS) {
+      from = new ClientConnection(from.address(), 0);
+    }
+    if (from != null) {
+      Excess excess = (isLive ? live : test).take(from, step == Step.PREPARES, now);
+      if (excess != null && !(credential == null && showsSecretKey(request))) {
+        throw tooMany(exchange, excess);
+      }
+    }
+    if (credential != null && publicKeys != null) {
+      long nanos = publicKeys.take(credential.keyHash(), now);
+      if (nanos > 0) {
+        throw tooMany(exchange, new Excess("this public key's pages", nanos, false));
+      }
+    }
+  }
+
+  /**
+   * Counts a request for the buyer whose hold token it shows.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException when there were too many
+   */
+  void pass(Exchange exchange, HoldToken token, Credential credential) {
+    if (!credential.secret() && credential.mode() == Mode.LIVE) {
+      Excess excess = live.take(token.lease(), time.nanos());
+      if (excess != null) {
+        throw tooMany(exchange, excess);
+      }
+    }
+  }
+
+  /** Where a route looks at no key, the secret one counts all the same. */
+  private boolean showsSecretKey(HttpServerRequest request) {
+    String key = RequestValidator.keyOrNull(request);
+    Credential known = key == null ? null : keys.known(key);
+    return known != null && known.secret();
+  }
+
+  /**
+   * Refuses a request. Whoever asks too often by themselves hears of it late: a script that takes
+   * no refusal for an answer would else have the node write thousands of them a second.
+   */
+  private RuntimeException tooMany(Exchange exchange, Excess excess) {
+    refused.increment();
+    if (excess.own()) {
+      exchange.answerLate();
+    }
+    int seconds = (int) Math.max(1, (excess.nanos() + 999_999_999) / TimeUnit.SECONDS.toNanos(1));
+    return Problem.of(
+            ProblemCode.TOO_MANY_REQUESTS,
+            "Too many requests came from "
+                + excess.whose()
+                + ". Nothing was executed: ask again in "
+                + seconds
+                + " s, with the same idempotency key.")
+        .retryAfter(seconds)
+        .thrown();
+  }
+}

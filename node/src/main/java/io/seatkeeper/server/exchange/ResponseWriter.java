@@ -1,0 +1,320 @@
+package io.seatkeeper.server.exchange;
+
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpVersion;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.seatsio.SeatsioWire;
+import io.vertx.core.Context;
+import io.vertx.core.MultiMap;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Writes responses and problems, with the headers that all of them carry. */
+public final class ResponseWriter {
+  private static final String PROBLEM = "application/problem+json";
+
+  /** Says that this node has decided a change itself: load balancers send the next ones here. */
+  public static final CharSequence LEADER = HttpHeaders.createOptimized("seatkeeper-leader");
+
+  private static final CharSequence TRUE = HttpHeaders.createOptimized("true");
+  private static final CharSequence NOSNIFF = HttpHeaders.createOptimized("nosniff");
+  private static final CharSequence CONTENT_TYPE_OPTIONS =
+      HttpHeaders.createOptimized("x-content-type-options");
+  private static final CharSequence NEVER = HttpHeaders.createOptimized(CacheHeaders.NEVER);
+  private static final CharSequence EXPOSE =
+      HttpHeaders.createOptimized("access-control-expose-headers");
+  private static final CharSequence EXPOSED =
+      HttpHeaders.createOptimized("seatkeeper-token, retry-after, etag, x-request-id");
+  private static final String VARY = "vary";
+  private static final String CACHE_CONTROL = "cache-control";
+  private static final String ALLOW_ORIGIN = "access-control-allow-origin";
+  private static final String ACCEPTED =
+      "authorization, content-type, idempotency-key, if-none-match, last-event-id,"
+          + " seatkeeper-token, x-request-id, traceparent, tracestate";
+  private static final long LINGER_MILLIS = TimeUnit.SECONDS.toMillis(2);
+  private static final long DISCARD_BYTES = 512L * 1024 * 1024;
+
+  private final AllowedOrigins origins;
+
+  /**
+   * Writes answers.
+   *
+   * @param origins whose pages may read them
+   */
+  public ResponseWriter(AllowedOrigins origins) {
+    this.origins = origins;
+  }
+
+  /** What a browser may know before it asks across origins. */
+  static ApiResponse preflight(RouteTable.Match match) {
+    boolean forBrowsers =
+        match.routes().values().stream().anyMatch(route -> route.access() != RouteAccess.SECRET);
+    ApiResponse apiResponse = ApiResponse.empty(204).with("allow", match.allowed() + ", OPTIONS");
+    return forBrowsers
+        ? apiResponse
+            .with("access-control-allow-methods", match.allowed())
+            .with("access-control-allow-headers", ACCEPTED)
+            .with("access-control-max-age", "86400")
+        : apiResponse;
+  }
+
+  /** Says that the body may come, to a caller who asks first. */
+  static void expectation(HttpServerRequest request, boolean takesBody) {
+    if (asksFirst(request) && takesBody) {
+      request.response().writeContinue();
+    }
+  }
+
+  /**
+   * Whether the caller sends the body only when it is told that it may come.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException when it expects something else
+   */
+  public static boolean asksFirst(HttpServerRequest request) {
+    String expectation = request.getHeader(HttpHeaders.EXPECT);
+    if (expectation == null) {
+      return false;
+    }
+    if (!expectation.equalsIgnoreCase("100-continue")) {
+      throw Problem.of(
+              ProblemCode.EXPECTATION_UNKNOWN,
+              "Expect takes nothing but 100-continue. Leave it out.")
+          .about("Expect")
+          .thrown();
+    }
+    return true;
+  }
+
+  void answer(Exchange exchange, ApiResponse apiResponse) {
+    HttpServerResponse response = exchange.request().response();
+    if (response.closed() || response.ended()) {
+      return;
+    }
+    response.setStatusCode(apiResponse.status());
+    usualHeaders(exchange);
+    MultiMap headers = response.headers();
+    for (int index = 0; index < apiResponse.headers().size(); index += 2) {
+      own(apiResponse.headers().get(index), apiResponse.headers().get(index + 1), headers);
+    }
+    end(exchange.request(), apiResponse.contentType(), apiResponse.body());
+  }
+
+  /** Sets a header that an answer has of its own. */
+  private static void own(String name, String value, MultiMap headers) {
+    switch (name) {
+      case VARY -> headers.add(name, value);
+      case CACHE_CONTROL -> headers.set(name, CacheHeaders.inFull(value));
+      case ALLOW_ORIGIN -> {
+        // It does not depend on who asks any more.
+        headers.remove(VARY);
+        headers.set(name, value);
+      }
+      default -> headers.set(name, value);
+    }
+  }
+
+  void problem(Exchange exchange, Problem problem) {
+    HttpServerResponse response = exchange.request().response();
+    if (response.closed() || response.ended()) {
+      return;
+    }
+    usualHeaders(exchange);
+    problem(exchange.request(), problem.ofRequest(exchange.requestId()));
+  }
+
+  /**
+   * Has a request carry its name from here on, so that whoever it is forwarded to and who answers
+   * it in the end call it the same.
+   */
+  public static void identify(HttpServerRequest request) {
+    request.headers().set(RequestId.HEADER, RequestId.of(request));
+  }
+
+  /** Answers a request that is no exchange, as a gateway does. */
+  public void answer(HttpServerRequest request, ApiResponse apiResponse) {
+    HttpServerResponse response = request.response();
+    if (response.closed() || response.ended()) {
+      return;
+    }
+    response.setStatusCode(apiResponse.status());
+    usualHeaders(request, RequestId.of(request), true);
+    for (int index = 0; index < apiResponse.headers().size(); index += 2) {
+      response
+          .headers()
+          .set(apiResponse.headers().get(index), apiResponse.headers().get(index + 1));
+    }
+    end(request, apiResponse.contentType(), apiResponse.body());
+  }
+
+  /** Refuses a request that is no exchange, as a gateway does. */
+  public void refuse(HttpServerRequest request, Problem problem) {
+    HttpServerResponse response = request.response();
+    if (response.closed() || response.ended()) {
+      return;
+    }
+    String requestId = RequestId.of(request);
+    usualHeaders(request, requestId, true);
+    problem(request, problem.ofRequest(requestId));
+  }
+
+  /** Tells somebody to come back who wants to begin a purchase, before a request is made of it. */
+  FullHttpResponse comeBack(HttpRequest asked, int seconds) {
+    String requestId = RequestId.of(asked.headers().get(RequestId.HEADER));
+    byte[] body = FixedRateAdmission.comeBack(seconds).problem().ofRequest(requestId).toJson();
+    MultiMap headers = HttpHeaders.headers();
+    usualHeaders(headers, requestId, true, asked.headers().get(HttpHeaders.ORIGIN));
+    headers.set(HttpHeaders.RETRY_AFTER, Integer.toString(seconds));
+    headers.set(HttpHeaders.CONTENT_TYPE, PROBLEM);
+    headers.set(HttpHeaders.CONTENT_LENGTH, Integer.toString(body.length));
+    FullHttpResponse response =
+        new DefaultFullHttpResponse(
+            HttpVersion.HTTP_1_1,
+            HttpResponseStatus.SERVICE_UNAVAILABLE,
+            Unpooled.wrappedBuffer(body));
+    headers.forEach((name, value) -> response.headers().add(name, value));
+    return response;
+  }
+
+  /** The headers of every answer; an answer's own replace them. */
+  void usualHeaders(Exchange exchange) {
+    Route route = exchange.routeOrNull();
+    boolean forBrowsers = route == null || route.access() != RouteAccess.SECRET;
+    usualHeaders(exchange.request(), exchange.requestId(), forBrowsers);
+    if (exchange.isDecidedHere()) {
+      exchange.request().response().headers().set(LEADER, TRUE);
+    }
+  }
+
+  private void usualHeaders(HttpServerRequest request, String requestId, boolean forBrowsers) {
+    String origin = request.getHeader(HttpHeaders.ORIGIN);
+    usualHeaders(request.response().headers(), requestId, forBrowsers, origin);
+  }
+
+  private void usualHeaders(
+      MultiMap headers, String requestId, boolean forBrowsers, @Nullable String origin) {
+    headers.set(CONTENT_TYPE_OPTIONS, NOSNIFF);
+    headers.set(RequestId.HEADER, requestId);
+    headers.set(HttpHeaders.CACHE_CONTROL, NEVER);
+    if (forBrowsers) {
+      origins.permit(origin, headers);
+      headers.set(EXPOSE, EXPOSED);
+    }
+  }
+
+  /**
+   * Refuses what is no proper HTTP request. The answer is whole at once, but ended only when its
+   * caller has gone or had time to: the end closes the connection, and one that closes with bytes
+   * unread is reset, so that the caller meets a broken pipe where the answer should be. Until then
+   * the rest of the request runs into the ground.
+   */
+  public void malformed(HttpServerRequest request) {
+    HttpServerResponse response = request.response();
+    if (response.closed()) {
+      return;
+    }
+    Buffer body = head(request, malformation(request));
+    RequestAborter.announce(request);
+    response.headers().set(HttpHeaders.CONTENT_TYPE, PROBLEM);
+    response.headers().set(HttpHeaders.CONTENT_LENGTH, Integer.toString(body.length()));
+    var _ = request.method().equals(HttpMethod.HEAD) ? response.writeHead() : response.write(body);
+    after(LINGER_MILLIS, () -> RequestAborter.stopReading(request));
+  }
+
+  private static Problem malformation(HttpServerRequest request) {
+    Throwable cause = request.decoderResult().cause();
+    return switch (cause == null ? "" : cause.getClass().getSimpleName()) {
+      case "TooLongHttpLineException" ->
+          Problem.of(
+              ProblemCode.REQUEST_LINE_TOO_LONG,
+              "The request's first line is too long. Shorten the path and the query.");
+      case "TooLongHttpHeaderException" ->
+          Problem.of(
+              ProblemCode.HEADERS_TOO_LARGE, "The headers are too large. Send fewer of them.");
+      default -> Problem.of(ProblemCode.REQUEST_MALFORMED, "This is no proper HTTP request.");
+    };
+  }
+
+  private static void problem(HttpServerRequest request, Problem problem) {
+    Buffer body = head(request, problem);
+    if (SeatsioWire.has(request.path())) {
+      request.response().setStatusCode(SeatsioWire.status(problem));
+      end(request, ApiResponse.JSON, Buffer.buffer(SeatsioWire.body(problem)));
+    } else {
+      end(request, PROBLEM, body);
+    }
+  }
+
+  /** Sets a problem's status and headers; its body. */
+  private static Buffer head(HttpServerRequest request, Problem problem) {
+    HttpServerResponse response = request.response();
+    response.setStatusCode(problem.status());
+    MultiMap headers = response.headers();
+    if (problem.retryAfterSeconds() != null) {
+      headers.set(HttpHeaders.RETRY_AFTER, Integer.toString(problem.retryAfterSeconds()));
+    }
+    if (problem.allow() != null) {
+      headers.set(HttpHeaders.ALLOW, problem.allow());
+    }
+    if (problem.status() == 401) {
+      headers.set("www-authenticate", "Bearer");
+    }
+    return Buffer.buffer(problem.toJson());
+  }
+
+  private static void end(HttpServerRequest request, String contentType, Buffer body) {
+    HttpServerResponse response = request.response();
+    if (!contentType.isEmpty()) {
+      response.headers().set(HttpHeaders.CONTENT_TYPE, contentType);
+    }
+    if (RequestAborter.isDue(request)) {
+      RequestAborter.announce(request);
+      discard(request);
+    }
+    if (request.method().equals(HttpMethod.HEAD)) {
+      response.headers().set(HttpHeaders.CONTENT_LENGTH, Integer.toString(body.length()));
+      response.end();
+    } else if (body.length() == 0) {
+      response.end();
+    } else {
+      response.end(body);
+    }
+  }
+
+  /**
+   * Lets the rest of a refused body run into the ground for a while, so that the caller reads the
+   * answer before the connection ends.
+   */
+  private static void discard(HttpServerRequest request) {
+    long[] discarded = {0};
+    request.exceptionHandler(_ -> {});
+    request.handler(
+        chunk -> {
+          discarded[0] += chunk.length();
+          if (discarded[0] > DISCARD_BYTES) {
+            RequestAborter.stopReading(request);
+          }
+        });
+    request.endHandler(_ -> RequestAborter.stopReading(request));
+    request.resume();
+    after(LINGER_MILLIS, () -> RequestAborter.stopReading(request));
+  }
+
+  private static void after(long millis, Runnable what) {
+    Context context = Vertx.currentContext();
+    if (context == null) {
+      throw new IllegalStateException("answers are written on an event loop");
+    }
+    context.owner().setTimer(millis, _ -> what.run());
+  }
+}

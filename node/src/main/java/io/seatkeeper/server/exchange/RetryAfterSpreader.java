@@ -1,0 +1,46 @@
+package io.seatkeeper.server.exchange;
+
+/**
+ * Chooses the Retry-After of rejected requests: each second gets only so many of them, so that they
+ * do not come back together. Not safe for concurrent use.
+ */
+final class RetryAfterSpreader {
+  /** Nobody is sent away for longer; whoever comes then may be told the same again. */
+  static final int LONGEST_SECONDS = 30;
+
+  private static final int SLOTS = 64;
+
+  private final int[] told = new int[SLOTS];
+  private long lastSecond = Long.MIN_VALUE;
+  private int tooMany;
+
+  /**
+   * In how many seconds the next one may come back.
+   *
+   * @param nowSecond never less than the time before
+   * @param perSecond how many may come in one second
+   */
+  int next(long nowSecond, int perSecond) {
+    forgetUntil(nowSecond);
+    for (int seconds = 1; seconds <= LONGEST_SECONDS; seconds++) {
+      int slot = slot(nowSecond + seconds);
+      if (told[slot] < perSecond) {
+        told[slot]++;
+        return seconds;
+      }
+    }
+    return 1 + tooMany++ % LONGEST_SECONDS;
+  }
+
+  private void forgetUntil(long nowSecond) {
+    long from = Math.max(lastSecond, nowSecond - SLOTS);
+    for (long second = from; second < nowSecond; second++) {
+      told[slot(second + 1)] = 0;
+    }
+    lastSecond = nowSecond;
+  }
+
+  private static int slot(long second) {
+    return (int) (second & (SLOTS - 1));
+  }
+}

@@ -1,0 +1,22 @@
+package io.seatkeeper.server.exchange;
+
+/** The kind of key that a route requires. */
+public enum RouteAccess {
+  /** None, and none is looked at. */
+  OPEN,
+  /** None where operators ask; the secret key on the HTTPS port, which is for visitors. */
+  INSIDE,
+  /** None, but one that is shown is honoured. */
+  OPTIONAL,
+  /** None; one that is known is honoured, and any other is as good as none. */
+  TOLERANT,
+  /** The public or the secret key. */
+  PUBLIC,
+  /** The secret key. */
+  SECRET;
+
+  /** Whether nobody gets through without a key. */
+  boolean needsKey() {
+    return this == PUBLIC || this == SECRET;
+  }
+}

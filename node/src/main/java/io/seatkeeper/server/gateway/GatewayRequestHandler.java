@@ -1,0 +1,426 @@
+package io.seatkeeper.server.gateway;
+
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.exchange.AdaptiveAdmission;
+import io.seatkeeper.server.exchange.AdaptiveAdmission.Ended;
+import io.seatkeeper.server.exchange.AdmissionQueue;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.BodyBudget;
+import io.seatkeeper.server.exchange.BodyBuffer;
+import io.seatkeeper.server.exchange.BodyHeaders;
+import io.seatkeeper.server.exchange.ClientConnection;
+import io.seatkeeper.server.exchange.ConcurrencyBudget;
+import io.seatkeeper.server.exchange.EventLoopMailbox;
+import io.seatkeeper.server.exchange.FixedRateAdmission;
+import io.seatkeeper.server.exchange.RequestListener;
+import io.seatkeeper.server.exchange.ResponseWriter;
+import io.seatkeeper.server.exchange.TrustedProxies;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.live.LiveFeed;
+import io.seatkeeper.server.metrics.MetricRegistry;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.problem.Problems;
+import io.vertx.core.Context;
+import io.vertx.core.Handler;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientRequest;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.net.HostAndPort;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Handles a gateway's requests: its own health and meters are answered here, and what is too much
+ * is refused here; everything else is forwarded.
+ */
+final class GatewayRequestHandler implements RequestListener {
+  private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
+  private static final String FIGURES = "/figures";
+  private static final int KEY_UNKNOWN = 401;
+  private static final int TOO_MANY = 429;
+  private static final int UNAVAILABLE = 503;
+
+  /** The route of what is refused here, as meters have it. */
+  private static final String NO_ROUTE = "none";
+
+  private static final List<HttpMethod> METHODS =
+      List.of(
+          HttpMethod.GET,
+          HttpMethod.HEAD,
+          HttpMethod.OPTIONS,
+          HttpMethod.POST,
+          HttpMethod.PUT,
+          HttpMethod.PATCH,
+          HttpMethod.DELETE);
+
+  private final TimeSource time;
+  private final GatewayConfig config;
+  private final Vertx vertx;
+  private final DataNodes nodes;
+  private final Map<TrafficClass, HttpClient> clients;
+  private final MetricRegistry metricRegistry;
+  private final ResponseWriter writer;
+  private final FixedRateAdmission admission;
+  private final @Nullable AdaptiveAdmission measured;
+  private final ConcurrencyBudget inProgress;
+  private final ConcurrencyBudget joining;
+  private final BodyBudget bodyBytes;
+  private final ConcurrencyBudget watchers;
+  private final Map<HttpServerRequest, Context> open = new ConcurrentHashMap<>();
+  private final LongAdder retries = new LongAdder();
+  private volatile boolean stopping;
+  private volatile boolean draining;
+
+  GatewayRequestHandler(
+      GatewayConfig config,
+      Vertx vertx,
+      DataNodes nodes,
+      Map<TrafficClass, HttpClient> clients,
+      MetricRegistry metricRegistry,
+      TimeSource time) {
+    this.time = time;
+    this.config = config;
+    this.vertx = vertx;
+    this.nodes = nodes;
+    this.clients = clients;
+    this.metricRegistry = metricRegistry;
+    this.writer = new ResponseWriter(config.origins());
+    this.admission = new FixedRateAdmission(config.admission());
+    this.measured = AdaptiveAdmission.unlessLimited(config.admission());
+    this.inProgress = new ConcurrencyBudget(config.bounds().requestsInProgress());
+    this.joining = new ConcurrencyBudget(config.bounds().joinsWaiting());
+    this.bodyBytes = new BodyBudget(config.bounds().bodyBytes());
+    this.watchers = new ConcurrencyBudget(config.watchers());
+    metricRegistry.gauge("live", "0 while the process ends itself", () -> 1);
+    metricRegistry.gauge("gateway.nodes.ready", "Data nodes that take requests", nodes::ready);
+    metricRegistry.gauge("gateway.nodes", "Data nodes it was told of", nodes.all()::size);
+    metricRegistry.gauge(
+        "gateway.retries", "Requests sent to another data node after one was lost", retries::sum);
+    metricRegistry.gauge("watchers", "Connections that watch an event", watchers::used);
+    metricRegistry.gauge("http.in.progress", "Requests begun and not answered", inProgress::used);
+    metricRegistry.gauge(
+        "http.joining", "People who wait for their place in a line", joining::used);
+    AdaptiveAdmission.watch(metricRegistry, admission, measured);
+    metricRegistry.refusals("requests-in-progress", inProgress::refused);
+    metricRegistry.refusals("joins-waiting", joining::refused);
+    metricRegistry.refusals("body-bytes", bodyBytes::refused);
+    metricRegistry.refusals("watchers", watchers::refused);
+  }
+
+  @Override
+  public Handler<HttpServerRequest> on(EventLoopMailbox loop) {
+    Here here = new Here(loop, new FeedMultiplexer(vertx, time));
+    return request -> begin(here, request);
+  }
+
+  /** What belongs to one event loop. */
+  private record Here(EventLoopMailbox loop, FeedMultiplexer feeds) {}
+
+  @Override
+  public void sweep(EventLoopMailbox loop) {
+    // Bodies have timers of their own.
+  }
+
+  @Override
+  public @Nullable AdmissionQueue doorway(EventLoopMailbox loop) {
+    return AdmissionQueue.unlessLimited(
+        loop,
+        measured,
+        writer,
+        nanos -> metricRegistry.answered(NO_ROUTE, "POST", UNAVAILABLE, nanos));
+  }
+
+  @Override
+  public void malformed(HttpServerRequest request) {
+    writer.malformed(request);
+  }
+
+  /** Says from now on that it is not ready. */
+  void stop() {
+    stopping = true;
+  }
+
+  /** Refuses requests from now on and ends live feeds, whose watchers come back elsewhere. */
+  void drain() {
+    draining = true;
+    open.forEach(
+        (request, loop) ->
+            loop.runOnContext(
+                _ -> {
+                  HttpServerResponse feed = request.response();
+                  if (!feed.ended() && !feed.closed()) {
+                    var _ = feed.end();
+                  }
+                }));
+  }
+
+  private void begin(Here here, HttpServerRequest request) {
+    ResponseWriter.identify(request);
+    String path = request.path();
+    switch (path == null ? "" : path) {
+      case "/health/live" -> answer(request, health("live", true));
+      case "/health/ready" -> answer(request, health("ready", isServing()));
+      case "/health/serving" -> answer(request, health("serving", isServing()));
+      case "/metrics" -> scrape(request);
+      default -> {
+        long beganNanos = EventLoopMailbox.nanos();
+        try {
+          admit(here, request, beganNanos);
+        } catch (RuntimeException e) {
+          refuseHere(request, Problems.of(e), beganNanos);
+        }
+      }
+    }
+  }
+
+  private boolean isServing() {
+    return !stopping && nodes.ready() > 0;
+  }
+
+  private static ApiResponse health(String word, boolean well) {
+    ApiResponse response =
+        ApiResponse.json(
+            well ? 200 : 503,
+            Json.write(
+                64,
+                json -> {
+                  json.beginObject();
+                  json.name(word);
+                  json.value(well);
+                  json.name("role");
+                  json.value("gateway");
+                  json.endObject();
+                }));
+    return well ? response : response.with("retry-after", "1");
+  }
+
+  /** The HTTPS port is for visitors, and a gateway knows no keys to tell others by. */
+  private void scrape(HttpServerRequest request) {
+    if (request.isSSL()) {
+      refuse(
+          request,
+          Problem.of(
+              ProblemCode.PATH_UNKNOWN,
+              "A gateway shows its meters on its plain port only. Ask there."));
+      return;
+    }
+    vertx
+        .executeBlocking(metricRegistry::scrape)
+        .onSuccess(
+            text ->
+                answer(request, ApiResponse.of(200, PROMETHEUS, Buffer.buffer(text).getBytes())))
+        .onFailure(failure -> refuse(request, Problems.of(failure)));
+  }
+
+  private void answer(HttpServerRequest request, ApiResponse response) {
+    writer.answer(request, response);
+  }
+
+  private void admit(Here here, HttpServerRequest request, long beganNanos) {
+    if (draining) {
+      throw Problem.of(
+              ProblemCode.UNAVAILABLE,
+              "The gateway is shutting down. Nothing was executed: ask another one, or ask again"
+                  + " shortly.")
+          .thrown();
+    }
+    if (!METHODS.contains(request.method())) {
+      throw methodUnknown().thrown();
+    }
+    boolean asksFirst = ResponseWriter.asksFirst(request);
+    TrafficClass trafficClass = TrafficClass.of(request);
+    boolean feed = trafficClass == TrafficClass.FEEDS;
+    ConcurrencyBudget places =
+        switch (trafficClass) {
+          case FEEDS -> watchers;
+          case JOINS -> joining;
+          case REQUESTS, BEGINNINGS -> inProgress;
+        };
+    boolean first =
+        trafficClass == TrafficClass.REQUESTS && !request.method().equals(HttpMethod.GET);
+    if (!places.take(1, feed || first || trafficClass == TrafficClass.JOINS)) {
+      throw Problems.overloaded(feed ? 5 : 1).thrown();
+    }
+    if (!BodyHeaders.mayCome(request)) {
+      forward(here, request, null, () -> places.giveBack(1));
+      return;
+    }
+    BodyCollector body = new BodyCollector(request, bodyBytes);
+    Runnable release =
+        () -> {
+          places.giveBack(1);
+          body.release();
+        };
+    body.collect(
+        vertx,
+        config.bounds().bodyMillis(),
+        whole -> forward(here, request, whole, release),
+        problem -> {
+          release.run();
+          refuseHere(request, problem, beganNanos);
+        },
+        release);
+    if (asksFirst) {
+      request.response().writeContinue();
+    }
+  }
+
+  private static Problem methodUnknown() {
+    String methods = METHODS.stream().map(HttpMethod::name).collect(Collectors.joining(", "));
+    return Problem.of(
+            ProblemCode.METHOD_NOT_ALLOWED,
+            "Nothing here takes this method. Use one of: " + methods + ".")
+        .allowing(methods);
+  }
+
+  /** Sends a request on that is here in whole; one that begins a purchase only if it is let in. */
+  private void forward(
+      Here here, HttpServerRequest request, @Nullable Buffer body, Runnable release) {
+    long beganNanos = EventLoopMailbox.nanos();
+    long waitedNanos = here.loop().behindNanos(beganNanos);
+    TrafficClass trafficClass = TrafficClass.of(request);
+    boolean begins = trafficClass == TrafficClass.BEGINNINGS;
+    if (begins) {
+      try {
+        admission.pass(beganNanos);
+        if (measured != null) {
+          measured.enter(beganNanos);
+        }
+      } catch (ProblemException e) {
+        release.run();
+        refuseHere(request, e.problem(), beganNanos);
+        return;
+      }
+    }
+    if (trafficClass == TrafficClass.FEEDS) {
+      open.put(request, vertx.getOrCreateContext());
+    }
+    new ForwardedRequest(
+            this,
+            here.feeds(),
+            request,
+            body,
+            new ForwardedRequest.Ending() {
+              private boolean begun;
+              private boolean turnedAway;
+
+              @Override
+              public void answered(int status) {
+                long nanos = EventLoopMailbox.nanos() - beganNanos;
+                metricRegistry.answered("forwarded", method(request), status, nanos);
+                begun = isWork(status);
+                turnedAway = status == UNAVAILABLE;
+              }
+
+              @Override
+              public void ended() {
+                open.remove(request);
+                release.run();
+                if (begins && !begun) {
+                  admission.giveBack();
+                }
+                if (begins && measured != null) {
+                  measured.leave(
+                      beganNanos,
+                      EventLoopMailbox.nanos(),
+                      waitedNanos,
+                      turnedAway ? Ended.TURNED_AWAY : begun ? Ended.ANSWERED : Ended.WITHOUT_WORK);
+                }
+              }
+            })
+        .start();
+  }
+
+  /**
+   * Whether a data node had work with a request. What it refuses at its door, for a missing key or
+   * because the address asks too often, must not use up what is let in here: keys and limits are
+   * the data nodes' to know.
+   */
+  private static boolean isWork(int status) {
+    return status != KEY_UNKNOWN && status != TOO_MANY;
+  }
+
+  /** The method as meters have it, which keep what they were told once: no caller's own words. */
+  private static String method(HttpServerRequest request) {
+    return METHODS.contains(request.method()) ? request.method().name() : "other";
+  }
+
+  /** What traffic is forwarded over: no sort takes another one's connections. */
+  HttpClient client(TrafficClass trafficClass) {
+    return Objects.requireNonNull(clients.get(trafficClass));
+  }
+
+  /** Gives a forwarded request its headers: the caller's, who that is, and what only we know. */
+  void headers(HttpServerRequest request, HttpClientRequest forwarded) {
+    ForwardedHeaders.copy(request.headers(), forwarded.headers());
+    if (BodyCollector.packs(request)) {
+      forwarded.putHeader(HttpHeaders.CONTENT_ENCODING, BodyBuffer.PACKED);
+    }
+    String path = String.valueOf(request.path());
+    if (TrafficClass.of(request) == TrafficClass.FEEDS) {
+      forwarded.putHeader(LiveFeed.SHARED, "yes");
+    } else if (path.endsWith(FIGURES)) {
+      String feed = path.substring(0, path.length() - FIGURES.length()) + "/changes";
+      long watching = open.keySet().stream().filter(each -> feed.equals(each.path())).count();
+      forwarded.putHeader(LiveFeed.WATCHING, Long.toString(watching));
+    }
+    HostAndPort host = request.authority();
+    if (host != null) {
+      forwarded.authority(host);
+    }
+    ClientConnection client = config.proxies().connection(request);
+    if (client != null) {
+      forwarded.headers().set("x-forwarded-for", client.address().getHostAddress());
+      if (client.port() > 0) {
+        forwarded.headers().set(TrustedProxies.CLIENT_PORT, Integer.toString(client.port()));
+      }
+    }
+    String protocol = request.getHeader("x-forwarded-proto");
+    forwarded
+        .headers()
+        .set("x-forwarded-proto", "https".equalsIgnoreCase(protocol) ? "https" : "http");
+  }
+
+  /** Refuses what no data node has seen, and counts it as nodes do. */
+  private void refuseHere(HttpServerRequest request, Problem problem, long beganNanos) {
+    metricRegistry.answered(
+        NO_ROUTE, method(request), problem.status(), EventLoopMailbox.nanos() - beganNanos);
+    refuse(request, problem);
+  }
+
+  void refuse(HttpServerRequest request, Problem problem) {
+    writer.refuse(request, problem);
+  }
+
+  void retried() {
+    retries.increment();
+  }
+
+  DataNodes nodes() {
+    return nodes;
+  }
+
+  boolean tls() {
+    return config.tls() != null;
+  }
+
+  long answerMillis() {
+    return config.answerMillis();
+  }
+
+  Vertx vertx() {
+    return vertx;
+  }
+}

@@ -1,0 +1,96 @@
+package io.seatkeeper.server.gateway;
+
+import io.vertx.core.http.HttpMethod;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Caches which data node leads an event's shard, from recent responses. A change that goes there
+ * saves the way between two nodes. Any other node takes it as well, so nothing depends on this
+ * being right. Safe for concurrent use.
+ */
+final class LeaderCache {
+  /** With so many requests under way a node is busy. It is less than a node lets in at first. */
+  static final int BUSY_REQUESTS = 48;
+
+  /** A leader that has stopped answering, or leads no more, is chosen for so long at most. */
+  static final long FRESH_NANOS = Duration.ofMillis(250).toNanos();
+
+  /** For so long changes are spread after the leader has turned one away. */
+  static final long SPREAD_NANOS = Duration.ofSeconds(2).toNanos();
+
+  /** Joining a line is no work for the log, and comes in crowds. */
+  private static final Pattern CHANGE = Pattern.compile("/v1/events/([^/]+)/(?!line).*");
+
+  private static final Set<HttpMethod> CHANGING =
+      Set.of(HttpMethod.POST, HttpMethod.PUT, HttpMethod.PATCH, HttpMethod.DELETE);
+
+  private final LongSupplier nanoTime;
+  private final Map<String, Word> byEvent = new ConcurrentHashMap<>();
+
+  /**
+   * What is done with an event's changes until a time.
+   *
+   * @param leader null to spread them
+   */
+  private record Word(@Nullable DataNode leader, long untilNanos) {
+    boolean holdsAt(long nanos) {
+      return untilNanos - nanos > 0;
+    }
+  }
+
+  LeaderCache(LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
+  }
+
+  /** The event that a request changes; null for all other requests. */
+  static @Nullable String changedEvent(HttpMethod method, @Nullable String path) {
+    if (path == null || !CHANGING.contains(method)) {
+      return null;
+    }
+    Matcher change = CHANGE.matcher(path);
+    return change.matches() ? change.group(1) : null;
+  }
+
+  /** The leader, if it should get the event's next change. */
+  @Nullable DataNode of(String event) {
+    Word word = byEvent.get(event);
+    DataNode leader = word != null && word.holdsAt(nanoTime.getAsLong()) ? word.leader() : null;
+    return leader != null && leader.isReady() && !leader.isSuspect() && !isBusy(leader)
+        ? leader
+        : null;
+  }
+
+  private static boolean isBusy(DataNode node) {
+    return node.underWay(TrafficClass.REQUESTS) + node.underWay(TrafficClass.BEGINNINGS)
+        >= BUSY_REQUESTS;
+  }
+
+  /** A node has answered a change as the leader. */
+  void leads(String event, DataNode node) {
+    long now = nanoTime.getAsLong();
+    byEvent.merge(
+        event,
+        new Word(node, now + FRESH_NANOS),
+        (before, fresh) -> before.leader() == null && before.holdsAt(now) ? before : fresh);
+  }
+
+  /** A node has turned a change away. */
+  void turnedAway(String event, DataNode node) {
+    long until = nanoTime.getAsLong() + SPREAD_NANOS;
+    byEvent.computeIfPresent(
+        event, (_, before) -> node.equals(before.leader()) ? new Word(null, until) : before);
+  }
+
+  /** Forgets what holds no more. */
+  void tidy() {
+    long now = nanoTime.getAsLong();
+    byEvent.values().removeIf(word -> !word.holdsAt(now));
+  }
+}

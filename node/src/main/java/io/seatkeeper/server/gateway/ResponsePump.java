@@ -1,0 +1,65 @@
+package io.seatkeeper.server.gateway;
+
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpServerResponse;
+import java.util.function.Consumer;
+
+/**
+ * Passes an answer's body on as it comes, no faster than the caller reads. What still comes for a
+ * caller who has left is dropped without a word: thousands leave at once.
+ */
+final class ResponsePump {
+  private final HttpClientResponse from;
+  private final HttpServerResponse to;
+  private final Consumer<Buffer> passed;
+  private boolean stopped;
+
+  /**
+   * From one side to the other.
+   *
+   * @param passed hears of each piece once it was passed on
+   */
+  ResponsePump(HttpClientResponse from, HttpServerResponse to, Consumer<Buffer> passed) {
+    this.from = from;
+    this.to = to;
+    this.passed = passed;
+  }
+
+  /**
+   * Begins.
+   *
+   * @param ended hears once when nothing more comes: whether it was cut
+   */
+  void start(Consumer<Boolean> ended) {
+    from.handler(this::pass);
+    from.endHandler(_ -> end(ended, false));
+    from.exceptionHandler(_ -> end(ended, true));
+  }
+
+  /** Has somebody else hear what comes from now on, from the side that it comes from. */
+  void stop() {
+    stopped = true;
+    to.drainHandler(null);
+    from.resume();
+  }
+
+  private void end(Consumer<Boolean> ended, boolean cut) {
+    if (!stopped) {
+      stopped = true;
+      ended.accept(cut);
+    }
+  }
+
+  private void pass(Buffer piece) {
+    if (stopped || to.ended() || to.closed()) {
+      return;
+    }
+    var _ = to.write(piece);
+    passed.accept(piece);
+    if (!stopped && to.writeQueueFull()) {
+      from.pause();
+      to.drainHandler(_ -> from.resume());
+    }
+  }
+}

@@ -1,0 +1,38 @@
+package io.seatkeeper.server.gateway;
+
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
+import java.util.regex.Pattern;
+
+/**
+ * The classes of forwarded requests. They are counted apart and have connections of their own:
+ * thousands watch where tens buy, and whoever holds seats does not wait behind those who want some.
+ */
+enum TrafficClass {
+  /** What is answered and over. */
+  REQUESTS,
+  /** Purchases that begin. */
+  BEGINNINGS,
+  /** People who join a line: answered together with others, a quarter of a second later. */
+  JOINS,
+  /** Live feeds, which do not end. */
+  FEEDS;
+
+  private static final Pattern FEED = Pattern.compile("/v1/events/[^/]+/changes");
+  private static final Pattern BEGINNING = Pattern.compile("/v1/(?:events/[^/]+/)?holds");
+
+  private static final Pattern JOIN = Pattern.compile("/v1/events/[^/]+/line");
+
+  static TrafficClass of(HttpServerRequest request) {
+    String path = request.path();
+    if (path == null) {
+      return REQUESTS;
+    }
+    if (request.method().equals(HttpMethod.POST)) {
+      return BEGINNING.matcher(path).matches()
+          ? BEGINNINGS
+          : JOIN.matcher(path).matches() ? JOINS : REQUESTS;
+    }
+    return FEED.matcher(path).matches() ? FEEDS : REQUESTS;
+  }
+}

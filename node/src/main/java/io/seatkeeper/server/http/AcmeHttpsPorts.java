@@ -1,0 +1,182 @@
+package io.seatkeeper.server.http;
+
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.replication.tls.PeerCertificates;
+import io.seatkeeper.server.auth.PrivateFile;
+import io.seatkeeper.server.certificate.AcmeSettings;
+import io.seatkeeper.server.certificate.CertificateRenewer;
+import io.seatkeeper.server.certificate.StoredCertificate;
+import io.seatkeeper.server.certificate.StoredCertificate.Issued;
+import io.seatkeeper.server.certificate.StoredCertificate.Proof;
+import io.seatkeeper.server.exchange.CacheHeaders;
+import io.seatkeeper.server.metrics.MetricRegistry;
+import io.seatkeeper.server.scheduling.PeriodicTask;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerRequest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The two ports of a certificate that the nodes get by themselves: open while one is wanted. */
+final class AcmeHttpsPorts implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(AcmeHttpsPorts.class);
+
+  private static final String PROOFS = "/.well-known/acme-challenge/";
+  private static final long EVERY_MILLIS = 250;
+
+  /** A follower hears of a proof a moment after the leader has asked the authority to look. */
+  private static final long LATE_PROOF_MILLIS = 2000;
+
+  private final CertificateRenewer renewer;
+  private final AcmeSettings settings;
+  private final Listeners listeners;
+  private final Path folder;
+  private final MetricRegistry metricRegistry;
+  private final TimeSource time;
+  private final ScheduledTask upkeep;
+  private volatile String name = "";
+  private volatile @Nullable Proof proof;
+  private volatile @Nullable Issued shown;
+  private Listeners.@Nullable Opened proofs;
+  private Listeners.@Nullable Opened https;
+  private @Nullable PeerCertificates certificates;
+  private String fault = "";
+  private boolean metered;
+
+  AcmeHttpsPorts(
+      CertificateRenewer renewer,
+      Listeners listeners,
+      Path dataDirectory,
+      MetricRegistry metricRegistry,
+      Scheduler scheduler) {
+    this.time = scheduler.time();
+    this.renewer = renewer;
+    this.settings = renewer.settings();
+    this.listeners = listeners;
+    this.folder = dataDirectory.resolve("https");
+    this.metricRegistry = metricRegistry;
+    this.upkeep = PeriodicTask.every(scheduler, EVERY_MILLIS, "own-https", this::follow);
+  }
+
+  private double expirySeconds() {
+    Issued issued = shown;
+    return issued == null ? Double.NaN : issued.untilMillis() / 1000.0;
+  }
+
+  private void follow() {
+    name = renewer.name();
+    if (name.isEmpty()) {
+      closePorts();
+      renewer.portsSay(null);
+      return;
+    }
+    StoredCertificate kept = renewer.kept();
+    proof = kept.proof();
+    String before = fault;
+    fault = "";
+    try {
+      show(kept.issued());
+    } catch (IOException e) {
+      fault = String.valueOf(e.getMessage());
+    }
+    try {
+      proofs =
+          proofs == null
+              ? listeners.openPlain(settings.host(), settings.challengePort(), this::answer)
+              : proofs;
+    } catch (IOException e) {
+      fault = String.valueOf(e.getMessage());
+    }
+    if (!fault.isEmpty() && !fault.equals(before)) {
+      LOG.warn("HTTPS for {} waits: {}", name, fault);
+    }
+    renewer.portsSay(fault);
+  }
+
+  /** The port follows the files, as it does for an operator's own certificate. */
+  private void show(@Nullable Issued issued) throws IOException {
+    if (issued == null || issued.untilMillis() < time.millis()) {
+      return;
+    }
+    HttpsSettings files =
+        new HttpsSettings(settings.port(), folder.resolve("chain.pem"), folder.resolve("key.pem"));
+    if (!issued.equals(shown)) {
+      Files.createDirectories(folder);
+      PrivateFile.write(files.key(), issued.key());
+      PrivateFile.write(files.certificate(), issued.chain());
+      shown = issued;
+    }
+    if (!metered) {
+      // Only nodes with a certificate have this meter.
+      metered = true;
+      metricRegistry.gauge(HttpsSettings.EXPIRY, HttpsSettings.EXPIRY_MEANS, this::expirySeconds);
+    }
+    certificates = certificates == null ? files.open() : certificates;
+    https =
+        https == null
+            ? listeners.openTls(new HttpsPort(settings.host(), settings.port(), certificates))
+            : https;
+  }
+
+  /** Everybody reaches this port in plain text, so it has nothing but proofs and the way on. */
+  private void answer(HttpServerRequest request) {
+    String path = Objects.requireNonNullElse(request.path(), "");
+    if (!path.startsWith(PROOFS)) {
+      request
+          .response()
+          .setStatusCode(307)
+          .putHeader(
+              HttpHeaders.LOCATION,
+              settings.origin(name) + (path.startsWith("/") ? request.uri() : "/"))
+          .putHeader(HttpHeaders.CACHE_CONTROL, CacheHeaders.NEVER)
+          .end();
+    } else if (!prove(request, path)) {
+      Vertx.currentContext()
+          .owner()
+          .setTimer(
+              LATE_PROOF_MILLIS,
+              _ -> {
+                if (!prove(request, path)) {
+                  request.response().setStatusCode(404).end();
+                }
+              });
+    }
+  }
+
+  private boolean prove(HttpServerRequest request, String path) {
+    Proof known = proof;
+    if (known == null || !path.equals(PROOFS + known.token())) {
+      return false;
+    }
+    request.response().putHeader(HttpHeaders.CONTENT_TYPE, "text/plain").end(known.answer());
+    return true;
+  }
+
+  private void closePorts() {
+    Stream.of(proofs, https).filter(Objects::nonNull).forEach(Listeners.Opened::close);
+    proofs = null;
+    https = null;
+    shown = null;
+    if (certificates != null) {
+      certificates.close();
+      certificates = null;
+    }
+  }
+
+  /** The ports end with the other listeners, which answer what they have begun. */
+  @Override
+  public void close() {
+    upkeep.close();
+    if (certificates != null) {
+      certificates.close();
+    }
+  }
+}

@@ -1,0 +1,50 @@
+package io.seatkeeper.server.http;
+
+import io.seatkeeper.server.exchange.CacheHeaders;
+import io.vertx.core.Handler;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.net.HostAndPort;
+import java.util.Set;
+
+/**
+ * Sends browsers that open a page over plain HTTP to the same page over HTTPS. Programs, and those
+ * that a proxy has sent, are answered where they are.
+ *
+ * @param port where the node speaks HTTPS
+ * @param pages answers all others
+ */
+record HttpsRedirect(int port, Handler<HttpServerRequest> pages)
+    implements Handler<HttpServerRequest> {
+  private static final int USUAL_PORT = 443;
+
+  /** Browsers trust pages of their own machine without TLS. */
+  private static final Set<String> OWN_MACHINE = Set.of("localhost", "127.0.0.1", "[::1]", "::1");
+
+  @Override
+  public void handle(HttpServerRequest request) {
+    HostAndPort asked = request.authority();
+    if (asked == null || !isPage(request) || OWN_MACHINE.contains(asked.host())) {
+      pages.handle(request);
+      return;
+    }
+    request
+        .response()
+        .setStatusCode(307)
+        .putHeader(
+            HttpHeaders.LOCATION,
+            "https://" + asked.host() + (port == USUAL_PORT ? "" : ":" + port) + request.uri())
+        .putHeader(HttpHeaders.CACHE_CONTROL, CacheHeaders.NEVER)
+        .end();
+  }
+
+  private static boolean isPage(HttpServerRequest request) {
+    String accepted = request.getHeader(HttpHeaders.ACCEPT);
+    return request.method().equals(HttpMethod.GET)
+        && !request.isSSL()
+        && request.getHeader("x-forwarded-proto") == null
+        && accepted != null
+        && accepted.contains("text/html");
+  }
+}

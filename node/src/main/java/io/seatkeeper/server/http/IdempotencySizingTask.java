@@ -1,0 +1,114 @@
+package io.seatkeeper.server.http;
+
+import io.seatkeeper.core.command.Command.ConfigureShard;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.VersionedFeature;
+import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardReplicationStatus;
+import io.seatkeeper.replication.node.Node;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.server.scheduling.PeriodicTask;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sizes the idempotency cache of each shard that this node leads, from its configuration or heap:
+ * at its start, and whenever it is elected later. Once for each leadership, so that nodes whose
+ * configurations differ do not overrule each other in between.
+ */
+final class IdempotencySizingTask implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(IdempotencySizingTask.class);
+  private static final long EVERY_MILLIS = 1_000;
+
+  private final Node node;
+  private final RetryMemory retries;
+  private @Nullable ScheduledTask upkeep;
+
+  /** The leadership during which each shard was looked at last. */
+  private final Map<String, Long> settled = new HashMap<>();
+
+  IdempotencySizingTask(Node node, RetryMemory retries) {
+    this.node = node;
+    this.retries = retries;
+  }
+
+  /** Looks at what the node leads now, and goes on looking. */
+  void start(Scheduler scheduler) {
+    try {
+      look();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    upkeep = PeriodicTask.every(scheduler, EVERY_MILLIS, "retry-upkeep", this::look);
+  }
+
+  private void look() throws InterruptedException {
+    for (ShardReplicationStatus status : node.standings()) {
+      Shard shard = node.router().named(status.shard());
+      Long leadership = status.leaderChanges();
+      if (shard == null
+          || !shard.status().leader()
+          || leadership.equals(settled.get(shard.name()))) {
+        continue;
+      }
+      try {
+        if (configure(shard)) {
+          settled.put(shard.name(), leadership);
+        }
+      } catch (ExecutionException e) {
+        LOG.info("{} is told later what to remember: {}", shard.name(), e.getMessage());
+      } catch (RuntimeException e) {
+        LOG.warn("{} is told later what to remember", shard.name(), e);
+      }
+    }
+  }
+
+  /** Whether that was all: before its switch to the new behaviour a shard gets no more room. */
+  private boolean configure(Shard shard) throws InterruptedException, ExecutionException {
+    Bounds bounds = shard.read(Bounds::of);
+    boolean mayBeLarge =
+        VersionedFeature.FORGETTING.isIn(bounds.behaviour())
+            || retries.outcomes() != RetryMemory.AS_THE_HEAP_ALLOWS;
+    int outcomes =
+        mayBeLarge
+            ? retries.outcomesOfEach(node.shards().size(), Runtime.getRuntime().maxMemory())
+            : RetryMemory.FEWEST_BY_HEAP;
+    if (bounds.outcomes() == outcomes && bounds.windowMillis() == retries.windowMillis()) {
+      return mayBeLarge;
+    }
+    Outcome outcome =
+        shard
+            .submit(Request.unkeyed(new ConfigureShard(outcomes, retries.windowMillis())))
+            .get()
+            .outcome();
+    if (outcome instanceof Refused) {
+      LOG.warn("{} does not take what it is to remember: {}", shard.name(), outcome);
+    } else {
+      LOG.info("{} remembers up to {} outcomes to answer retries", shard.name(), outcomes);
+    }
+    return mayBeLarge;
+  }
+
+  /** What a shard remembers as it is now. */
+  private record Bounds(int behaviour, int outcomes, long windowMillis) {
+    static Bounds of(ShardView view) {
+      return new Bounds(
+          view.behaviourVersion(), view.requestCapacity(), view.requestWindowMillis());
+    }
+  }
+
+  @Override
+  public void close() {
+    if (upkeep != null) {
+      upkeep.close();
+    }
+  }
+}

@@ -1,0 +1,23 @@
+package io.seatkeeper.server.json;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/** The OpenAPI description of a field or of a request body. */
+@Retention(RetentionPolicy.RUNTIME)
+@Target({ElementType.RECORD_COMPONENT, ElementType.TYPE})
+public @interface ApiDoc {
+  /** What it is; empty for nothing. */
+  String value() default "";
+
+  /** What each string of a list is. */
+  String each() default "";
+
+  /** The format of an answer's string, such as {@code date-time}; empty for none. */
+  String format() default "";
+
+  /** The name of a body's schema, where it is not the record's own. */
+  String as() default "";
+}

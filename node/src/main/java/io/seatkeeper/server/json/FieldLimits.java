@@ -1,0 +1,32 @@
+package io.seatkeeper.server.json;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/** The limits of a request's field: a number's value, a string's length, or a list's size. */
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.RECORD_COMPONENT)
+public @interface FieldLimits {
+  /** The longest string a request carries anywhere. */
+  int MOST_CHARACTERS = 4096;
+
+  /** The longest list a request carries anywhere. */
+  int MOST_ITEMS = 10_000;
+
+  /** The least value, length or size. */
+  long least() default 0;
+
+  /** The greatest value, length or size. */
+  long most() default Long.MAX_VALUE;
+
+  /** Whether a list that is too long is left to whoever takes it, who has a refusal of its own. */
+  boolean later() default false;
+
+  /** The greatest length of a string in the list. */
+  int each() default MOST_CHARACTERS;
+
+  /** The only strings allowed, in the field or in its list; empty for any. */
+  String[] words() default {};
+}

@@ -1,0 +1,23 @@
+package io.seatkeeper.server.json;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Marks a record that is a response body only: its description is made of the record, and of what
+ * {@link ApiDoc} says of its components.
+ */
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.TYPE)
+public @interface ResponseSchema {
+  /** What it is; empty for nothing. */
+  String value() default "";
+
+  /** The name of its schema, where it is not the record's own. */
+  String as() default "";
+
+  /** Whether it is written with what is null, which answers leave out otherwise. */
+  boolean nulls() default false;
+}

@@ -1,0 +1,101 @@
+package io.seatkeeper.server.json;
+
+import java.lang.reflect.AnnotatedParameterizedType;
+import java.lang.reflect.AnnotatedType;
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The JSON schemas of responses. They have no bounds, and leave out what is null. */
+final class ResponseSchemas {
+  private ResponseSchemas() {}
+
+  /**
+   * The schema of a record.
+   *
+   * @param what says what it is; empty for nothing
+   * @param nulls whether it is written with what is null
+   */
+  static Map<String, Object> of(Class<? extends Record> type, String what, boolean nulls) {
+    Map<String, Object> properties = new LinkedHashMap<>();
+    List<String> required = new ArrayList<>();
+    for (RecordComponent component : type.getRecordComponents()) {
+      AnnotatedType annotated = component.getAnnotatedType();
+      Map<String, Object> property = property(component, annotated);
+      boolean nullable = annotated.isAnnotationPresent(Nullable.class);
+      if (nullable && nulls) {
+        property.computeIfPresent("type", (_, word) -> List.of(word, "null"));
+      }
+      if (!nullable || nulls) {
+        required.add(component.getName());
+      }
+      properties.put(component.getName(), property);
+    }
+    Map<String, Object> schema = new LinkedHashMap<>();
+    schema.put("type", "object");
+    put(schema, "description", what);
+    schema.put("properties", properties);
+    schema.put("required", required);
+    schema.put("additionalProperties", false);
+    return schema;
+  }
+
+  private static Map<String, Object> property(RecordComponent component, AnnotatedType annotated) {
+    ApiDoc apiDoc = component.getAnnotation(ApiDoc.class);
+    FieldLimits fieldLimits = component.getAnnotation(FieldLimits.class);
+    Map<String, Object> schema = value(annotated, apiDoc == null ? "" : apiDoc.each());
+    if (apiDoc != null && !schema.containsKey("$ref")) {
+      put(schema, "description", apiDoc.value());
+      put(schema, "format", apiDoc.format());
+    }
+    if (fieldLimits != null) {
+      schema.put("enum", List.of(fieldLimits.words()));
+    }
+    return schema;
+  }
+
+  private static Map<String, Object> value(AnnotatedType annotated, String each) {
+    Map<String, Object> schema = new LinkedHashMap<>();
+    if (annotated instanceof AnnotatedParameterizedType several) {
+      AnnotatedType[] of = several.getAnnotatedActualTypeArguments();
+      Map<String, Object> item = value(of[of.length - 1], "");
+      put(item, "description", each);
+      boolean list = of.length == 1;
+      schema.put("type", list ? "array" : "object");
+      schema.put(list ? "items" : "additionalProperties", item);
+      return schema;
+    }
+    Class<?> type = (Class<?>) annotated.getType();
+    if (!type.isRecord()) {
+      schema.put("type", word(type));
+    } else if (BodySchemas.described(type)) {
+      schema.put("$ref", BodySchemas.REFERENCE + BodySchemas.name(type));
+    } else {
+      // A part that nothing else has needs no name.
+      return of(type.asSubclass(Record.class), "", false);
+    }
+    return schema;
+  }
+
+  private static String word(Class<?> type) {
+    if (type == String.class) {
+      return "string";
+    }
+    if (type == boolean.class || type == Boolean.class) {
+      return "boolean";
+    }
+    if (type == int.class || type == Integer.class || type == long.class || type == Long.class) {
+      return "integer";
+    }
+    throw new IllegalArgumentException("no answer has a " + type + " so far");
+  }
+
+  private static void put(Map<String, Object> schema, String name, String value) {
+    if (!value.isEmpty()) {
+      schema.put(name, value);
+    }
+  }
+}

@@ -1,0 +1,17 @@
+package io.seatkeeper.server.json;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/** Marks a record that a plain string may stand for. */
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.TYPE)
+public @interface StringShorthand {
+  /** The longest string that may stand for the record, in UTF-16 units. */
+  int most();
+
+  /** What the API's description says of the string. */
+  String says();
+}

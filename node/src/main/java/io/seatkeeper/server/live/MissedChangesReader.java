@@ -1,0 +1,146 @@
+package io.seatkeeper.server.live;
+
+import io.seatkeeper.core.outcome.Change;
+import io.seatkeeper.core.outcome.Change.EventChanged;
+import io.seatkeeper.core.outcome.Change.EventFact;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.replication.AuditDamagedException;
+import io.seatkeeper.replication.AuditReader.About;
+import io.seatkeeper.replication.AuditReader.AuditPage;
+import io.seatkeeper.replication.AuditReader.AuditQuery;
+import io.seatkeeper.replication.AuditReader.AuditRecord;
+import io.seatkeeper.replication.AuditReader.Direction;
+import io.seatkeeper.replication.CausalToken;
+import io.seatkeeper.replication.CausalTokenException;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardStatus;
+import io.vertx.core.buffer.Buffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Finds in the audit trail what a returning watcher has missed. */
+final class MissedChangesReader {
+  private static final Logger LOG = LoggerFactory.getLogger(MissedChangesReader.class);
+
+  /** Three statuses every watcher knows without being told. */
+  private static final int WELL_KNOWN_STATUSES = 3;
+
+  /** A page may be empty while more follow; so many are looked at. */
+  private static final int MOST_PAGES = 64;
+
+  private MissedChangesReader() {}
+
+  /**
+   * The changes after the last message a watcher has seen, as one message; one of no changes when
+   * there are none. Waits for files.
+   *
+   * @return null when a whole map must be sent instead: too much was missed, or the id belongs to
+   *     another history or another event
+   */
+  static @Nullable EncodedChanges missed(
+      Shard shard, EventSubscribers eventSubscribers, String lastEventId, int most) {
+    CausalToken token = parse(lastEventId);
+    ShardStatus status = shard.status();
+    if (token == null || !isOfThisHistory(token, status)) {
+      return null;
+    }
+    Known known = shard.read(view -> known(view.event(eventSubscribers.event())));
+    if (known == null) {
+      return null;
+    }
+    List<Change> changes = new ArrayList<>();
+    long index = token.index();
+    int limit = Math.min(most, AuditQuery.LARGEST_LIMIT);
+    AuditQuery query = AuditQuery.afterIndex(eventSubscribers.event(), token.index(), limit);
+    try {
+      for (int pages = 0; pages < MOST_PAGES; pages++) {
+        AuditPage page = shard.audit().read(query);
+        for (AuditRecord record : page.records()) {
+          if (changes.size() == most || !follows(changes, record.change())) {
+            return null;
+          }
+          changes.add(record.change());
+          index = record.index();
+        }
+        if (page.next() == 0) {
+          if (changes.isEmpty() && !hasSeen(shard, eventSubscribers.event(), known, token)) {
+            return null;
+          }
+          return message(
+              new CausalToken(status.incarnation(), status.group(), status.epoch(), index),
+              eventSubscribers,
+              changes,
+              known);
+        }
+        query = query.next(page);
+      }
+      return null;
+    } catch (AuditDamagedException e) {
+      LOG.error("A watcher gets the whole map instead of what it missed", e);
+      return null;
+    }
+  }
+
+  private static EncodedChanges message(
+      CausalToken token, EventSubscribers eventSubscribers, List<Change> changes, Known known) {
+    if (changes.isEmpty()) {
+      return new EncodedChanges(known.version(), known.version(), false, Buffer.buffer());
+    }
+    boolean tellStatuses = known.statuses().size() > WELL_KNOWN_STATUSES;
+    return SseMessages.changes(
+        token, eventSubscribers.venue(), changes, known.statuses(), tellStatuses, 0);
+  }
+
+  private static @Nullable CausalToken parse(String text) {
+    try {
+      return CausalToken.parse(text);
+    } catch (CausalTokenException e) {
+      return null;
+    }
+  }
+
+  private static boolean isOfThisHistory(CausalToken token, ShardStatus status) {
+    try {
+      return token.satisfiedBy(status) && token.epoch() == status.epoch();
+    } catch (CausalTokenException e) {
+      return false;
+    }
+  }
+
+  /**
+   * Whether a change goes on where the ones before it ended: not where the event began, has got
+   * another chart, was deleted, or was on another shard meanwhile, whose trail is not here.
+   */
+  private static boolean follows(List<Change> before, Change change) {
+    boolean arrives =
+        change instanceof EventChanged event
+            && (event.fact() == EventFact.CREATED
+                || event.fact() == EventFact.MOVED_HERE
+                || event.fact() == EventFact.BROUGHT_BACK
+                || event.fact() == EventFact.CHART_CHANGED);
+    return !arrives
+        && (before.isEmpty() || change.eventVersion() == before.getLast().eventVersion() + 1);
+  }
+
+  /**
+   * Whether a watcher has seen the event's last change. The event shows a change a moment before
+   * its trail does.
+   */
+  private static boolean hasSeen(Shard shard, int event, Known known, CausalToken token) {
+    AuditQuery last =
+        new AuditQuery(
+            event, Direction.OLDEST_FIRST, known.version() - 1, 0, new About.Everything(), 1);
+    List<AuditRecord> records = shard.audit().read(last).records();
+    return !records.isEmpty() && records.getFirst().index() <= token.index();
+  }
+
+  /** The version and statuses of an event before its trail is read. */
+  private record Known(long version, List<String> statuses) {}
+
+  private static @Nullable Known known(@Nullable EventView event) {
+    return event == null ? null : new Known(event.version(), EventMapSnapshot.statusesOf(event));
+  }
+}

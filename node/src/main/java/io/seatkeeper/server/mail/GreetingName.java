@@ -1,0 +1,127 @@
+package io.seatkeeper.server.mail;
+
+import java.lang.Character.UnicodeScript;
+import java.text.Normalizer;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The buyer's name in an email's greeting. Strangers type names, and mails go out in the
+ * organiser's name: so a name that has a link, an address or a message in it is not repeated. To
+ * leave out a name of a real person does no harm: a greeting needs none.
+ */
+public final class GreetingName {
+  private static final int MOST_LETTERS = 60;
+  private static final int MOST_WORDS = 6;
+
+  /** More digits are a telephone number, or a code. */
+  private static final int MOST_DIGITS = 5;
+
+  /** Chinese and Japanese sentences have few characters, and no spaces. */
+  private static final int MOST_IDEOGRAPHS = 16;
+
+  /** Sentences have words without a capital, as short names have that are typed in haste. */
+  private static final int MOST_PLAIN_WORDS = 2;
+
+  private static final int MOST_WORDS_IN_HASTE = 3;
+
+  /** They belong to names in the scripts of Persian, Hindi and others. */
+  private static final Pattern JOINERS = Pattern.compile("[\\x{200C}\\x{200D}]");
+
+  /** No name has these, but links and messages do. */
+  private static final Pattern FOREIGN =
+      Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}@:<>\\[\\]{}|\\\\=#%*?!;_~^。\\p{Sc}]|www\\.|//");
+
+  /** As in {@code A/S} and {@code c/o}; others are parts of links. */
+  private static final Pattern SLASH = Pattern.compile("(?<!\\p{L}\\p{L})/(?!\\p{L}\\p{L})");
+
+  /** A dot that no space follows, with the words around it. */
+  private static final Pattern JOINED =
+      Pattern.compile("([\\p{L}\\p{M}\\p{N}-]+)\\.(?=([\\p{L}\\p{N}][\\p{L}\\p{M}\\p{N}-]*))");
+
+  private static final Pattern SENTENCE_END = Pattern.compile("[\\p{L}\\p{M}]{6,}\\.\\s+\\S");
+
+  /** What people write before a name with a dot, and often without a space. */
+  private static final Set<String> SHORTENED =
+      Set.of(
+          "co", "dipl", "dott", "dr", "dra", "fr", "frl", "hr", "ing", "jr", "mag", "me", "med",
+          "mlle", "mme", "mr", "mrs", "ms", "phil", "prof", "sig", "sr", "sra", "srta", "st", "sta",
+          "ste", "univ");
+
+  /** Small words between names. */
+  private static final Set<String> BETWEEN =
+      Set.of(
+          "a", "af", "al", "am", "and", "av", "aux", "ben", "bin", "bint", "da", "das", "de", "del",
+          "dem", "den", "der", "des", "di", "do", "dos", "du", "e", "el", "et", "für", "i", "ibn",
+          "im", "in", "la", "las", "le", "les", "los", "of", "op", "te", "ten", "ter", "the", "und",
+          "van", "vom", "von", "y", "zu", "zum", "zur");
+
+  private GreetingName() {}
+
+  /** A typed name as a mail may repeat it; empty when it may not. */
+  public static String of(String typed) {
+    String name = Normalizer.normalize(typed, Normalizer.Form.NFKC).strip();
+    boolean foreign =
+        FOREIGN.matcher(JOINERS.matcher(name.toLowerCase(Locale.ROOT)).replaceAll("")).find()
+            || SLASH.matcher(name).replaceAll("").contains("/");
+    return foreign || isLong(name) || isSentence(name) || hasDomain(name) ? "" : spaced(name);
+  }
+
+  private static boolean isLong(String name) {
+    return name.codePointCount(0, name.length()) > MOST_LETTERS
+        || name.codePoints().filter(Character::isDigit).count() > MOST_DIGITS
+        || name.codePoints().filter(GreetingName::isIdeograph).count() > MOST_IDEOGRAPHS;
+  }
+
+  private static boolean isIdeograph(int letter) {
+    UnicodeScript script = UnicodeScript.of(letter);
+    return script == UnicodeScript.HAN
+        || script == UnicodeScript.HIRAGANA
+        || script == UnicodeScript.KATAKANA;
+  }
+
+  private static boolean isSentence(String name) {
+    List<String> words =
+        Stream.of(name.split("\\s+")).filter(word -> !BETWEEN.contains(word)).toList();
+    long plain = words.stream().filter(GreetingName::isPlain).count();
+    return words.size() > MOST_WORDS
+        || (plain > MOST_PLAIN_WORDS && words.size() > MOST_WORDS_IN_HASTE)
+        || SENTENCE_END.matcher(name).find();
+  }
+
+  private static boolean isPlain(String word) {
+    return !word.isEmpty() && Character.isLowerCase(word.codePointAt(0));
+  }
+
+  /** Mail programs make links of words that a dot joins. */
+  private static boolean hasDomain(String name) {
+    Matcher joined = JOINED.matcher(name);
+    while (joined.find()) {
+      String before = joined.group(1);
+      String after = joined.group(2);
+      boolean letters = Character.isLetter(after.codePointAt(0));
+      boolean initials = after.length() == 1;
+      boolean title =
+          (before.length() == 1 || SHORTENED.contains(before.toLowerCase(Locale.ROOT)))
+              && !Character.isLowerCase(after.codePointAt(0));
+      if (!letters || (!initials && !title)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** {@code J.Smith} is a name, and might be a domain: a space ends that. */
+  private static String spaced(String name) {
+    return JOINED
+        .matcher(name)
+        .replaceAll(
+            joined ->
+                Matcher.quoteReplacement(
+                    joined.group(1) + (joined.group(2).length() == 1 ? "." : ". ")));
+  }
+}

@@ -1,0 +1,79 @@
+package io.seatkeeper.server.mail;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Encodes the text of mail headers as RFC 5322 and RFC 2047 require. */
+final class MailHeaderEncoder {
+  /** An encoded word has 75 characters at most. */
+  private static final int MOST_BYTES = 45;
+
+  /** The mail client takes no header of several lines, and a line has 998 characters at most. */
+  private static final int MOST_WORDS = 12;
+
+  private static final Pattern BREAKS = Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp} ]+");
+  private static final Pattern PLAIN = Pattern.compile("[ -~]*");
+
+  /** Words that may stand before an address without quotes. */
+  private static final Pattern ATOMS = Pattern.compile("[A-Za-z0-9!#$%&'*+/=?^_`{|}~ -]*");
+
+  private MailHeaderEncoder() {}
+
+  static String subject(String text) {
+    String line = line(text);
+    return isPlain(line) ? line : encoded(line);
+  }
+
+  /** An address with the name of whom it belongs to; without one where the name is empty. */
+  static String sender(String name, String address) {
+    String line = line(name);
+    if (line.isEmpty()) {
+      return address;
+    }
+    return (isPlain(line) ? quoted(line) : encoded(line)) + " <" + address + ">";
+  }
+
+  private static String line(String text) {
+    return BREAKS.matcher(text).replaceAll(" ").strip();
+  }
+
+  /** Readers would decode what only looks like an encoded word. */
+  private static boolean isPlain(String line) {
+    return PLAIN.matcher(line).matches() && !line.contains("=?");
+  }
+
+  private static String quoted(String name) {
+    return ATOMS.matcher(name).matches()
+        ? name
+        : "\"" + name.replace("\\", "\\\\").replace("\"", "\\\"") + "\"";
+  }
+
+  /** Encoded words, each of whole letters: a reader puts them together without a space. */
+  private static String encoded(String line) {
+    List<String> words = new ArrayList<>();
+    StringBuilder part = new StringBuilder();
+    int bytes = 0;
+    for (int letter : line.codePoints().toArray()) {
+      int more = Character.toString(letter).getBytes(UTF_8).length;
+      if (bytes + more > MOST_BYTES) {
+        words.add(encodedWord(part));
+        part.setLength(0);
+        bytes = 0;
+      }
+      part.appendCodePoint(letter);
+      bytes += more;
+    }
+    words.add(encodedWord(part));
+    return words.stream().limit(MOST_WORDS).collect(Collectors.joining(" "));
+  }
+
+  private static String encodedWord(CharSequence text) {
+    byte[] bytes = text.toString().getBytes(UTF_8);
+    return "=?UTF-8?B?" + Base64.getEncoder().encodeToString(bytes) + "?=";
+  }
+}

@@ -1,0 +1,219 @@
+package io.seatkeeper.server.mail;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.server.mail.MailSettings.Security;
+import io.seatkeeper.server.text.Letterhead;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.ext.auth.authentication.UsernamePasswordCredentials;
+import io.vertx.ext.mail.LoginOption;
+import io.vertx.ext.mail.MailAttachment;
+import io.vertx.ext.mail.MailClient;
+import io.vertx.ext.mail.MailClientBuilder;
+import io.vertx.ext.mail.MailConfig;
+import io.vertx.ext.mail.MailMessage;
+import io.vertx.ext.mail.SMTPException;
+import io.vertx.ext.mail.StartTLSOptions;
+import java.io.IOException;
+import java.net.IDN;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends emails to the organiser's mail server. It has threads of its own: however slow it is, no
+ * request waits for it.
+ */
+public final class SmtpClient implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(SmtpClient.class);
+
+  /** Letters that may be on their way to the server at once. */
+  public static final int AT_ONCE = 4;
+
+  /** Ways to log in with a password; others would fail first, and servers count failures. */
+  private static final String PASSWORD_METHODS =
+      "CRAM-SHA256 CRAM-SHA1 CRAM-MD5 DIGEST-MD5 PLAIN LOGIN";
+
+  private static final String TOKEN_METHOD = "XOAUTH2";
+
+  private static final int CONNECT_MILLIS = 10_000;
+
+  /** Servers may look at a letter for that long before they say whether they take it. */
+  private static final long ANSWER_SECONDS = 600;
+
+  /** Some servers write whole pages. */
+  private static final int MOST_REASON = 500;
+
+  /** The client's words for a letter that is larger than the server had said it takes. */
+  private static final String TOO_LARGE = "message exceeds allowed size limit";
+
+  private static final Pattern ADDRESS = Pattern.compile("[!-~&&[^,<>()]]+@[!-~&&[^,<>()@]]+");
+
+  private final MailSettings settings;
+  private final Vertx vertx;
+  private final MailClient client;
+
+  public SmtpClient(MailSettings settings) {
+    this.settings = settings;
+    this.vertx =
+        Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1).setInternalBlockingPoolSize(2));
+    // The client fails in a callback when a server leaves in the middle; its answer says so, too.
+    vertx.exceptionHandler(e -> LOG.debug("The mail client has failed", e));
+    MailClientBuilder builder = MailClient.builder(vertx).with(config(settings));
+    Path tokenFile = settings.tokenFile();
+    if (tokenFile != null) {
+      builder.withCredentialsSupplier(
+          () -> vertx.executeBlocking(() -> token(settings.user(), tokenFile)));
+    }
+    this.client = builder.build();
+  }
+
+  /** Tokens last an hour or so: each login takes the one that is there then. */
+  private static UsernamePasswordCredentials token(String user, Path file) throws IOException {
+    return new UsernamePasswordCredentials(user, Files.readString(file, UTF_8).strip());
+  }
+
+  /**
+   * Nothing is said of how certificates are held to the server's name: the client does that by
+   * itself, and no more once it is told to.
+   */
+  private static MailConfig config(MailSettings settings) {
+    MailConfig config =
+        new MailConfig()
+            .setHostname(settings.host())
+            .setPort(settings.port())
+            .setSsl(settings.security() == Security.TLS)
+            .setStarttls(
+                settings.security() == Security.STARTTLS
+                    ? StartTLSOptions.REQUIRED
+                    : StartTLSOptions.DISABLED)
+            .setLogin(settings.user().isEmpty() ? LoginOption.DISABLED : LoginOption.REQUIRED)
+            .setAuthMethods(settings.tokenFile() == null ? PASSWORD_METHODS : TOKEN_METHOD)
+            .setMaxPoolSize(AT_ONCE)
+            .setUserAgent("Seatkeeper");
+    config.setConnectTimeout(CONNECT_MILLIS);
+    config.setIdleTimeout((int) ANSWER_SECONDS);
+    return settings.user().isEmpty() || settings.tokenFile() != null
+        ? config
+        : config.setUsername(settings.user()).setPassword(settings.password());
+  }
+
+  /** What became of a letter. */
+  public enum Delivery {
+    SENT,
+    /** The server refuses this one for now, and takes others perhaps. */
+    LATER,
+    /** It takes none now: it is away, or it does not know the sender. */
+    AWAY,
+    /** It will never take this one: there is no such address, for one. */
+    REFUSED
+  }
+
+  /**
+   * What became of a letter, and what the server said of it.
+   *
+   * @param reason empty when it was sent
+   */
+  public record Answer(Delivery delivery, String reason) {}
+
+  /** Hands a letter to the server and waits for its word. */
+  public Answer send(EmailMessage email) throws InterruptedException {
+    return send(email, Duration.ofSeconds(ANSWER_SECONDS));
+  }
+
+  /** The same for somebody who waits. */
+  public Answer send(EmailMessage email, Duration patience) throws InterruptedException {
+    String to = address(email.to());
+    if (to == null) {
+      return new Answer(Delivery.REFUSED, "This is no mail address.");
+    }
+    try {
+      client
+          .sendMail(message(email, to))
+          .toCompletionStage()
+          .toCompletableFuture()
+          .get(patience.toSeconds(), TimeUnit.SECONDS);
+      return new Answer(Delivery.SENT, "");
+    } catch (TimeoutException e) {
+      return new Answer(Delivery.AWAY, "no answer in " + patience.toSeconds() + " seconds");
+    } catch (ExecutionException e) {
+      return e.getCause() instanceof SMTPException said
+          ? new Answer(SmtpRejection.of(said), shortened(SmtpRejection.words(said)))
+          : unsent(e.getCause());
+    }
+  }
+
+  private static Answer unsent(@Nullable Throwable failure) {
+    String reason = String.valueOf(failure == null ? null : failure.getMessage());
+    return reason.startsWith(TOO_LARGE)
+        ? new Answer(Delivery.LATER, reason)
+        : new Answer(Delivery.AWAY, shortened(String.valueOf(failure)));
+  }
+
+  private static String shortened(String reason) {
+    return reason.length() > MOST_REASON ? reason.substring(0, MOST_REASON) + "…" : reason;
+  }
+
+  /** What the client would make of names and subjects breaks letters apart. */
+  private MailMessage message(EmailMessage email, String to) {
+    MailMessage message =
+        new MailMessage()
+            .setFrom(settings.from())
+            .setTo(to)
+            .addHeader("From", MailHeaderEncoder.sender(settings.fromName(), settings.from()))
+            .addHeader("Subject", MailHeaderEncoder.subject(email.subject()))
+            .addHeader("Message-ID", "<" + email.id() + ">")
+            .addHeader("Auto-Submitted", "auto-generated")
+            .setText(email.text().plain())
+            .setHtml(email.text().html(email.language()));
+    if (!settings.replyTo().isEmpty()) {
+      message.addHeader("Reply-To", settings.replyTo());
+    }
+    Letterhead house = email.text().house();
+    Bytes logo = house.picture();
+    if (logo != null) {
+      message.setInlineAttachment(
+          MailAttachment.create()
+              .setData(Buffer.buffer(logo.toArray()))
+              .setContentType(house.pictureType())
+              .setContentId("<" + EmailBody.LOGO + ">")
+              .setDisposition("inline"));
+    }
+    return email.paper() == null
+        ? message
+        : message.setAttachment(
+            MailAttachment.create()
+                .setData(email.paper())
+                .setName(email.paperName())
+                .setContentType("application/pdf")
+                .setDisposition("attachment"));
+  }
+
+  /** Domains may have any letters; on the wire they have plain ones. Null where that fails. */
+  private static @Nullable String address(String typed) {
+    int at = typed.lastIndexOf('@');
+    try {
+      String domain = IDN.toASCII(typed.substring(at + 1), IDN.ALLOW_UNASSIGNED);
+      String address = typed.substring(0, at + 1) + domain;
+      return ADDRESS.matcher(address).matches() ? address : null;
+    } catch (IllegalArgumentException _) {
+      return null;
+    }
+  }
+
+  @Override
+  public void close() {
+    client.close();
+    vertx.close();
+  }
+}

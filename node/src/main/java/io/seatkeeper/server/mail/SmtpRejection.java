@@ -1,0 +1,56 @@
+package io.seatkeeper.server.mail;
+
+import io.seatkeeper.server.mail.SmtpClient.Delivery;
+import io.vertx.ext.mail.SMTPException;
+import java.util.regex.Pattern;
+
+/**
+ * Classifies a mail server's rejection by its SMTP step and its enhanced status (RFC 3463). Only
+ * what is wrong with the buyer's address ends a letter: whatever else there is can be mended, or
+ * passes.
+ */
+final class SmtpRejection {
+  /** How the client begins its words about each step. */
+  private static final String OF_SENDER = "sender address not accepted";
+
+  private static final String OF_RECIPIENT = "recipient address not accepted";
+  private static final String OF_DATA = "DATA command not accepted";
+  private static final String OF_LETTER = "sending data failed";
+
+  /** 5.1.7 and 5.1.8 speak of the sender's address. */
+  private static final Pattern NO_SUCH_ADDRESS = Pattern.compile("\\b5\\.1\\.(?![78]\\b)\\d");
+
+  /** A server that refuses an address may mean who sends, a full mailbox, or its own trouble. */
+  private static final Pattern NOT_THE_ADDRESS =
+      Pattern.compile(
+          "\\b5\\.(1\\.[78]|2\\.2|[3467]\\.\\d)|relay|authenticat|quota|sender",
+          Pattern.CASE_INSENSITIVE);
+
+  private static final Pattern TOO_LARGE = Pattern.compile("^552|\\b5\\.3\\.4\\b");
+  private static final Pattern ADDRESS = Pattern.compile("\\S*@\\S*");
+
+  private SmtpRejection() {}
+
+  static Delivery of(SMTPException said) {
+    String step = String.valueOf(said.getMessage());
+    String words = ADDRESS.matcher(words(said)).replaceAll("");
+    boolean ofRecipient = step.startsWith(OF_RECIPIENT);
+    if (step.startsWith(OF_SENDER)) {
+      // Servers hear there how large a letter is.
+      return TOO_LARGE.matcher(words).find() ? Delivery.LATER : Delivery.AWAY;
+    }
+    if (!ofRecipient && !step.startsWith(OF_DATA) && !step.startsWith(OF_LETTER)) {
+      return Delivery.AWAY;
+    }
+    boolean forGood =
+        said.isPermanent()
+            && (NO_SUCH_ADDRESS.matcher(words).find()
+                || (ofRecipient && !NOT_THE_ADDRESS.matcher(words).find()));
+    return forGood ? Delivery.REFUSED : Delivery.LATER;
+  }
+
+  /** All that the server said, with its codes. */
+  static String words(SMTPException said) {
+    return String.join(" ", said.getReplyMessages());
+  }
+}

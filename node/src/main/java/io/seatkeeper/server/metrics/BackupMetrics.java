@@ -1,0 +1,20 @@
+package io.seatkeeper.server.metrics;
+
+import io.seatkeeper.replication.backup.ContinuousBackup;
+
+/** The metrics of the continuous backup. */
+public final class BackupMetrics {
+  private BackupMetrics() {}
+
+  /** Shows how far a node's copies are. */
+  public static void watch(ContinuousBackup backup, MetricRegistry metricRegistry) {
+    metricRegistry.gauge(
+        "backup.copied.timestamp.seconds",
+        "Up to when everything that was sold is copied to this node's backup folder; 0 for nothing",
+        () -> backup.copiedWallMillis() / 1000.0);
+    metricRegistry.gauge(
+        "backup.failing",
+        "1 while this node cannot write to its backup folder",
+        () -> backup.fault().isEmpty() ? 0 : 1);
+  }
+}

@@ -1,0 +1,150 @@
+package io.seatkeeper.server.metrics;
+
+import io.seatkeeper.core.outcome.Change;
+import io.seatkeeper.core.outcome.Change.EventChanged;
+import io.seatkeeper.core.outcome.Change.EventFact;
+import io.seatkeeper.core.outcome.Change.ObjectChanged;
+import io.seatkeeper.core.outcome.Change.Reason;
+import io.seatkeeper.replication.ChangeListener;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Watches every sale without asking the engine: keeps by itself, from what the log has told, which
+ * order has each seat, and counts the seats that were sold to an order while another one had them.
+ *
+ * <p>It has seen what this node applied since it was started, of a bounded number of events: the
+ * one that was sold from for longest ago is forgotten first. Areas are counters and not watched.
+ * Safe for concurrent use.
+ */
+public final class DoubleSaleDetector implements ChangeListener {
+  static final int MOST_EVENTS = 128;
+
+  private static final String BOOKED = "booked";
+
+  private final Map<Integer, Seats> events = new ConcurrentHashMap<>();
+  private final AtomicLong total = new AtomicLong();
+  private final AtomicLong turn = new AtomicLong();
+
+  /** Who has the seats of an event: by venue index a mark of the order, 0 where nobody is known. */
+  private static final class Seats {
+    private int[] owners = new int[0];
+    private long version;
+    private long soldTwice;
+    private volatile long touched;
+
+    /**
+     * Whether a change is news: another shard, where the event was before it moved, may still be
+     * heard of what happened there.
+     */
+    synchronized boolean isNews(long changeVersion) {
+      boolean news = changeVersion > version;
+      version = Math.max(version, changeVersion);
+      return news;
+    }
+
+    /** Whether another order is known to have it. */
+    synchronized boolean sell(int object, int order) {
+      if (object >= owners.length) {
+        owners = Arrays.copyOf(owners, Math.max(object + 1, owners.length * 2));
+      }
+      boolean twice = owners[object] != 0 && owners[object] != order;
+      owners[object] = order;
+      soldTwice += twice ? 1 : 0;
+      return twice;
+    }
+
+    synchronized void free(int object) {
+      if (object < owners.length) {
+        owners[object] = 0;
+      }
+    }
+
+    synchronized void forget() {
+      owners = new int[0];
+    }
+
+    synchronized long soldTwice() {
+      return soldTwice;
+    }
+  }
+
+  @Override
+  public void onEntry(long index, long logMillis, long wallMillis, List<Change> changes) {
+    for (Change change : changes) {
+      if (change instanceof ObjectChanged object) {
+        see(object);
+      } else if (change instanceof EventChanged event) {
+        see(event);
+      }
+    }
+  }
+
+  /** What lies between was not heard: whoever has a seat now may have bought it there. */
+  @Override
+  public void onReplaced(long index) {
+    events.values().forEach(Seats::forget);
+  }
+
+  private void see(EventChanged change) {
+    Seats seats = events.get(change.event());
+    if (seats != null && seats.isNews(change.eventVersion())) {
+      if (change.fact() == EventFact.DELETED) {
+        events.remove(change.event());
+      } else if (change.fact() == EventFact.MOVED_HERE) {
+        seats.forget();
+      }
+    }
+  }
+
+  private void see(ObjectChanged change) {
+    boolean booked = change.status().equals(BOOKED);
+    boolean sold = booked && change.reason() == Reason.BOOKED;
+    Seats seats = sold ? seats(change.event()) : events.get(change.event());
+    if (seats == null || !seats.isNews(change.eventVersion())) {
+      return;
+    }
+    if (sold) {
+      seats.touched = turn.incrementAndGet();
+      if (seats.sell(change.object(), mark(change.order()))) {
+        total.incrementAndGet();
+      }
+    } else if (!booked) {
+      seats.free(change.object());
+    }
+  }
+
+  /** Never 0. Two orders in four thousand million have the same mark. */
+  private static int mark(String order) {
+    int hash = order.hashCode();
+    return hash == 0 ? 1 : hash;
+  }
+
+  private Seats seats(int event) {
+    Seats known = events.get(event);
+    return known == null ? remember(event) : known;
+  }
+
+  private synchronized Seats remember(int event) {
+    if (events.size() >= MOST_EVENTS) {
+      events.entrySet().stream()
+          .min(Map.Entry.comparingByValue((a, b) -> Long.compare(a.touched, b.touched)))
+          .ifPresent(idlest -> events.remove(idlest.getKey()));
+    }
+    return events.computeIfAbsent(event, _ -> new Seats());
+  }
+
+  /** How many seats of an event were sold to one order while another had them. */
+  public long soldTwice(int event) {
+    Seats seats = events.get(event);
+    return seats == null ? 0 : seats.soldTwice();
+  }
+
+  /** The same over all events since this node was started. */
+  public long soldTwice() {
+    return total.get();
+  }
+}

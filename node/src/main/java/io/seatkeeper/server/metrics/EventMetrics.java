@@ -1,0 +1,303 @@
+package io.seatkeeper.server.metrics;
+
+import io.seatkeeper.core.command.SaleState;
+import io.seatkeeper.core.outcome.Change;
+import io.seatkeeper.core.outcome.Change.ObjectChanged;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.PlaceCounts;
+import io.seatkeeper.replication.ChangeListener;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counters for each event: the busiest events have their own, all others share those of {@value
+ * #OTHER}.
+ *
+ * <p>Places held, booked and expired are counted as this node applies them, wherever they were
+ * asked for; refusals are those this node answered. Counting costs a look-up and an add. An event
+ * that falls from the busiest loses its counters, and begins anew with 0 when it comes back: what
+ * is counted stays where it was counted, so that no counter ever falls or jumps.
+ */
+final class EventMetrics implements ChangeListener {
+  /** Who shares the counters of those that have none of their own. */
+  static final String OTHER = "other";
+
+  /** The number of no event. */
+  static final int UNKNOWN = 0;
+
+  static final int MOST_NAMED = 50;
+  static final int MOST_WATCHED = 512;
+
+  /** Half of what an event did so long ago counts no more. */
+  private static final double HALF_LIFE_NANOS = TimeUnit.MINUTES.toNanos(5);
+
+  /** Somebody must be twice as busy to take another's place, so that they do not take turns. */
+  private static final double LEAD = 2;
+
+  private static final double NOTHING = 0.5;
+
+  private final Map<Integer, Watched> events = new ConcurrentHashMap<>();
+  private final EventCounts other = new EventCounts();
+  private final EventCounts total = new EventCounts();
+  private final LongSupplier nanoTime;
+  private long rankedNanos;
+  private int named;
+
+  /** An event that something happened to. */
+  private static final class Watched {
+    private final LongAdder done = new LongAdder();
+    private volatile @Nullable EventCounts own;
+    private double score;
+    private boolean shares;
+  }
+
+  EventMetrics(LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
+    this.rankedNanos = nanoTime.getAsLong();
+  }
+
+  @Override
+  public void onEntry(long index, long logMillis, long wallMillis, List<Change> changes) {
+    int last = 0;
+    EventCounts counts = other;
+    for (int position = 0; position < changes.size(); position++) {
+      if (changes.get(position) instanceof ObjectChanged object) {
+        if (counts == other || object.event() != last) {
+          last = object.event();
+          counts = countsOf(last);
+        }
+        counts.changed(object);
+        total.changed(object);
+      }
+    }
+  }
+
+  /** A request to hold or to book something of an event was refused. */
+  void refused(int event) {
+    countsOf(event).refused();
+  }
+
+  /**
+   * Somebody who wanted something was told to come back later.
+   *
+   * @param event {@link #UNKNOWN} where it is not known which event it was about
+   */
+  void askedToWait(int event) {
+    total.askedToWait();
+    if (event != UNKNOWN) {
+      countsOf(event).askedToWait();
+    }
+  }
+
+  private EventCounts countsOf(int event) {
+    Watched known = events.get(event);
+    Watched watched = known == null ? watch(event) : known;
+    if (watched == null) {
+      return other;
+    }
+    watched.done.increment();
+    EventCounts own = watched.own;
+    return own == null ? other : own;
+  }
+
+  private synchronized @Nullable Watched watch(int event) {
+    Watched known = events.get(event);
+    if (known != null || events.size() >= MOST_WATCHED) {
+      return known;
+    }
+    Watched watched = new Watched();
+    if (named < MOST_NAMED) {
+      name(watched);
+    }
+    events.put(event, watched);
+    return watched;
+  }
+
+  private void name(Watched watched) {
+    watched.own = new EventCounts();
+    named++;
+  }
+
+  private void unname(Watched watched) {
+    watched.own = null;
+    named--;
+  }
+
+  /**
+   * How the places of an event are just now.
+   *
+   * @param onSale what of them is still to be sold to everybody
+   * @param paused what of them everybody could have if the sale were not paused
+   */
+  record Places(PlaceCounts byStatus, PlacesOnSale onSale, long paused) {
+    private static final Places NONE =
+        new Places(new PlaceCounts(0, 0, 0, 0, 0), PlacesOnSale.NONE, 0);
+
+    private static Places of(EventView event) {
+      boolean paused = event.sale().state() == SaleState.PAUSED;
+      return new Places(event.counts(), PlacesOnSale.of(event), paused ? event.freeToAll() : 0);
+    }
+
+    private Places plus(Places more) {
+      return new Places(
+          byStatus.plus(more.byStatus), onSale.plus(more.onSale), paused + more.paused);
+    }
+  }
+
+  /** Gathers the events of all shards; every event is looked at once, under its shard's lock. */
+  static final class Gathering {
+    private final Map<Integer, String> keys = new HashMap<>();
+    private final Map<Integer, Places> places = new HashMap<>();
+
+    /** An event; one that is moving may be seen in two shards. */
+    void see(EventView event) {
+      see(event.event(), event.key(), Places.of(event));
+    }
+
+    void see(int event, String key, Places seen) {
+      keys.put(event, key);
+      places.put(event, seen);
+    }
+  }
+
+  /** Shows everything, after it was found out who is the busiest. */
+  synchronized void show(Gathering gathered, MetricFamilies families) {
+    rank(gathered);
+    Places rest = Places.NONE;
+    for (Map.Entry<Integer, Places> event : gathered.places.entrySet()) {
+      Watched watched = events.get(event.getKey());
+      EventCounts own = watched == null ? null : watched.own;
+      if (own == null) {
+        rest = rest.plus(event.getValue());
+      } else {
+        String key = gathered.keys.getOrDefault(event.getKey(), OTHER);
+        show(key, event.getValue(), own, families);
+      }
+    }
+    show(OTHER, rest, other, families);
+    total.showTotals(families);
+  }
+
+  private static void show(
+      String event, Places places, EventCounts counts, MetricFamilies families) {
+    PlaceCounts byStatus = places.byStatus;
+    objects(event, "free", byStatus.free(), families);
+    objects(event, "held", byStatus.held(), families);
+    objects(event, "booked", byStatus.booked(), families);
+    objects(event, "blocked", byStatus.blocked(), families);
+    objects(event, "other", byStatus.other(), families);
+    onSale(event, "free", places.onSale.free(), families);
+    onSale(event, "held", places.onSale.held(), families);
+    families.gauge(
+        "event_paused",
+        "Places that everybody could have if the sale were not paused",
+        places.paused,
+        "event",
+        event);
+    counts.show(event, families);
+  }
+
+  private static void objects(String event, String status, long places, MetricFamilies families) {
+    families.gauge(
+        "event_objects",
+        "Places of an event by status; an area counts its people",
+        places,
+        "event",
+        event,
+        "status",
+        status);
+  }
+
+  private static void onSale(String event, String status, long places, MetricFamilies families) {
+    families.gauge(
+        "event_on_sale",
+        "Places still to be sold to everybody: free and of no channel, or held; 0 while the event"
+            + " is not on sale",
+        places,
+        "event",
+        event,
+        "status",
+        status);
+  }
+
+  private void rank(Gathering gathered) {
+    forget(gathered.keys);
+    fill(gathered.keys);
+    decay();
+    List<Watched> byScore =
+        events.values().stream()
+            .sorted(Comparator.comparingDouble((Watched watched) -> watched.score).reversed())
+            .toList();
+    List<Watched> rising =
+        byScore.stream().filter(watched -> watched.own == null && !watched.shares).toList();
+    List<Watched> falling =
+        byScore.reversed().stream().filter(watched -> watched.own != null).toList();
+    int place = 0;
+    for (Watched candidate : rising) {
+      if (named < MOST_NAMED) {
+        name(candidate);
+      } else if (place < falling.size()
+          && candidate.score > LEAD * falling.get(place).score + NOTHING) {
+        unname(falling.get(place++));
+        name(candidate);
+      } else {
+        break;
+      }
+    }
+  }
+
+  /**
+   * Events that are gone, and, to make room, those that nothing happens to. One whose key is
+   * {@value #OTHER} shares the counters of that name.
+   */
+  private void forget(Map<Integer, String> keys) {
+    boolean full = events.size() >= MOST_WATCHED;
+    List<Integer> gone = new ArrayList<>();
+    for (Map.Entry<Integer, Watched> event : events.entrySet()) {
+      Watched watched = event.getValue();
+      EventCounts own = watched.own;
+      String key = keys.get(event.getKey());
+      if (OTHER.equals(key) && own != null) {
+        other.add(own);
+        unname(watched);
+        watched.shares = true;
+      } else if (key == null || (full && own == null && watched.score < NOTHING)) {
+        gone.add(event.getKey());
+        named -= own == null ? 0 : 1;
+      }
+    }
+    gone.forEach(events::remove);
+  }
+
+  /** As long as there is room, events have their own counters before anything happens to them. */
+  private void fill(Map<Integer, String> keys) {
+    for (Map.Entry<Integer, String> event : keys.entrySet()) {
+      if (named >= MOST_NAMED) {
+        return;
+      }
+      if (!event.getValue().equals(OTHER)) {
+        Watched watched = events.computeIfAbsent(event.getKey(), _ -> new Watched());
+        if (watched.own == null) {
+          name(watched);
+        }
+      }
+    }
+  }
+
+  private void decay() {
+    long nowNanos = nanoTime.getAsLong();
+    double kept = Math.pow(0.5, (nowNanos - rankedNanos) / HALF_LIFE_NANOS);
+    rankedNanos = nowNanos;
+    for (Watched watched : events.values()) {
+      watched.score = watched.score * kept + watched.done.sumThenReset();
+    }
+  }
+}

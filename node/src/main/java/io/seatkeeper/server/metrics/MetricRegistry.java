@@ -1,0 +1,247 @@
+package io.seatkeeper.server.metrics;
+
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.binder.jvm.ClassLoaderMetrics;
+import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
+import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
+import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
+import io.micrometer.core.instrument.binder.system.FileDescriptorMetrics;
+import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
+import io.micrometer.core.instrument.binder.system.UptimeMetrics;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.prometheus.metrics.model.registry.MultiCollector;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardStatus;
+import io.seatkeeper.replication.node.Node;
+import io.seatkeeper.replication.time.TimeSource;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
+
+/**
+ * The metrics of a node, each named {@code seatkeeper_…}, besides those of the JVM and the process;
+ * {@code docs/MONITORING.md} lists them. Where they are off, nothing is counted or looked up, and
+ * what is left is the JVM, the process and the build.
+ */
+public final class MetricRegistry implements AutoCloseable {
+  static final String PREFIX = "seatkeeper.";
+
+  private final TimeSource time;
+  private final boolean enabled;
+  private final PrometheusMeterRegistry registry =
+      new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+  private final HttpMetrics http = new HttpMetrics(registry);
+  private final Map<String, ShardMetrics> shards = new ConcurrentHashMap<>();
+  private final List<Supplier<Number>> counts = new CopyOnWriteArrayList<>();
+  private final EventMetrics events;
+  private final EventRates rates;
+  private final CommandRates commandRates;
+  private final DoubleSaleDetector detector = new DoubleSaleDetector();
+  private final JvmGcMetrics collections = new JvmGcMetrics();
+  private volatile ToIntFunction<String> numbers = _ -> EventMetrics.UNKNOWN;
+
+  /** The meters of a node that does nothing yet, all on. */
+  public MetricRegistry(TimeSource time) {
+    this(true, time);
+  }
+
+  /**
+   * The meters of a node that does nothing yet.
+   *
+   * @param enabled false leaves the JVM, the process and the build
+   */
+  public MetricRegistry(boolean enabled, TimeSource time) {
+    this.time = time;
+    this.events = new EventMetrics(time::nanos);
+    this.rates = new EventRates(time::nanos);
+    this.commandRates = new CommandRates(time::nanos);
+    this.enabled = enabled;
+    counter(
+        "sold.twice",
+        "Seats that were sold while another order had them; anything but 0 is an alarm",
+        detector::soldTwice);
+    new JvmMemoryMetrics().bindTo(registry);
+    new JvmThreadMetrics().bindTo(registry);
+    new ClassLoaderMetrics().bindTo(registry);
+    new ProcessorMetrics().bindTo(registry);
+    new UptimeMetrics().bindTo(registry);
+    new FileDescriptorMetrics().bindTo(registry);
+    ProcessMemory.bindTo(registry);
+    collections.bindTo(registry);
+  }
+
+  /**
+   * Shows how a node and its shards are, and counts and times what they do from now on.
+   *
+   * @param data its data directory
+   */
+  public void watch(Node node, Path data) {
+    if (!enabled) {
+      registry.getPrometheusRegistry().register((MultiCollector) MetricRegistry::build);
+      return;
+    }
+    for (Shard shard : node.shards()) {
+      ShardMetrics shardMetrics = new ShardMetrics(registry, shard.name());
+      shards.put(shard.name(), shardMetrics);
+      shard.observe(shardMetrics);
+    }
+    node.router().ofEvents().forEach(shard -> shard.subscribe(events));
+    refusals("queue", () -> refusedByQueues(node));
+    registry.getPrometheusRegistry().register(new NodeMetrics(node, data, events, time));
+  }
+
+  private static long refusedByQueues(Node node) {
+    return node.shards().stream().map(Shard::status).mapToLong(ShardStatus::commandsRefused).sum();
+  }
+
+  private static MetricSnapshots build() {
+    MetricFamilies families = new MetricFamilies();
+    NodeMetrics.showBuild(families);
+    return families.snapshots();
+  }
+
+  /** Shows a figure of some other part. */
+  public void gauge(String name, String description, Supplier<Number> value) {
+    if (enabled) {
+      Gauge.builder(PREFIX + name, value).description(description).register(registry);
+    }
+  }
+
+  /**
+   * Shows a count of some other part, one that never falls.
+   *
+   * @param tags names and values in turn
+   */
+  public void counter(String name, String description, Supplier<Number> count, String... tags) {
+    if (enabled) {
+      // The registry does not keep what it asks alive.
+      counts.add(count);
+      FunctionCounter.builder(PREFIX + name, count, source -> source.get().doubleValue())
+          .description(description)
+          .tags(tags)
+          .register(registry);
+    }
+  }
+
+  /** Shows how often something was refused for overload, for a reason named in one word. */
+  public void refusals(String reason, Supplier<Number> count) {
+    counter("refused", "Requests refused for overload, by what was full", count, "reason", reason);
+  }
+
+  /** Shows a figure of some other part, which a tag tells from others of its name. */
+  public void gauge(
+      String name, String description, String tag, String value, Supplier<Number> figure) {
+    Gauge.builder(PREFIX + name, figure)
+        .tag(tag, value)
+        .description(description)
+        .register(registry);
+  }
+
+  /** A request was answered. */
+  public void answered(String route, String method, int status, long nanos) {
+    if (enabled) {
+      http.answered(route, method, status, nanos);
+    }
+  }
+
+  /** A command was replied to. */
+  public void replied(
+      String shard, Command command, Outcome outcome, boolean repeated, long nanos) {
+    if (outcome instanceof Refused) {
+      commandRates.refused();
+    } else {
+      commandRates.committed(
+          command instanceof Command.HoldObjects || command instanceof Command.HoldBestAvailable,
+          nanos);
+    }
+    count(
+        shard,
+        command,
+        outcome instanceof Refused refused
+            ? refused.rejection().name()
+            : repeated ? "repeated" : "done");
+  }
+
+  /** A command got no reply, for a reason named in one word. */
+  public void unanswered(String shard, Command command, String reason) {
+    commandRates.refused();
+    count(shard, command, reason);
+  }
+
+  private void count(String shard, Command command, String outcome) {
+    ShardMetrics shardMetrics = shards.get(shard);
+    if (shardMetrics != null) {
+      shardMetrics.count(command, outcome);
+    }
+  }
+
+  /** Somebody asked this node to hold or to book something of an event. */
+  public void attempted(int event, boolean refused) {
+    rates.attempted(event, refused);
+    if (enabled && refused) {
+      events.refused(event);
+    }
+  }
+
+  /**
+   * Somebody was told to come back later, before anything was looked up. Costs two counters and a
+   * look-up; does not block.
+   *
+   * @param key the event's key as the caller wrote it; empty when the request names none. A key
+   *     that no event has counts for the node only
+   */
+  public void askedToWait(String key) {
+    int event = key.isEmpty() ? EventMetrics.UNKNOWN : numbers.applyAsInt(key);
+    if (enabled) {
+      events.askedToWait(event);
+    }
+    if (event != EventMetrics.UNKNOWN) {
+      rates.askedToWait(event);
+    }
+  }
+
+  /**
+   * Tells events by their keys from now on.
+   *
+   * @param found the number of the event with a key, 0 for none; must not block
+   */
+  public void findEvents(ToIntFunction<String> found) {
+    numbers = found;
+  }
+
+  /** What happens to each event, second by second. */
+  public EventRates rates() {
+    return rates;
+  }
+
+  /** What became of commands, second by second. */
+  public CommandRates commandRates() {
+    return commandRates;
+  }
+
+  /** Who counts what is sold twice. */
+  public DoubleSaleDetector witness() {
+    return detector;
+  }
+
+  /** Everything, in Prometheus' text format. */
+  public String scrape() {
+    return registry.scrape();
+  }
+
+  @Override
+  public void close() {
+    collections.close();
+    registry.close();
+  }
+}

@@ -1,0 +1,317 @@
+package io.seatkeeper.server.metrics;
+
+import io.prometheus.metrics.model.registry.MultiCollector;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import io.seatkeeper.core.engine.SeatEngine;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.QuorumStatus;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardReplicationStatus;
+import io.seatkeeper.replication.ShardReplicationStatus.Lag;
+import io.seatkeeper.replication.ShardReplicationStatus.Leadership;
+import io.seatkeeper.replication.ShardStatus;
+import io.seatkeeper.replication.ShardUnavailableException;
+import io.seatkeeper.replication.cluster.ClusterParticipant;
+import io.seatkeeper.replication.node.Node;
+import io.seatkeeper.replication.raft.RaftMetric;
+import io.seatkeeper.replication.time.TimeSource;
+import java.nio.file.Path;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The gauges of a node and its shards, read at each scrape. Each shard's lock is taken once, for as
+ * long as a look at each of its events takes.
+ */
+final class NodeMetrics implements MultiCollector {
+  private static final String SHARD = "shard";
+
+  private final TimeSource time;
+  private final Node node;
+  private final Path data;
+  private final EventMetrics events;
+  private final WaitingRoomMetrics rooms;
+
+  /**
+   * @param data the data directory
+   * @param events what is counted of events
+   */
+  NodeMetrics(Node node, Path data, EventMetrics events, TimeSource time) {
+    this.time = time;
+    this.rooms = new WaitingRoomMetrics(time::nanos);
+    this.node = node;
+    this.data = data;
+    this.events = events;
+  }
+
+  /** The build, as the meters of every node say it, also of one that shows no others. */
+  static void showBuild(MetricFamilies families) {
+    String version = NodeMetrics.class.getPackage().getImplementationVersion();
+    families.info(
+        "build",
+        "The running build, and the newest behaviour it knows",
+        "version",
+        Objects.requireNonNullElse(version, "unpackaged"),
+        "behaviour",
+        Integer.toString(SeatEngine.NEWEST_BEHAVIOUR));
+  }
+
+  @Override
+  public MetricSnapshots collect() {
+    MetricFamilies families = new MetricFamilies();
+    showBuild(families);
+    EventMetrics.Gathering gathering = new EventMetrics.Gathering();
+    WaitingRoomMetrics.Gathering waiting = new WaitingRoomMetrics.Gathering();
+    for (Shard shard : node.shards()) {
+      showStatus(shard.status(), families);
+      showState(shard, gathering, waiting, families);
+    }
+    events.show(gathering, families);
+    rooms.show(waiting, families);
+    node.standings()
+        .forEach(shardReplicationStatus -> showStanding(shardReplicationStatus, families));
+    node.votes().forEach(quorumStatus -> showVotes(quorumStatus, families));
+    node.raftMeters().forEach(metric -> showRaft(metric, families));
+    node.cluster().ifPresent(cluster -> showClocks(cluster, families));
+    showFiles(families);
+    return families.snapshots();
+  }
+
+  private static void showStatus(ShardStatus status, MetricFamilies families) {
+    String shard = status.group();
+    families.gauge("log_index", "The log index applied last", status.index(), SHARD, shard);
+    families.gauge(
+        "leader", "1 when this node orders the shard's log", one(status.leader()), SHARD, shard);
+    families.gauge(
+        "ready", "1 when the shard takes requests here", one(status.ready()), SHARD, shard);
+    families.gauge(
+        "queue_commands", "Commands that wait here", status.queuedCommands(), SHARD, shard);
+    families.gauge("queue_bytes", "Their encoded bytes", status.queuedBytes(), SHARD, shard);
+    families.gauge(
+        "entries_in_flight",
+        "Log entries handed to the log and not applied yet",
+        status.entriesInFlight(),
+        SHARD,
+        shard);
+    families.gauge(
+        "snapshot_index",
+        "The log index of the newest durable snapshot",
+        status.snapshotIndex(),
+        SHARD,
+        shard);
+    families.counter(
+        "commands_overload",
+        "Commands refused because too many were waiting",
+        status.commandsRefused(),
+        SHARD,
+        shard);
+    families.counter(
+        "wall_clock_jumps",
+        "Jumps of the machine's wall clock that this shard's leader noted",
+        status.wallClockJumps(),
+        SHARD,
+        shard);
+  }
+
+  /** What one look at a shard's state shows. */
+  private record State(int remembered, int firm, int capacity, int orders, long fenced) {
+    static State of(
+        ShardView view, EventMetrics.Gathering gathering, WaitingRoomMetrics.Gathering waiting) {
+      waiting.see(view);
+      long fenced = 0;
+      for (EventView event : view.events()) {
+        gathering.see(event);
+        fenced += event.fenced() ? 1 : 0;
+      }
+      return new State(
+          view.requestCount(),
+          view.firmRequestCount(),
+          view.requestCapacity(),
+          view.orderCount(),
+          fenced);
+    }
+  }
+
+  private static void showState(
+      Shard shard,
+      EventMetrics.Gathering gathering,
+      WaitingRoomMetrics.Gathering waiting,
+      MetricFamilies families) {
+    State state = read(shard, gathering, waiting);
+    if (state == null) {
+      return;
+    }
+    families.gauge(
+        "requests_remembered",
+        "Outcomes remembered to answer retries",
+        state.remembered(),
+        SHARD,
+        shard.name());
+    families.gauge(
+        "requests_firm",
+        "Those of them that are never forgotten early; at the capacity, changes are refused",
+        state.firm(),
+        SHARD,
+        shard.name());
+    families.gauge(
+        "requests_capacity",
+        "Outcomes that can be remembered",
+        state.capacity(),
+        SHARD,
+        shard.name());
+    families.gauge(
+        "orders",
+        "Orders kept, ended ones too, until their events are deleted; at a million none is opened",
+        state.orders(),
+        SHARD,
+        shard.name());
+    families.gauge(
+        "events_fenced",
+        "Events that stopped selling because an invariant broke; anything but 0 is an alarm",
+        state.fenced(),
+        SHARD,
+        shard.name());
+  }
+
+  private static @Nullable State read(
+      Shard shard, EventMetrics.Gathering gathering, WaitingRoomMetrics.Gathering waiting) {
+    try {
+      return shard.read(view -> State.of(view, gathering, waiting));
+    } catch (ShardUnavailableException e) {
+      // The node is stopping: there is nothing to look at any more.
+      return null;
+    }
+  }
+
+  private void showStanding(
+      ShardReplicationStatus shardReplicationStatus, MetricFamilies families) {
+    String shard = shardReplicationStatus.shard();
+    families.gauge(
+        "leader_known",
+        "1 when this node knows who leads the shard",
+        one(shardReplicationStatus.leaderKnown()),
+        SHARD,
+        shard);
+    families.counter(
+        "leader_changes",
+        "How often somebody came to lead, as this node heard",
+        shardReplicationStatus.leaderChanges(),
+        SHARD,
+        shard);
+    if (shardReplicationStatus.snapshotWallMillis().isPresent()) {
+      long millis = time.millis() - shardReplicationStatus.snapshotWallMillis().getAsLong();
+      families.gauge(
+          "snapshot_age_seconds",
+          "Age of the newest durable snapshot",
+          Math.max(0, millis) / 1000.0,
+          SHARD,
+          shard);
+    }
+    Leadership leadership = shardReplicationStatus.leadership();
+    if (leadership != null) {
+      families.gauge(
+          "voters",
+          "Replicas with a vote, as the leader has them",
+          leadership.voters(),
+          SHARD,
+          shard);
+      families.gauge(
+          "voters_reachable",
+          "Voters that answered the leader within two seconds, itself counted",
+          leadership.votersReachable(),
+          SHARD,
+          shard);
+      for (Lag lag : leadership.lags()) {
+        families.gauge(
+            "replica_lag_entries",
+            "Log entries that another replica is behind its leader",
+            lag.entries(),
+            SHARD,
+            shard,
+            "node",
+            lag.node());
+      }
+    }
+  }
+
+  private static void showVotes(QuorumStatus quorumStatus, MetricFamilies families) {
+    families.gauge(
+        "vote_awaited",
+        "1 while this node follows without the vote that it should have",
+        one(quorumStatus.voteAwaited() != null),
+        SHARD,
+        quorumStatus.shard());
+    if (quorumStatus.led()) {
+      families.gauge(
+          "losses_left",
+          "How many more voters can be lost before nobody can sell, as this node hears them",
+          quorumStatus.lossesLeft(),
+          SHARD,
+          quorumStatus.shard());
+    }
+  }
+
+  private static void showRaft(RaftMetric metric, MetricFamilies families) {
+    String name = "raft_" + metric.name();
+    String help = metric.meaning() + " (Raft library)";
+    switch (metric) {
+      case RaftMetric.Level level ->
+          families.gauge(name, help, level.value(), SHARD, level.shard());
+      case RaftMetric.Tally tally ->
+          families.counter(name, help, tally.count(), SHARD, tally.shard());
+      case RaftMetric.Timing timing ->
+          families.summary(
+              name,
+              help,
+              timing.count(),
+              timing.medianSeconds(),
+              timing.p99Seconds(),
+              SHARD,
+              timing.shard());
+    }
+  }
+
+  private static void showClocks(ClusterParticipant cluster, MetricFamilies families) {
+    cluster
+        .clockOffsets()
+        .forEach(
+            (name, millis) ->
+                families.gauge(
+                    "clock_offset_millis",
+                    "How far another node's wall clock is ahead of this one's, as far as is sure",
+                    millis,
+                    "node",
+                    name));
+    families.gauge(
+        "clock_trusted",
+        "1 when this node's wall clock agrees with a majority's",
+        one(cluster.isClockTrusted()));
+  }
+
+  private void showFiles(MetricFamilies families) {
+    families.gauge(
+        "data_free_bytes",
+        "Room left for this process on the file system of the data directory",
+        data.toFile().getUsableSpace());
+    families.gauge(
+        "data_size_bytes",
+        "Size of the file system of the data directory",
+        data.toFile().getTotalSpace());
+    families.gauge(
+        "backup_timestamp_seconds",
+        "When a backup was finished last that this node was told of; 0 for never",
+        node.backupWallMillis() / 1000.0);
+    node.firstCertificateExpiry()
+        .ifPresent(
+            expiry ->
+                families.gauge(
+                    "certificate_expiry_timestamp_seconds",
+                    "When the first certificate in use between nodes expires, authorities included",
+                    expiry.toEpochMilli() / 1000.0));
+  }
+
+  private static long one(boolean yes) {
+    return yes ? 1 : 0;
+  }
+}

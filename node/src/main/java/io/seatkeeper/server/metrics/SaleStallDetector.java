@@ -1,0 +1,52 @@
+package io.seatkeeper.server.metrics;
+
+import io.seatkeeper.server.metrics.EventRates.Series;
+
+/**
+ * Finds out whether people ask for places and nobody gets to buy any.
+ *
+ * <p>A sale that goes slowly is no such thing: many must have asked since the last place was sold.
+ * When a crowd has just come, or the sale has just been opened, the first buyers need a while to
+ * pay.
+ */
+final class SaleStallDetector {
+  /** So many ask for places, and one of them buys in any sale that works. */
+  static final int MANY = 100;
+
+  static final int AFTER_A_SALE_SECONDS = 20;
+  static final int AT_THE_BEGINNING_SECONDS = 60;
+
+  /** When nobody has asked for longer, a crowd has gone, and the next one is another. */
+  static final int SILENCE_SECONDS = 10;
+
+  private SaleStallDetector() {}
+
+  /**
+   * For how long nothing was sold although people asked; 0 when the sale goes on or nobody asks.
+   */
+  static int seconds(Series series) {
+    int end = series.sold().size();
+    int opened = Math.max(0, end - series.steadySeconds());
+    int first = end;
+    long asked = 0;
+    for (int second = end - 1; second >= opened && first - second <= SILENCE_SECONDS; second--) {
+      if (series.sold().get(second) > 0) {
+        return seconds(end - second - 1, AFTER_A_SALE_SECONDS, asked);
+      }
+      int now = askedIn(series, second);
+      asked += now;
+      first = now > 0 ? second : first;
+    }
+    return seconds(end - first, AT_THE_BEGINNING_SECONDS, asked);
+  }
+
+  private static int seconds(int still, int atLeast, long asked) {
+    return still >= atLeast && asked >= MANY ? still : 0;
+  }
+
+  /** Requests are this node's only, places held are the cluster's: whichever tells of more. */
+  private static int askedIn(Series series, int second) {
+    return Math.max(series.attempts().get(second), series.held().get(second))
+        + series.askedToWait().get(second);
+  }
+}

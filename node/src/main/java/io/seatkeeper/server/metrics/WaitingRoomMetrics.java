@@ -1,0 +1,137 @@
+package io.seatkeeper.server.metrics;
+
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.WaitingRoomView;
+import io.seatkeeper.server.waitingroom.WaitingRoomFigures;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.LongSupplier;
+
+/**
+ * The metrics of active waiting rooms, from their replicated state. Those that most people have
+ * joined have series of their own, all others share those of {@value EventMetrics#OTHER}: so these
+ * are gauges, also where an event's own figure never falls.
+ */
+final class WaitingRoomMetrics {
+  static final int MOST_NAMED = 50;
+
+  private static final String EVENT = "event";
+
+  private final AdmissionStallDetector doors;
+
+  WaitingRoomMetrics(LongSupplier nanoTime) {
+    this.doors = new AdmissionStallDetector(nanoTime);
+  }
+
+  /** A waiting room as it was seen. */
+  record Room(String event, WaitingRoomFigures figures, AdmissionStallDetector.Door door) {}
+
+  /** Gathers the rooms of all shards. */
+  static final class Gathering {
+    private final Map<Integer, Room> rooms = new HashMap<>();
+
+    /** Looks at a shard's rooms; one whose event is moving may be seen in two shards. */
+    void see(ShardView view) {
+      for (EventView event : view.eventsWithRooms()) {
+        WaitingRoomView room = Objects.requireNonNull(event.room());
+        WaitingRoomFigures figures = WaitingRoomFigures.of(view, event, room);
+        see(
+            event.event(),
+            new Room(event.key(), figures, AdmissionStallDetector.Door.of(event, room, figures)));
+      }
+    }
+
+    void see(int event, Room room) {
+      rooms.put(event, room);
+    }
+  }
+
+  /** What is shown under one name. */
+  private record Shown(String event, WaitingRoomFigures figures, double stillSeconds) {
+    private static final Shown NOBODY =
+        new Shown(EventMetrics.OTHER, new WaitingRoomFigures(0, 0, 0, 0, 0, 0, 0), 0);
+
+    Shown plus(Shown more) {
+      WaitingRoomFigures one = figures;
+      WaitingRoomFigures other = more.figures;
+      return new Shown(
+          EventMetrics.OTHER,
+          new WaitingRoomFigures(
+              one.people() + other.people(),
+              one.called() + other.called(),
+              one.came() + other.came(),
+              one.guests() + other.guests(),
+              one.choosing() + other.choosing(),
+              one.looking() + other.looking(),
+              one.free() + other.free()),
+          Math.max(stillSeconds, more.stillSeconds));
+    }
+  }
+
+  /** Shows all rooms; nothing where there is none. */
+  synchronized void show(Gathering gathered, MetricFamilies families) {
+    doors.keep(gathered.rooms.keySet());
+    List<Shown> rooms =
+        gathered.rooms.entrySet().stream()
+            .map(room -> shown(room.getKey(), room.getValue()))
+            .sorted(Comparator.comparingLong((Shown room) -> room.figures().people()).reversed())
+            .toList();
+    int named = 0;
+    Shown rest = null;
+    for (Shown room : rooms) {
+      // An event may be called like the rest: it is among them.
+      if (named < MOST_NAMED && !room.event().equals(EventMetrics.OTHER)) {
+        show(room, families);
+        named++;
+      } else {
+        rest = rest == null ? room.plus(Shown.NOBODY) : rest.plus(room);
+      }
+    }
+    if (rest != null) {
+      show(rest, families);
+    }
+  }
+
+  private Shown shown(int event, Room room) {
+    return new Shown(room.event(), room.figures(), doors.seconds(event, room.door()));
+  }
+
+  private static void show(Shown room, MetricFamilies families) {
+    String event = room.event();
+    WaitingRoomFigures figures = room.figures();
+    families.gauge(
+        "room_people", "People who joined a waiting room's line", figures.people(), EVENT, event);
+    families.gauge(
+        "room_called", "Places in line that were called", figures.called(), EVENT, event);
+    letIn(event, "line", figures.came(), families);
+    letIn(event, "guest", figures.guests(), families);
+    families.gauge(
+        "room_choosing",
+        "People inside who have time left and have not ordered yet",
+        (long) figures.choosing(),
+        EVENT,
+        event);
+    families.gauge(
+        "room_door_still_seconds",
+        "For how long the door has not moved although people wait, places are free and nobody"
+            + " paused it",
+        room.stillSeconds(),
+        EVENT,
+        event);
+  }
+
+  private static void letIn(String event, String way, long people, MetricFamilies families) {
+    families.gauge(
+        "room_let_in",
+        "People who were let in from a waiting room, or past it as guests",
+        people,
+        EVENT,
+        event,
+        "way",
+        way);
+  }
+}

@@ -1,0 +1,64 @@
+package io.seatkeeper.server.network;
+
+import java.net.InetAddress;
+import org.jspecify.annotations.Nullable;
+
+/** A CIDR range of IP addresses. */
+public record CidrRange(InetAddress address, int bits) {
+  /**
+   * An address, or a network of them: {@code 10.0.0.5}, {@code 10.0.0.0/8}, {@code ::1}.
+   *
+   * @throws IllegalArgumentException with a sentence that says what is wrong and how it is right
+   */
+  public static CidrRange of(String text) {
+    int slash = text.indexOf('/');
+    InetAddress address = parsed(slash < 0 ? text : text.substring(0, slash));
+    int most = address == null ? 0 : 8 * address.getAddress().length;
+    int bits = slash < 0 ? most : number(text.substring(slash + 1));
+    if (address == null || bits < 0 || bits > most) {
+      throw new IllegalArgumentException(
+          "has '"
+              + text
+              + "', which is no address. Write addresses or networks, such as 10.0.0.5,"
+              + " 10.0.0.0/8 or ::1");
+    }
+    return new CidrRange(address, bits);
+  }
+
+  /** Java would read 10.1 as 10.0.0.1: nobody means that. */
+  public static @Nullable InetAddress parsed(String text) {
+    int zone = text.indexOf('%');
+    if (text.indexOf(':') < 0 && text.chars().filter(each -> each == '.').count() != 3) {
+      return null;
+    }
+    try {
+      return InetAddress.ofLiteral(zone < 0 ? text : text.substring(0, zone));
+    } catch (IllegalArgumentException _) {
+      return null;
+    }
+  }
+
+  private static int number(String digits) {
+    return digits.matches("[0-9]{1,3}") ? Integer.parseInt(digits) : -1;
+  }
+
+  public boolean has(InetAddress other) {
+    byte[] own = address.getAddress();
+    byte[] its = other.getAddress();
+    if (its.length != own.length) {
+      return false;
+    }
+    for (int bit = 0; bit < bits; bit++) {
+      int mask = 0x80 >> (bit & 7);
+      if (((own[bit >> 3] ^ its[bit >> 3]) & mask) != 0) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  @Override
+  public String toString() {
+    return address.getHostAddress() + '/' + bits;
+  }
+}

@@ -1,0 +1,60 @@
+package io.seatkeeper.server.payment;
+
+import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.server.payment.OrderSteps.Ordered;
+import io.seatkeeper.server.payment.Standing.AwaitsBuyer;
+import io.seatkeeper.server.problem.ProblemException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gives an order more time, once, while its buyer approves the payment: nobody is to lose places on
+ * the bank's page.
+ */
+final class ApprovalExtension {
+  /** What an approval with a phone takes at the most. */
+  static final long MOST_MILLIS = 300_000;
+
+  private static final Logger LOG = LoggerFactory.getLogger(ApprovalExtension.class);
+
+  private ApprovalExtension() {}
+
+  /** Does so where it is needed. */
+  static void give(OrderSteps orders, OrderName name, Ordered ordered, Standing standing)
+      throws InterruptedException {
+    if (isNeeded(ordered, standing)) {
+      give(orders, name, ordered, wantedMillis(ordered));
+    }
+  }
+
+  /** Gives an order so much time from now on; a buyer who gets no more has what is left. */
+  static void give(OrderSteps orders, OrderName name, Ordered ordered, long millis)
+      throws InterruptedException {
+    long payBy = ordered.order().payByLogMillis() - ordered.remainingMillis() + millis;
+    try {
+      Outcome outcome =
+          orders.take(name, (event, reference) -> new ProlongOrder(event, reference, payBy));
+      if (outcome instanceof Refused refused) {
+        LOG.debug("Order {} gets no more time: {}", name, refused);
+      }
+    } catch (ProblemException e) {
+      LOG.debug("Order {} gets no more time: {}", name, e.getMessage());
+    }
+  }
+
+  private static long wantedMillis(Ordered ordered) {
+    return Math.min(MOST_MILLIS, ordered.longestHoldMillis());
+  }
+
+  /** Whether somebody approves the payment, and has little time left. */
+  private static boolean isNeeded(Ordered ordered, Standing standing) {
+    return standing instanceof AwaitsBuyer
+        && ordered.order().state() == OrderState.OPEN
+        && !ordered.order().marks().prolonged()
+        && ordered.remainingMillis() > 0
+        && ordered.remainingMillis() <= wantedMillis(ordered) / 2;
+  }
+}

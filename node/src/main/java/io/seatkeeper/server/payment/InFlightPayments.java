@@ -1,0 +1,94 @@
+package io.seatkeeper.server.payment;
+
+import io.seatkeeper.replication.CommandTrace;
+import io.seatkeeper.server.auth.CurrentApiKey;
+import io.seatkeeper.server.payment.Standing.Unknown;
+import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.telemetry.CurrentTrace;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The payments that buyers wait for: one for each order, each on a thread of its own. */
+final class InFlightPayments {
+  private static final Logger LOG = LoggerFactory.getLogger(InFlightPayments.class);
+
+  private final Map<OrderName, CompletableFuture<Standing>> underWay = new ConcurrentHashMap<>();
+  private final PaymentScheduler scheduler;
+
+  /** Takes a payment as far as it comes for now. */
+  @FunctionalInterface
+  interface Driver {
+    /**
+     * Goes on with an order's payment.
+     *
+     * @return what the provider said last; null when nobody could know of the payment, or when the
+     *     provider was silent
+     */
+    @Nullable Standing drive() throws InterruptedException;
+  }
+
+  InFlightPayments(PaymentScheduler scheduler) {
+    this.scheduler = scheduler;
+  }
+
+  int count() {
+    return underWay.size();
+  }
+
+  /** The payment that somebody waits for; null for none. */
+  @Nullable CompletableFuture<Standing> of(OrderName name) {
+    return underWay.get(name);
+  }
+
+  /** Begins a payment, or joins the order's one. */
+  CompletableFuture<Standing> begin(
+      OrderName name, @Nullable Card card, String approval, Driver driver) {
+    CompletableFuture<Standing> flight = new CompletableFuture<>();
+    CompletableFuture<Standing> joined = underWay.putIfAbsent(name, flight);
+    if (joined != null) {
+      return joined;
+    }
+    PaymentScheduler.Turn turn;
+    try {
+      turn = scheduler.take(name, card, approval);
+    } catch (ProblemException refusal) {
+      underWay.remove(name, flight);
+      flight.completeExceptionally(refusal);
+      throw refusal;
+    }
+    CommandTrace trace = CurrentTrace.get();
+    String key = CurrentApiKey.name();
+    Runnable flying = () -> CurrentTrace.run(trace, () -> fly(name, driver, turn, flight));
+    Thread.ofVirtual().name("payment").start(() -> CurrentApiKey.run(key, flying));
+    return flight;
+  }
+
+  private void fly(
+      OrderName name,
+      Driver driver,
+      PaymentScheduler.Turn turn,
+      CompletableFuture<Standing> flight) {
+    Throwable failure = null;
+    Standing standing = new Unknown();
+    try (turn) {
+      if (turn.await()) {
+        standing = Objects.requireNonNullElse(driver.drive(), standing);
+      }
+    } catch (Throwable e) {
+      LOG.info("The payment of {} stands still for now: {}", name, e.toString());
+      failure = e;
+    } finally {
+      underWay.remove(name, flight);
+    }
+    if (failure == null) {
+      flight.complete(standing);
+    } else {
+      flight.completeExceptionally(failure);
+    }
+  }
+}

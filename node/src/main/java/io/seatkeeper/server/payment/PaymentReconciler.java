@@ -1,0 +1,143 @@
+package io.seatkeeper.server.payment;
+
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardException;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.payment.PaymentProcessor.Answer;
+import io.seatkeeper.server.payment.ReconciliationSchedule.Urgency;
+import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.scheduling.PeriodicTask;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reconciles unfinished payments in the shards that this node leads: whoever drove one may have
+ * died, the log may have been away, the provider may have been silent.
+ */
+public final class PaymentReconciler implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(PaymentReconciler.class);
+
+  private static final String NAME = "payment-settler";
+  private static final int MOST_AT_ONCE = 64;
+
+  /** Of so many orders, one is of those that have to wait while others are due. */
+  private static final int PATIENT_EVERY = 8;
+
+  private static final long MOST_EVERY_MILLIS = 1_000;
+
+  private static final List<Urgency> URGENT_FIRST = List.of(Urgency.values());
+  private static final List<Urgency> PATIENT_FIRST = URGENT_FIRST.reversed();
+
+  private final TimeSource time;
+  private final PaymentProcessor payments;
+  private final List<ReconciliationSchedule> watches;
+  private final long everyMillis;
+  private final AtomicLong asked = new AtomicLong();
+  private final Semaphore slots = new Semaphore(MOST_AT_ONCE);
+  private @Nullable ScheduledTask upkeep;
+
+  /** Orders begun with; the settler's thread alone counts them. */
+  private long begun;
+
+  /**
+   * A settler over the shards that keep events.
+   *
+   * @param settleAfter how long a payment may stand still before it is looked after
+   */
+  public PaymentReconciler(
+      List<Shard> shards, PaymentProcessor payments, Duration settleAfter, TimeSource time) {
+    this.time = time;
+    this.payments = payments;
+    this.watches =
+        shards.stream().map(shard -> new ReconciliationSchedule(shard, settleAfter, time)).toList();
+    this.everyMillis = Math.clamp(settleAfter.toMillis() / 2, 1, MOST_EVERY_MILLIS);
+  }
+
+  public void start(Scheduler scheduler) {
+    upkeep = PeriodicTask.every(scheduler, 0, NAME, this::look);
+  }
+
+  /** Orders whose payment may still need somebody, as far as this node leads. */
+  public int waiting() {
+    return watches.stream().mapToInt(ReconciliationSchedule::waiting).sum();
+  }
+
+  /** How often this node has asked a provider about an order by itself. */
+  public long asked() {
+    return asked.get();
+  }
+
+  private void look() throws InterruptedException {
+    for (ReconciliationSchedule schedule : watches) {
+      PeriodicTask.attempt(NAME, schedule::refresh);
+    }
+    fillSlots(time.nanos() + TimeUnit.MILLISECONDS.toNanos(everyMillis));
+  }
+
+  /** Begins with another order whenever there is a slot for it, until a moment has come. */
+  private void fillSlots(long untilNanos) throws InterruptedException {
+    long leftNanos = untilNanos - time.nanos();
+    while (leftNanos > 0) {
+      if (slots.tryAcquire(leftNanos, TimeUnit.NANOSECONDS) && !beginNext()) {
+        slots.release();
+        time.sleepUntil(untilNanos);
+      }
+      leftNanos = untilNanos - time.nanos();
+    }
+  }
+
+  /** Begins with the most urgent order that is due; false when none is. */
+  private boolean beginNext() {
+    List<Urgency> order = begun % PATIENT_EVERY == PATIENT_EVERY - 1 ? PATIENT_FIRST : URGENT_FIRST;
+    for (Urgency urgency : order) {
+      for (int shard = 0; shard < watches.size(); shard++) {
+        ReconciliationSchedule schedule = watches.get((int) ((begun + shard) % watches.size()));
+        ReconciliationSchedule.Due due = schedule.next(urgency);
+        if (due != null) {
+          begun++;
+          Thread.ofVirtual().name("payment-settling").start(() -> settle(schedule, due));
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private void settle(ReconciliationSchedule schedule, ReconciliationSchedule.Due due) {
+    Answer answer = Answer.SILENCE;
+    try {
+      OrderName name = schedule.nameOf(due);
+      if (name == null) {
+        answer = Answer.NOBODY;
+      } else {
+        asked.incrementAndGet();
+        answer = payments.settle(name);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (ProblemException | ShardException e) {
+      LOG.info("A payment waits: {}", e.getMessage());
+    } catch (RuntimeException e) {
+      LOG.warn("A payment is looked after in a moment", e);
+    } finally {
+      schedule.heard(due, answer);
+      slots.release();
+    }
+  }
+
+  @Override
+  public void close() {
+    watches.forEach(ReconciliationSchedule::close);
+    if (upkeep != null) {
+      upkeep.close();
+    }
+  }
+}

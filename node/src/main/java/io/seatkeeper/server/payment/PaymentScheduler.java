@@ -1,0 +1,269 @@
+package io.seatkeeper.server.payment;
+
+import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.server.payment.OrderSteps.Ordered;
+import io.seatkeeper.server.payment.PaymentQueue.Place;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.problem.Problems;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides when payments start. Where a provider takes only so many a second, buyers stand in line,
+ * and their orders get more time once if they need it.
+ */
+final class PaymentScheduler implements AutoCloseable {
+  /** After a long line, a buyer still has so much time to approve the payment with the bank. */
+  private static final long APPROVAL_MILLIS = 120_000;
+
+  /** So much more time an order gets, once, where its events allow it. */
+  private static final long MORE_MILLIS = 600_000;
+
+  /** An order gets more time when so much is left at most: before its buyer is warned. */
+  private static final long SHORT_MILLIS = 90_000;
+
+  /** The same as a part of the time that it gets. */
+  private static final int SHORT_PART = 6;
+
+  /** With a turn so near, a buyer does not hear of a line. */
+  private static final long SOON_MILLIS = 2_000;
+
+  private final OrderSteps orders;
+  private final Providers providers;
+  private final PaymentClock clock;
+  private final Semaphore slots;
+  private final Map<Mode, PaymentQueue> lines = new ConcurrentHashMap<>();
+  private final Map<OrderName, Place> places = new ConcurrentHashMap<>();
+  private volatile boolean closed;
+
+  /**
+   * The turns of a node's payments.
+   *
+   * @param mostUnderWay payments that are under way at once
+   */
+  PaymentScheduler(OrderSteps orders, Providers providers, int mostUnderWay, PaymentClock clock) {
+    this.orders = orders;
+    this.providers = providers;
+    this.clock = clock;
+    this.slots = new Semaphore(mostUnderWay);
+  }
+
+  private long paceNanos(Mode mode) {
+    PaymentProvider provider = providers.of(mode);
+    return provider == null ? 0 : provider.pace().toNanos();
+  }
+
+  /** Whether buyers stand in line anywhere: the owner may choose such a provider at any time. */
+  private boolean hasLines() {
+    return paceNanos(Mode.TEST) > 0 || paceNanos(Mode.LIVE) > 0;
+  }
+
+  /** An order's turn to pay, which may be still to come; whoever has it gives it back. */
+  final class Turn implements AutoCloseable {
+    private final OrderName name;
+    private final String approval;
+    private @Nullable Place place;
+    private boolean taken;
+
+    private Turn(OrderName name, String approval) {
+      this.name = name;
+      this.approval = approval;
+    }
+
+    /**
+     * Waits until it is there.
+     *
+     * @return whether there is still something to be paid: another node may have been asked, too
+     * @throws ProblemException when the order would end before, or the node ends
+     */
+    boolean await() throws InterruptedException {
+      if (taken) {
+        return true;
+      }
+      if (!approval.isEmpty()) {
+        hear(name, approval);
+        join(this);
+      }
+      if (place != null && !standInLine(name, place)) {
+        return false;
+      }
+      slots.acquire();
+      taken = true;
+      if (closed) {
+        throw Problems.overloaded(2).thrown();
+      }
+      return true;
+    }
+
+    @Override
+    public void close() {
+      if (place != null) {
+        places.remove(name, place);
+      }
+      if (taken) {
+        slots.release();
+      }
+    }
+  }
+
+  private boolean isOpen(OrderName name) {
+    Ordered ordered = orders.find(name);
+    return ordered != null && ordered.order().state() == OrderState.OPEN;
+  }
+
+  /**
+   * Takes a turn: at once where nobody has to wait, otherwise the last one of the line.
+   *
+   * @param approval what the buyer shows of a payment that they have approved; empty for nothing
+   * @throws ProblemException when too many payments are under way, or the order would end before
+   */
+  Turn take(OrderName name, @Nullable Card card, String approval) {
+    Turn turn = new Turn(name, approval);
+    if (!closed && card != null && hasLines()) {
+      Ordered ordered = orders.find(name);
+      if (ordered != null && lineOf(ordered) != null) {
+        if (approval.isEmpty()) {
+          join(turn);
+        }
+        return turn;
+      }
+    }
+    if (closed || !slots.tryAcquire()) {
+      throw Problems.overloaded(2).thrown();
+    }
+    turn.taken = true;
+    return turn;
+  }
+
+  /** The line for an order's payment; null where there is none, or nothing to be paid. */
+  private @Nullable PaymentQueue lineOf(Ordered ordered) {
+    boolean payable = ordered.order().state() == OrderState.OPEN && !ordered.order().isFree();
+    return payable && !closed && paceNanos(ordered.mode()) > 0
+        ? lines.computeIfAbsent(
+            ordered.mode(), mode -> new PaymentQueue(() -> paceNanos(mode), this::isOpen, clock))
+        : null;
+  }
+
+  /** Takes the last place of the line; whoever had a turn before needs no other one. */
+  private void join(Turn turn) {
+    Ordered ordered = orders.find(turn.name);
+    PaymentQueue queue = ordered == null ? null : lineOf(ordered);
+    if (ordered == null || queue == null || isBegun(turn.name, ordered)) {
+      return;
+    }
+    if (!isInTime(ordered, queue.waitMillis(queue.length()))) {
+      throw Problem.of(
+              ProblemCode.PAYMENT_LINE_TOO_LONG,
+              "So many people are paying that this order would end before its turn. This request"
+                  + " paid nothing. Try again in a moment: the line may have become shorter.")
+          .thrown();
+    }
+    turn.place = queue.join(turn.name);
+    places.put(turn.name, turn.place);
+  }
+
+  private boolean isBegun(OrderName name, Ordered ordered) {
+    PaymentProvider provider = providers.of(ordered.mode());
+    return provider != null && provider.isBegun(Charge.of(name, ordered));
+  }
+
+  private void hear(OrderName name, String approval) throws InterruptedException {
+    Ordered ordered = orders.find(name);
+    PaymentProvider provider = ordered == null ? null : providers.of(ordered.mode());
+    if (ordered != null && provider != null) {
+      provider.hearOfApproval(Charge.of(name, ordered), approval);
+    }
+  }
+
+  private static boolean isInTime(Ordered ordered, long waitMillis) {
+    long spareMillis = spareMillis(ordered) - shortMillis(ordered);
+    long neededMillis = waitMillis + Math.min(waitMillis, APPROVAL_MILLIS);
+    return waitMillis < SOON_MILLIS || neededMillis <= ordered.remainingMillis() + spareMillis;
+  }
+
+  private static long shortMillis(Ordered ordered) {
+    return Math.min(SHORT_MILLIS, spareMillis(ordered) / SHORT_PART);
+  }
+
+  /** How long an order may last from any moment on; 0 when it has got more time already. */
+  private static long spareMillis(Ordered ordered) {
+    return ordered.order().marks().prolonged()
+        ? 0
+        : Math.min(MORE_MILLIS, ordered.longestHoldMillis());
+  }
+
+  /**
+   * Waits for a place's turn, and has the order prolonged before its time ends.
+   *
+   * @return whether the order is still open then
+   */
+  private boolean standInLine(OrderName name, Place place) throws InterruptedException {
+    boolean prolonged = false;
+    Ordered ordered = orders.find(name);
+    while (ordered != null && ordered.remainingMillis() > 0) {
+      boolean more = !prolonged && spareMillis(ordered) > 0;
+      long leftMillis = ordered.remainingMillis();
+      long millis =
+          more
+              ? Math.max(leftMillis - shortMillis(ordered), Math.min(leftMillis / 2, SOON_MILLIS))
+              : leftMillis + 1;
+      if (place.await(clock.realNanos(TimeUnit.MILLISECONDS.toNanos(millis)))) {
+        return isOpen(name);
+      }
+      ordered = orders.find(name);
+      if (more && ordered != null && ordered.remainingMillis() > 0) {
+        prolonged = true;
+        ApprovalExtension.give(orders, name, ordered, spareMillis(ordered));
+        ordered = orders.find(name);
+      }
+    }
+    return false;
+  }
+
+  /** Whether an order's payment stands in line: others may look after it meanwhile. */
+  boolean isWaiting(OrderName name) {
+    Place place = places.get(name);
+    return place != null && !place.isCalled();
+  }
+
+  /** Orders whose payment has not begun yet. */
+  int waiting() {
+    return lines.values().stream().mapToInt(PaymentQueue::length).sum();
+  }
+
+  /** How long whoever pays now has to wait. */
+  long waitMillis() {
+    return lines.values().stream()
+        .mapToLong(queue -> queue.waitMillis(queue.length()))
+        .max()
+        .orElse(0);
+  }
+
+  /** The line before an order's payment; null when it takes no time worth speaking of. */
+  @Nullable PaymentQueuePosition ahead(OrderName name) {
+    Ordered ordered = hasLines() ? orders.find(name) : null;
+    PaymentQueue queue = ordered == null ? null : lineOf(ordered);
+    Place place = places.get(name);
+    if (ordered == null || queue == null || (place == null && isBegun(name, ordered))) {
+      return null;
+    }
+    int ahead = queue.ahead(place);
+    long waitMillis = queue.waitMillis(ahead);
+    return waitMillis < SOON_MILLIS
+        ? null
+        : new PaymentQueuePosition(
+            ahead, waitMillis, place != null || isInTime(ordered, waitMillis));
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    lines.values().forEach(PaymentQueue::close);
+  }
+}

@@ -1,0 +1,118 @@
+package io.seatkeeper.server.payment;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Orders whose payment must be checked, until their provider has answered: nobody else may ever ask
+ * about an order that ended long ago.
+ */
+final class PendingPaymentChecks implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(PendingPaymentChecks.class);
+  private static final int MOST = 10_000;
+  private static final int MOST_AT_ONCE = 64;
+  private static final long PAUSE_MILLIS = 1_000;
+
+  /** Every nine minutes in the end. */
+  private static final int MOST_DOUBLINGS = 9;
+
+  /** With these pauses, a day. */
+  private static final int MOST_SILENCES = 180;
+
+  private final Look look;
+
+  /** The hints at each order that came since it was looked after last. */
+  private final Map<OrderName, Semaphore> hints = new ConcurrentHashMap<>();
+
+  private final Semaphore looking = new Semaphore(MOST_AT_ONCE, true);
+  private volatile boolean closed;
+
+  /** Looks after an order's payment. */
+  @FunctionalInterface
+  interface Look {
+    /** Whether it was heard how the payment stands; an exception says no. */
+    boolean after(OrderName order) throws InterruptedException;
+  }
+
+  PendingPaymentChecks(Look look) {
+    this.look = look;
+  }
+
+  /** Keeps an order until its payment was looked after; returns at once. */
+  void take(OrderName order) {
+    if (!closed && hints.compute(order, this::hinted) == null) {
+      LOG.warn(
+          "Too many payments are to be looked after for {} to be one of them: ask the provider"
+              + " whether its money is to be returned",
+          order);
+    }
+  }
+
+  private @Nullable Semaphore hinted(OrderName order, @Nullable Semaphore known) {
+    if (known != null) {
+      known.release();
+      return known;
+    }
+    if (hints.size() >= MOST) {
+      return null;
+    }
+    Semaphore first = new Semaphore(1);
+    Thread.ofVirtual().name("payment-notice").start(() -> keep(order, first));
+    return first;
+  }
+
+  private void keep(OrderName order, Semaphore hint) {
+    try {
+      int silences = 0;
+      while (silences < MOST_SILENCES) {
+        long pauseMillis = PAUSE_MILLIS << Math.min(silences, MOST_DOUBLINGS);
+        boolean hinted = hint.tryAcquire(pauseMillis, TimeUnit.MILLISECONDS);
+        if (closed) {
+          return;
+        }
+        hint.drainPermits();
+        if (!isHeard(order)) {
+          silences = hinted ? 1 : silences + 1;
+        } else if (hints.computeIfPresent(order, (_, own) -> unlessSilent(own)) == null) {
+          return;
+        }
+      }
+      LOG.warn(
+          "For a day, nobody could say how the payment of {} stands: ask the provider whether its"
+              + " money is to be returned",
+          order);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    hints.remove(order, hint);
+  }
+
+  /** What was hinted at again meanwhile is looked after once more. */
+  private static @Nullable Semaphore unlessSilent(Semaphore hint) {
+    return hint.availablePermits() > 0 ? hint : null;
+  }
+
+  private boolean isHeard(OrderName order) throws InterruptedException {
+    looking.acquire();
+    try {
+      return look.after(order);
+    } catch (RuntimeException e) {
+      LOG.debug("The payment of {} is looked after later: {}", order, e.toString());
+      return false;
+    } finally {
+      looking.release();
+    }
+  }
+
+  /** Forgets them all. */
+  @Override
+  public void close() {
+    closed = true;
+    hints.values().forEach(Semaphore::release);
+  }
+}

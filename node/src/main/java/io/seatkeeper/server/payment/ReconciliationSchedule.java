@@ -1,0 +1,229 @@
+package io.seatkeeper.server.payment;
+
+import io.seatkeeper.core.outcome.Change.OrderChanged;
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.WorkspaceView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.time.TimeSource;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.PriorityBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The orders of one shard whose payment somebody may have to look after, each with the moment when
+ * that is; empty while another node leads the shard.
+ *
+ * <p>A confirmed order is looked after until its money was taken, an open one until it ends. One
+ * that has ended is asked about ever more seldom, for a day: money may still arrive for it.
+ */
+final class ReconciliationSchedule extends LeaderOrderTracker {
+  /** Fourteen times the first wait, doubled each time, are a day. */
+  private static final int MOST_ASKS = 14;
+
+  /** With the usual first wait of five seconds, every eleven minutes in the end. */
+  private static final int MOST_DOUBLINGS = 7;
+
+  /** With these waits, one more day. */
+  private static final int MOST_SILENCES = 135;
+
+  private static final long LOOKED_BACK_MILLIS = Duration.ofDays(1).toMillis();
+
+  private final TimeSource time;
+  private final long waitNanos;
+  private final Map<Ref, Due> current = new ConcurrentHashMap<>();
+  private final Map<Urgency, PriorityBlockingQueue<Due>> queues = new EnumMap<>(Urgency.class);
+
+  ReconciliationSchedule(Shard shard, Duration wait, TimeSource time) {
+    this.time = time;
+    super(shard);
+    this.waitNanos = wait.toNanos();
+    for (Urgency urgency : Urgency.values()) {
+      queues.put(urgency, new PriorityBlockingQueue<>());
+    }
+  }
+
+  /** Which orders come first when many are due. */
+  enum Urgency {
+    /** Its seats are booked, and not paid for yet. */
+    CONFIRMED,
+    /** Its buyer has seats to lose. */
+    OPEN,
+    /** Money may have come too late for it. */
+    ENDED;
+
+    private static Urgency of(OrderState state) {
+      return switch (state) {
+        case CONFIRMED -> CONFIRMED;
+        case OPEN -> OPEN;
+        case CAPTURED, FAILED, EXPIRED, CANCELLED, VOIDED, REFUND_DUE, REFUNDED -> ENDED;
+      };
+    }
+  }
+
+  private record Ref(int event, String reference) {}
+
+  /**
+   * An order to be looked after from a moment of this process' monotonic clock on.
+   *
+   * @param asks questions about it that were answered
+   * @param silences those since then that were not
+   */
+  record Due(int event, String reference, OrderState state, int asks, int silences, long nanos)
+      implements Comparable<Due> {
+    @Override
+    public int compareTo(Due other) {
+      return Long.signum(nanos - other.nanos);
+    }
+
+    private Ref ref() {
+      return new Ref(event, reference);
+    }
+  }
+
+  @Override
+  void heard(OrderChanged order) {
+    watch(new Ref(order.event(), order.order()), order.state(), 0, 0);
+  }
+
+  @Override
+  void forgetAll() {
+    queues.values().forEach(PriorityBlockingQueue::clear);
+    // Last: what a change puts here meanwhile must not seem to be in a queue.
+    current.clear();
+  }
+
+  int waiting() {
+    return current.size();
+  }
+
+  /** Takes out the order that has been due for longest; null when none is. */
+  @Nullable Due next(Urgency urgency) {
+    PriorityBlockingQueue<Due> queue = Objects.requireNonNull(queues.get(urgency));
+    long now = time.nanos();
+    Due first = queue.poll();
+    while (first != null && first.nanos - now <= 0) {
+      if (first.equals(current.get(first.ref()))) {
+        return first;
+      }
+      first = queue.poll();
+    }
+    if (first != null) {
+      queue.add(first);
+    }
+    return null;
+  }
+
+  /** The name of an order that is due; null when there is nothing to look after any more. */
+  @Nullable OrderName nameOf(Due due) {
+    return shard.read(
+        view -> {
+          EventView event = view.event(due.event);
+          OrderView order = view.order(due.event, due.reference);
+          return event == null || order == null || waitNanos(order.state(), 0, 0) < 0
+              ? null
+              : new OrderName(event.key(), due.reference);
+        });
+  }
+
+  /** Says when to ask about an order again, unless something has happened to it meanwhile. */
+  void heard(Due due, PaymentProcessor.Answer answer) {
+    if (!due.equals(current.get(due.ref()))) {
+      return;
+    }
+    switch (answer) {
+      case NOBODY -> current.remove(due.ref(), due);
+      case SILENCE -> watch(due.ref(), due.state, due.asks, due.silences + 1);
+      case HEARD -> watch(due.ref(), due.state, due.asks + 1, 0);
+    }
+  }
+
+  private void watch(Ref ref, OrderState state, int asks, int silences) {
+    long wait = waitNanos(state, asks, silences);
+    if (wait < 0) {
+      current.remove(ref);
+      return;
+    }
+    Due due = new Due(ref.event, ref.reference, state, asks, silences, time.nanos() + wait);
+    current.put(ref, due);
+    Objects.requireNonNull(queues.get(Urgency.of(state))).add(due);
+  }
+
+  private long waitNanos(OrderState state, int asks, int silences) {
+    return switch (state) {
+      // It may be one that the shop was paid for itself, of which the provider never hears.
+      case CONFIRMED -> waitNanos << Math.min(asks + silences, MOST_DOUBLINGS);
+      case OPEN -> (3 * waitNanos) << Math.min(asks + silences, 2);
+      case EXPIRED, CANCELLED, VOIDED, FAILED, REFUND_DUE -> waitAfterEndNanos(asks, silences);
+      case CAPTURED, REFUNDED -> -1;
+    };
+  }
+
+  private long waitAfterEndNanos(int asks, int silences) {
+    if (asks >= MOST_ASKS || silences > MOST_SILENCES) {
+      return -1;
+    }
+    return waitNanos << (silences == 0 ? asks : Math.min(silences, MOST_DOUBLINGS));
+  }
+
+  @Override
+  void readAll() {
+    List<Integer> events =
+        shard.read(
+            view -> {
+              List<Integer> all = new ArrayList<>();
+              for (WorkspaceView workspace : view.workspaces()) {
+                view.events(workspace.workspace()).forEach(event -> all.add(event.event()));
+              }
+              view.deletedEvents().forEach(event -> all.add(event.event()));
+              return all;
+            });
+    for (int event : events) {
+      for (OrderView order : shard.read(view -> unsettled(view, event))) {
+        Ref ref = new Ref(event, order.reference());
+        Due known = current.get(ref);
+        // Whoever waits already is not put off: groups may move in one after the other.
+        if (known == null || known.state != order.state()) {
+          watch(ref, order.state(), asksBefore(order), 0);
+        }
+      }
+    }
+  }
+
+  /** How often whoever led before will have asked about an order that has ended. */
+  private int asksBefore(OrderView order) {
+    if (Urgency.of(order.state()) != Urgency.ENDED) {
+      return 0;
+    }
+    long sinceMillis = Math.max(0, shard.read(ShardView::wallMillis) - order.changedWallMillis());
+    long waits = TimeUnit.MILLISECONDS.toNanos(sinceMillis) / waitNanos;
+    return Math.min(MOST_ASKS - 1, Long.SIZE - 1 - Long.numberOfLeadingZeros(waits + 1));
+  }
+
+  private static List<OrderView> unsettled(ShardView view, int event) {
+    long since = view.wallMillis() - LOOKED_BACK_MILLIS;
+    return view.orders(event).stream()
+        .filter(order -> !order.isFree() && event == eventOf(view, order))
+        .filter(order -> order.isUnsettled() || order.changedWallMillis() > since)
+        .toList();
+  }
+
+  /** The first of an order's events that is still here: its changes are told of that one. */
+  private static int eventOf(ShardView view, OrderView order) {
+    for (int event : order.events()) {
+      if (view.event(event) != null) {
+        return event;
+      }
+    }
+    return order.event();
+  }
+}

@@ -1,0 +1,12 @@
+package io.seatkeeper.server.payment;
+
+import io.seatkeeper.core.outcome.Outcome;
+
+/**
+ * Submits an order's steps to the log, and retries while it is unavailable: each has one effect.
+ */
+@FunctionalInterface
+interface RetriedOrderSteps {
+  /** Takes a step; a refusal is a value. */
+  Outcome take(OrderName order, OrderSteps.Step step) throws InterruptedException;
+}

@@ -1,0 +1,108 @@
+package io.seatkeeper.server.payment;
+
+import io.seatkeeper.core.outcome.Change.OrderChanged;
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.Shard;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Queue;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The booked orders of one shard that wait for money until a time; empty while another node leads
+ * the shard. All but the changes is for one thread.
+ */
+final class UnpaidOrderDeadlines extends LeaderOrderTracker {
+  private final Queue<Ref> changed = new ConcurrentLinkedQueue<>();
+  private final TreeSet<Unpaid> waiting =
+      new TreeSet<>(
+          Comparator.comparingLong(Unpaid::untilMillis)
+              .thenComparing(unpaid -> unpaid.name().toString()));
+
+  UnpaidOrderDeadlines(Shard shard) {
+    super(shard);
+  }
+
+  private record Ref(int event, String order) {}
+
+  /** An order that ends at a time unless it is paid before. */
+  record Unpaid(OrderName name, long untilMillis) {}
+
+  @Override
+  void heard(OrderChanged order) {
+    if (order.state() == OrderState.CONFIRMED) {
+      changed.add(new Ref(order.event(), order.order()));
+    }
+  }
+
+  @Override
+  void readAll() {
+    waiting.clear();
+    waiting.addAll(shard.read(UnpaidOrderDeadlines::all));
+  }
+
+  @Override
+  void forgetAll() {
+    changed.clear();
+    waiting.clear();
+  }
+
+  /** Learns what waits by now. */
+  @Override
+  void refresh() {
+    super.refresh();
+    List<Ref> news = new ArrayList<>();
+    for (Ref ref = changed.poll(); ref != null; ref = changed.poll()) {
+      news.add(ref);
+    }
+    if (!news.isEmpty()) {
+      waiting.addAll(shard.read(view -> those(view, news)));
+    }
+  }
+
+  private static List<Unpaid> all(ShardView view) {
+    List<Unpaid> found = new ArrayList<>();
+    for (EventView event : view.events()) {
+      for (OrderView order : view.orders(event.event())) {
+        add(found, event, order);
+      }
+    }
+    return found;
+  }
+
+  private static List<Unpaid> those(ShardView view, List<Ref> refs) {
+    List<Unpaid> found = new ArrayList<>();
+    for (Ref ref : refs) {
+      EventView event = view.event(ref.event);
+      OrderView order = view.order(ref.event, ref.order);
+      if (event != null && order != null) {
+        add(found, event, order);
+      }
+    }
+    return found;
+  }
+
+  private static void add(List<Unpaid> found, EventView event, OrderView order) {
+    OfflinePayment payment =
+        order.state() == OrderState.CONFIRMED ? OfflinePayment.of(order) : null;
+    if (payment != null && payment.way().isLater()) {
+      found.add(new Unpaid(new OrderName(event.key(), order.reference()), payment.untilMillis()));
+    }
+  }
+
+  /** The order that ends first; null when none waits. */
+  @Nullable Unpaid first() {
+    return waiting.isEmpty() ? null : waiting.first();
+  }
+
+  /** Nothing is to be done about an order any more. */
+  void forget(Unpaid unpaid) {
+    waiting.remove(unpaid);
+  }
+}

@@ -1,0 +1,105 @@
+package io.seatkeeper.server.payment;
+
+import io.seatkeeper.core.command.Command.Tick;
+import io.seatkeeper.core.command.OrderCommand.VoidOrder;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.payment.UnpaidOrderDeadlines.Unpaid;
+import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.scheduling.PeriodicTask;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Frees the places of orders whose time to pay is over, in the shards that this node leads.
+ *
+ * <p>The time is the log's, on which the voters agree: a node whose clock is wrong ends nothing too
+ * early. The log refuses the step where the order was paid meanwhile, and whoever leads next goes
+ * on with what is left.
+ */
+public final class UnpaidOrderExpiry implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(UnpaidOrderExpiry.class);
+
+  private static final String NAME = "unpaid-ender";
+
+  /** So often an idle log is asked for the time while somebody waits for money. */
+  private static final long ASK_TIME_NANOS = Duration.ofMinutes(1).toNanos();
+
+  private final TimeSource time;
+  private final List<UnpaidOrderDeadlines> watches;
+  private final OrderSteps orders;
+  private final Duration every;
+  private long askedNanos;
+  private @Nullable ScheduledTask upkeep;
+
+  /**
+   * An ender over the shards that keep events.
+   *
+   * @param every how often it looks
+   */
+  public UnpaidOrderExpiry(List<Shard> shards, OrderSteps orders, Duration every, TimeSource time) {
+    this.time = time;
+    this.askedNanos = time.nanos();
+    this.watches = shards.stream().map(UnpaidOrderDeadlines::new).toList();
+    this.orders = orders;
+    this.every = every;
+  }
+
+  public void start(Scheduler scheduler) {
+    upkeep = PeriodicTask.every(scheduler, every.toMillis(), NAME, this::look);
+  }
+
+  private void look() throws InterruptedException {
+    boolean asks = time.nanos() - askedNanos > ASK_TIME_NANOS;
+    askedNanos = asks ? time.nanos() : askedNanos;
+    for (UnpaidOrderDeadlines deadlines : watches) {
+      PeriodicTask.attempt(
+          NAME,
+          () -> {
+            deadlines.refresh();
+            end(deadlines, asks);
+          });
+    }
+  }
+
+  private void end(UnpaidOrderDeadlines deadlines, boolean asks) throws InterruptedException {
+    Unpaid first = deadlines.first();
+    long logged = first == null ? 0 : deadlines.shard.read(ShardView::wallMillis);
+    while (first != null && first.untilMillis() <= logged) {
+      end(first);
+      deadlines.forget(first);
+      first = deadlines.first();
+    }
+    // The time of an idle log stands still.
+    if (first != null && (asks || first.untilMillis() <= time.millis())) {
+      var _ = deadlines.shard.submit(Request.unkeyed(new Tick()));
+    }
+  }
+
+  /** A refusal says that it was paid or has ended otherwise. */
+  private void end(Unpaid unpaid) throws InterruptedException {
+    try {
+      LOG.debug("{}: {}", unpaid.name(), orders.take(unpaid.name(), VoidOrder::new));
+    } catch (ProblemException e) {
+      if (e.problem().status() >= 500) {
+        throw e;
+      }
+      LOG.debug("{} is gone: {}", unpaid.name(), e.getMessage());
+    }
+  }
+
+  @Override
+  public void close() {
+    watches.forEach(UnpaidOrderDeadlines::close);
+    if (upkeep != null) {
+      upkeep.close();
+    }
+  }
+}

@@ -1,0 +1,72 @@
+package io.seatkeeper.server.payment.stripe;
+
+import com.stripe.exception.AuthenticationException;
+import com.stripe.exception.InvalidRequestException;
+import com.stripe.exception.StripeException;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.payment.OrderName;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Counts what Stripe refuses whoever pays: its keys or the prices are wrong, and only the shop can
+ * mend that.
+ */
+final class AccountErrorCounter {
+  private static final Logger LOG = LoggerFactory.getLogger(AccountErrorCounter.class);
+
+  /** Every call may meet the same fault, and one line says it as well as a thousand. */
+  private static final long QUIET_NANOS = Duration.ofMinutes(1).toNanos();
+
+  private final TimeSource time;
+  private final AtomicLong count = new AtomicLong();
+  private final AtomicLong toldNanos;
+
+  AccountErrorCounter(TimeSource time) {
+    this.time = time;
+    this.toldNanos = new AtomicLong(time.nanos() - QUIET_NANOS);
+  }
+
+  /** Whether the key is wrong, was replaced, or lacks a right: nothing was done then. */
+  static boolean isOfKey(StripeException e) {
+    return e instanceof AuthenticationException;
+  }
+
+  /** A call was refused because of the key. */
+  void key(StripeException e) {
+    tell(
+        "Stripe refuses the key that this node has, so that nobody can pay with a card. Correct"
+            + " the file that payments.stripe-keys names, and start the nodes again one by one",
+        e);
+  }
+
+  /** A payment could not even be begun. */
+  void payment(InvalidRequestException e) {
+    tell(
+        "Stripe refuses a payment as it is asked for, whoever pays. Its least amount depends on the"
+            + " currency in which the account is paid out: correct the prices",
+        e);
+  }
+
+  /** A payment was not even asked for. */
+  void price(OrderName order, String fault) {
+    count.incrementAndGet();
+    LOG.error("{} cannot be paid. {} Correct the prices.", order, fault);
+  }
+
+  private void tell(String what, StripeException e) {
+    count.incrementAndGet();
+    long now = time.nanos();
+    long before = toldNanos.get();
+    if (now - before >= QUIET_NANOS && toldNanos.compareAndSet(before, now)) {
+      LOG.error(
+          "{}: {} (HTTP {}, request {})", what, e.getCode(), e.getStatusCode(), e.getRequestId());
+    }
+  }
+
+  long count() {
+    return count.get();
+  }
+}

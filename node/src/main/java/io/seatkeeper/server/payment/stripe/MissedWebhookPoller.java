@@ -1,0 +1,166 @@
+package io.seatkeeper.server.payment.stripe;
+
+import com.stripe.exception.InvalidRequestException;
+import com.stripe.exception.PermissionException;
+import com.stripe.exception.StripeException;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.payment.Lookout;
+import io.seatkeeper.server.payment.PaymentProvider.Listening;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads the events that no webhook has brought: there may be none, or a node took one and died. Of
+ * payments only those that Stripe could not deliver; of refunds and disputes all, for they are few.
+ */
+final class MissedWebhookPoller {
+  private static final Logger LOG = LoggerFactory.getLogger(MissedWebhookPoller.class);
+
+  /** After this time all are read again: what they ask for may have been impossible before. */
+  private static final long AGAIN_NANOS = Duration.ofDays(1).toNanos();
+
+  private static final int MOST_PAGES = 100;
+
+  /** Few reads, and an alert in time when the key is refused. */
+  private static final Duration WHEN_IDLE = Duration.ofMinutes(15);
+
+  private final Scheduler scheduler;
+  private final TimeSource time;
+  private final StripeApiClient client;
+  private final StripeEvents events;
+  private final PollSchedule pollSchedule;
+  private final Reader payments;
+  private final Reader rare;
+  private boolean forbidden;
+
+  MissedWebhookPoller(
+      StripeApiClient client,
+      StripeEvents events,
+      Duration every,
+      Supplier<Lookout> lookout,
+      Scheduler scheduler) {
+    this.scheduler = scheduler;
+    this.time = scheduler.time();
+    this.client = client;
+    this.events = events;
+    this.payments = new Reader(StripeEvents.OF_PAYMENTS, true);
+    this.rare = new Reader(StripeEvents.RARE, false);
+    this.pollSchedule = new PollSchedule(every, WHEN_IDLE, lookout, time);
+  }
+
+  /** Reads them now and again and again, until it is closed. */
+  Listening start() {
+    ScheduledTask task =
+        scheduler.unstarted(pollSchedule::pollInterval, "stripe-events", this::run);
+    task.startNow();
+    return PollSchedule.stopping(task);
+  }
+
+  private void run() throws InterruptedException {
+    if (pollSchedule.tryBegin()) {
+      boolean rareDone = rare.read();
+      // A node that starts may not know its orders yet.
+      pollSchedule.ended(payments.read() && rareDone);
+    }
+  }
+
+  /** Reads the events of some types from where it was. */
+  private final class Reader {
+    private final Collection<String> types;
+    private final boolean undelivered;
+    private String last = "";
+    private long beganNanos = time.nanos();
+
+    private Reader(Collection<String> types, boolean undelivered) {
+      this.types = types;
+      this.undelivered = undelivered;
+    }
+
+    /** Whether nothing has to come again. */
+    private boolean read() throws InterruptedException {
+      try {
+        if (time.nanos() - beganNanos > AGAIN_NANOS) {
+          last = "";
+          beganNanos = time.nanos();
+        }
+        return follow(last.isEmpty() ? all() : newer());
+      } catch (PermissionException e) {
+        tellOnce(e);
+        return true;
+      } catch (InvalidRequestException e) {
+        // The last one was forgotten meanwhile.
+        last = "";
+        LOG.info("Stripe's events are read from the beginning: {}", e.getCode());
+      } catch (StripeException | RuntimeException e) {
+        if (Thread.interrupted()) {
+          throw new InterruptedException();
+        }
+        LOG.info("Stripe's events are read later: {}", e.toString());
+      }
+      return false;
+    }
+
+    /** Follows them up, the oldest first; those behind one that fails come again with it. */
+    private boolean follow(List<StripeFields> found) throws InterruptedException {
+      boolean done = true;
+      for (StripeFields event : found.reversed()) {
+        try {
+          events.follow(event);
+          last = done ? event.text("id") : last;
+        } catch (StripeException | RuntimeException e) {
+          if (Thread.interrupted()) {
+            throw new InterruptedException();
+          }
+          done = false;
+          LOG.info("Stripe's event {} is looked at later: {}", event.text("id"), e.toString());
+        }
+      }
+      return done;
+    }
+
+    /** All that there are, the newest first. */
+    private List<StripeFields> all() throws StripeException, InterruptedException {
+      List<StripeFields> all = new ArrayList<>();
+      StripeFields page;
+      String before = "";
+      int pages = 0;
+      do {
+        page = client.events(types, undelivered, "", before);
+        all.addAll(page.all("data"));
+        before = all.isEmpty() ? "" : all.getLast().text("id");
+      } while (page.isTrue("has_more") && ++pages < MOST_PAGES);
+      return all;
+    }
+
+    /** Those behind the last one, the newest first. */
+    private List<StripeFields> newer() throws StripeException, InterruptedException {
+      List<StripeFields> all = new ArrayList<>();
+      StripeFields page;
+      String after = last;
+      int pages = 0;
+      do {
+        page = client.events(types, undelivered, after, "");
+        all.addAll(0, page.all("data"));
+        after = all.isEmpty() ? after : all.getFirst().text("id");
+      } while (page.isTrue("has_more") && ++pages < MOST_PAGES);
+      return all;
+    }
+  }
+
+  private void tellOnce(PermissionException e) {
+    if (!forbidden) {
+      forbidden = true;
+      LOG.warn(
+          "The key for Stripe may not read events, so that refunds that fail and disputes may stay"
+              + " unnoticed. Let it read Events: {}",
+          e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,49 @@
+package io.seatkeeper.server.payment.stripe;
+
+import io.seatkeeper.server.payment.OrderName;
+import io.seatkeeper.server.payment.Standing;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Caches the status of recent payments: Stripe has no time for a question about every order again
+ * and again. Safe for concurrent use.
+ */
+final class PaymentStatusCache {
+  private static final int MOST = 200_000;
+
+  private final Map<OrderName, Known> known = new Latest();
+
+  /**
+   * A payment.
+   *
+   * @param payment Stripe's name for it
+   * @param standing null while an answer is owed, or the buyer may change it
+   */
+  record Known(String payment, @Nullable Standing standing) {}
+
+  private static final class Latest extends LinkedHashMap<OrderName, Known> {
+    private static final long serialVersionUID = 1L;
+
+    @Override
+    protected boolean removeEldestEntry(Map.Entry<OrderName, Known> eldest) {
+      return size() > MOST;
+    }
+  }
+
+  synchronized @Nullable Known of(OrderName order) {
+    return known.get(order);
+  }
+
+  synchronized void learn(OrderName order, String payment, Standing standing) {
+    boolean settled =
+        !(standing instanceof Standing.Pending || standing instanceof Standing.AwaitsBuyer);
+    known.put(order, new Known(payment, settled ? standing : null));
+  }
+
+  /** Nobody knows how it stands: the next who asks has to ask Stripe. */
+  synchronized void doubt(OrderName order, String payment) {
+    known.put(order, new Known(payment, null));
+  }
+}

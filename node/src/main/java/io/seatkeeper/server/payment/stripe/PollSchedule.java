@@ -1,0 +1,79 @@
+package io.seatkeeper.server.payment.stripe;
+
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.payment.Lookout;
+import io.seatkeeper.server.payment.PaymentProvider.Listening;
+import java.time.Duration;
+import java.util.function.Supplier;
+
+/**
+ * Decides when to poll Stripe for missed events: beyond 10,000 reads a month and 500 for each
+ * payment, an account pays for them. For one thread.
+ */
+final class PollSchedule {
+  /** After a fault; then twice as long each time. */
+  private static final Duration SOON = Duration.ofSeconds(30);
+
+  private static final int MOST_DOUBLINGS = 10;
+
+  private final TimeSource time;
+  private final Duration every;
+  private final Duration whenIdle;
+  private final Supplier<Lookout> lookout;
+  private boolean asked;
+  private long askedNanos;
+  private int faults;
+
+  /**
+   * Rounds of which the first is due at once.
+   *
+   * @param every how long after one the next is, while payments are begun
+   * @param whenIdle the same when none are
+   */
+  PollSchedule(Duration every, Duration whenIdle, Supplier<Lookout> lookout, TimeSource time) {
+    this.time = time;
+    this.every = every;
+    this.whenIdle = every.compareTo(whenIdle) > 0 ? every : whenIdle;
+    this.lookout = lookout;
+  }
+
+  /** Begins a round if one is due. */
+  boolean tryBegin() {
+    if (!isDue()) {
+      return false;
+    }
+    asked = true;
+    askedNanos = time.nanos();
+    return true;
+  }
+
+  /** How often to check whether a round is due. */
+  Duration pollInterval() {
+    return shorter(every, SOON);
+  }
+
+  /** Ends a task without waiting for it: an interrupt does not end a call to Stripe. */
+  static Listening stopping(ScheduledTask task) {
+    return () -> Thread.startVirtualThread(task::close);
+  }
+
+  private boolean isDue() {
+    Lookout now = lookout.get();
+    if (!now.isOnDuty()) {
+      return false;
+    }
+    Duration usual = now.isBusy() ? every : whenIdle;
+    Duration pause = faults == 0 ? usual : shorter(usual, SOON.multipliedBy(1L << (faults - 1)));
+    return !asked || time.nanos() - askedNanos >= pause.toNanos();
+  }
+
+  /** Says whether all went well, or the same is to be asked soon. */
+  void ended(boolean well) {
+    faults = well ? 0 : Math.min(faults + 1, MOST_DOUBLINGS);
+  }
+
+  private static Duration shorter(Duration one, Duration other) {
+    return one.compareTo(other) < 0 ? one : other;
+  }
+}

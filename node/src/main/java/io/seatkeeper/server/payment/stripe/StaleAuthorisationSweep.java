@@ -1,0 +1,109 @@
+package io.seatkeeper.server.payment.stripe;
+
+import com.stripe.exception.StripeException;
+import com.stripe.model.PaymentIntent;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.payment.Lookout;
+import io.seatkeeper.server.payment.OrderName;
+import io.seatkeeper.server.payment.PaymentProvider.Listening;
+import io.seatkeeper.server.payment.Standing.Authorised;
+import io.seatkeeper.server.payment.stripe.PaymentStatusCache.Known;
+import java.time.Duration;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds authorisations that nobody captures or voids: the node that asked for it may have died
+ * before it heard the answer. In a healthy system it finds next to nothing.
+ */
+final class StaleAuthorisationSweep {
+  private static final Logger LOG = LoggerFactory.getLogger(StaleAuthorisationSweep.class);
+
+  /** What is reserved is free again after some days by itself. */
+  private static final Duration WHEN_IDLE = Duration.ofHours(1);
+
+  /** A search may find a payment hours late. */
+  private static final Duration LOOKS_BACK = Duration.ofDays(1);
+
+  private final Scheduler scheduler;
+  private final TimeSource time;
+  private final StripeApiClient client;
+  private final PaymentStatusCache known;
+  private final Duration every;
+  private final Supplier<Lookout> lookout;
+
+  StaleAuthorisationSweep(
+      StripeApiClient client,
+      PaymentStatusCache known,
+      Duration every,
+      Supplier<Lookout> lookout,
+      Scheduler scheduler) {
+    this.scheduler = scheduler;
+    this.time = scheduler.time();
+    this.client = client;
+    this.known = known;
+    this.every = every;
+    this.lookout = lookout;
+  }
+
+  /** Tells a listener of orders whose money is reserved, until it is closed. */
+  Listening tell(Consumer<OrderName> listener) {
+    PollSchedule pollSchedule = new PollSchedule(every, WHEN_IDLE, lookout, time);
+    long firstNanos = time.nanos() + every.toNanos();
+    return PollSchedule.stopping(
+        scheduler.every(
+            pollSchedule.pollInterval(),
+            "stripe-sweep",
+            () -> {
+              if (time.nanos() - firstNanos >= 0 && pollSchedule.tryBegin()) {
+                look(listener);
+              }
+            }));
+  }
+
+  private void look(Consumer<OrderName> listener) throws InterruptedException {
+    try {
+      for (PaymentIntent intent : client.reserved()) {
+        OrderName name = nameOf(intent);
+        Known its = name == null ? null : known.of(name);
+        if (name != null) {
+          tell(listener, name, intent, its == null || !(its.standing() instanceof Authorised));
+        }
+      }
+      for (PaymentIntent intent : client.differencesTaken(time.instant().minus(LOOKS_BACK))) {
+        OrderName name = nameOf(intent);
+        if (name != null) {
+          tell(listener, name, intent, known.of(name) == null);
+        }
+      }
+    } catch (StripeException | RuntimeException e) {
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+      LOG.info("Stripe is asked again later for money that is reserved: {}", e.toString());
+    }
+  }
+
+  /** The order that a payment is for; null for one of another shop. */
+  private static @Nullable OrderName nameOf(PaymentIntent intent) {
+    Map<String, String> names = intent.getMetadata();
+    String event = names == null ? null : names.get(StripeApiClient.EVENT);
+    String order = names == null ? null : names.get(StripeApiClient.ORDER);
+    return event == null || order == null
+        ? null
+        : new OrderName(event, order, names.getOrDefault(StripeApiClient.DIFFERENCE, ""));
+  }
+
+  private void tell(
+      Consumer<OrderName> listener, OrderName order, PaymentIntent intent, boolean doubted) {
+    if (doubted) {
+      known.doubt(order, intent.getId());
+    }
+    listener.accept(order);
+  }
+}

@@ -1,0 +1,317 @@
+package io.seatkeeper.server.payment.stripe;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.stripe.StripeClient;
+import com.stripe.exception.InvalidRequestException;
+import com.stripe.exception.PermissionException;
+import com.stripe.exception.RateLimitException;
+import com.stripe.exception.StripeException;
+import com.stripe.model.PaymentIntent;
+import com.stripe.model.Refund;
+import com.stripe.model.StripeSearchResult;
+import com.stripe.param.EventListParams;
+import com.stripe.param.PaymentIntentCancelParams;
+import com.stripe.param.PaymentIntentCancelParams.CancellationReason;
+import com.stripe.param.PaymentIntentConfirmParams;
+import com.stripe.param.PaymentIntentCreateParams;
+import com.stripe.param.PaymentIntentCreateParams.CaptureMethod;
+import com.stripe.param.PaymentIntentSearchParams;
+import com.stripe.param.RefundCreateParams;
+import com.stripe.param.RefundListParams;
+import com.stripe.service.EventService;
+import com.stripe.service.PaymentIntentService;
+import com.stripe.service.RefundService;
+import io.seatkeeper.server.payment.Charge;
+import io.seatkeeper.server.payment.PaymentClock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** The calls of Stripe's API that payments need, each kind at the pace that an account may ask. */
+final class StripeApiClient {
+  static final String EVENT = "seatkeeper_event";
+  static final String ORDER = "seatkeeper_order";
+  static final String PAYMENT = "seatkeeper_payment";
+  static final String DIFFERENCE = "seatkeeper_difference";
+  private static final String KIND = "seatkeeper_kind";
+
+  /** One deadline over all calls that a step takes. */
+  static final Duration ANSWER = Duration.ofSeconds(25);
+
+  private static final Duration CONNECT = Duration.ofSeconds(3);
+  private static final Duration READ = Duration.ofSeconds(20);
+  private static final long PAGE = 100;
+  private static final int TRIES = 6;
+  private static final long PAUSE_MILLIS = 200;
+  private static final int BUSY = 409;
+  private static final String LOCKED = "lock_timeout";
+
+  /** A refund whose call broke may show only after a while. */
+  private static final long REFUND_SHOWS_NANOS = TimeUnit.MINUTES.toNanos(5);
+
+  private static final String WAITING = "status:'requires_capture'";
+  private static final String DIFFERENCES_TAKEN =
+      "status:'succeeded' AND metadata['" + KIND + "']:'difference' AND created>";
+
+  private final PaymentIntentService intents;
+  private final RefundService refunds;
+  private final EventService events;
+  private final Map<Kind, StripeRateLimiter> paces = new EnumMap<>(Kind.class);
+  private final PaymentClock clock;
+  private final AccountErrorCounter counter;
+  private final IdempotencyKeySequence keys;
+
+  /** Stripe counts each of them for itself. */
+  private enum Kind {
+    CREATE,
+    CONFIRM,
+    CAPTURE,
+    CANCEL,
+    READ,
+    REFUND,
+    SEARCH,
+    EVENTS
+  }
+
+  /** The calls that every payment needs once. */
+  private static final List<Kind> OF_A_PAYMENT = List.of(Kind.CREATE, Kind.CONFIRM, Kind.CAPTURE);
+
+  /** Of so much, nobody can say whether it is a backlog. */
+  private static final long BACKLOG_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  /** A call that may be refused. */
+  @FunctionalInterface
+  private interface Call<T> {
+    T now() throws StripeException;
+  }
+
+  StripeApiClient(
+      StripeKeys keys,
+      String address,
+      int callsPerSecond,
+      PaymentClock clock,
+      AccountErrorCounter counter) {
+    this.clock = clock;
+    this.counter = counter;
+    this.keys = new IdempotencyKeySequence(clock);
+    StripeClient client =
+        StripeClient.builder()
+            .setApiKey(keys.secret())
+            .setApiBase(address)
+            .setConnectTimeout((int) CONNECT.toMillis())
+            .setReadTimeout((int) READ.toMillis())
+            .setMaxNetworkRetries(0)
+            .build();
+    this.intents = client.v1().paymentIntents();
+    this.refunds = client.v1().refunds();
+    this.events = client.v1().events();
+    for (Kind kind : Kind.values()) {
+      paces.put(kind, new StripeRateLimiter(callsPerSecond, clock));
+    }
+  }
+
+  /** Waits for its turn, and comes again when Stripe had too much to do: nothing happened then. */
+  private <T> T ask(Kind kind, Call<T> call) throws StripeException, InterruptedException {
+    StripeRateLimiter limiter = Objects.requireNonNull(paces.get(kind));
+    for (int tried = 1; true; tried++) {
+      limiter.await();
+      boolean locked;
+      try {
+        T answer = call.now();
+        limiter.learn(false);
+        return answer;
+      } catch (StripeException e) {
+        locked = LOCKED.equals(e.getCode());
+        boolean tooMany = e instanceof RateLimitException && !locked;
+        limiter.learn(tooMany);
+        boolean busy = tooMany || locked || Integer.valueOf(BUSY).equals(status(e));
+        if (!busy || tried == TRIES) {
+          count(kind, e);
+          throw e;
+        }
+      }
+      // Somebody else's call about the same payment ends in a moment.
+      long pause = locked ? PAUSE_MILLIS : PAUSE_MILLIS << tried;
+      clock.pause(
+          TimeUnit.MILLISECONDS.toNanos(pause / 2 + ThreadLocalRandom.current().nextLong(pause)));
+    }
+  }
+
+  private void count(Kind kind, StripeException e) {
+    // Without the right to read events one can sell.
+    if (AccountErrorCounter.isOfKey(e)
+        && !(kind == Kind.EVENTS && e instanceof PermissionException)) {
+      counter.key(e);
+    } else if (kind == Kind.CREATE && e instanceof InvalidRequestException refused) {
+      counter.payment(refused);
+    }
+  }
+
+  private static @Nullable Integer status(StripeException e) {
+    return e.getStatusCode();
+  }
+
+  /** How long a new payment would wait for its turns. */
+  long waitMillis() {
+    return Math.max(waitMillis(Kind.CREATE), waitMillis(Kind.CONFIRM));
+  }
+
+  /**
+   * How long after one payment the next may begin. Calls that wait come first: the money of booked
+   * places is not taken later because others want to pay.
+   */
+  Duration pace() {
+    long nanos = 0;
+    for (Kind kind : OF_A_PAYMENT) {
+      StripeRateLimiter limiter = Objects.requireNonNull(paces.get(kind));
+      long backlogNanos = TimeUnit.MILLISECONDS.toNanos(limiter.waitMillis()) - BACKLOG_NANOS;
+      nanos = Math.max(nanos, Math.max(limiter.everyNanos(), backlogNanos));
+    }
+    return Duration.ofNanos(nanos);
+  }
+
+  private long waitMillis(Kind kind) {
+    return Objects.requireNonNull(paces.get(kind)).waitMillis();
+  }
+
+  /**
+   * The order's payment, made by this call or by an earlier one. What is sent depends on the order
+   * alone and never changes with a release: Stripe refuses another body under the same key. One
+   * that was made although the call broke has no card, and nobody can pay it.
+   */
+  PaymentIntent make(Charge charge) throws StripeException, InterruptedException {
+    PaymentIntentCreateParams.Builder params =
+        PaymentIntentCreateParams.builder()
+            .setAmount(StripeAmount.of(charge.currency(), charge.amount()))
+            .setCurrency(charge.currency().toLowerCase(Locale.ROOT))
+            .setCaptureMethod(CaptureMethod.MANUAL)
+            .addPaymentMethodType("card")
+            .putMetadata(EVENT, charge.name().event())
+            .putMetadata(ORDER, charge.name().reference())
+            .putMetadata(PAYMENT, charge.idempotencyId());
+    if (!charge.name().difference().isEmpty()) {
+      params.putMetadata(DIFFERENCE, charge.name().difference()).putMetadata(KIND, "difference");
+    }
+    PaymentIntent made =
+        keys.ask(
+            charge.idempotencyId() + ":create",
+            0,
+            key -> ask(Kind.CREATE, () -> intents.create(params.build(), key)));
+    boolean repeated = IdempotencyKeySequence.isRepeated(made.getLastResponse());
+    // A repeated answer is the first one, whatever has become of the payment since.
+    return repeated ? read(made.getId()) : made;
+  }
+
+  PaymentIntent read(String payment) throws StripeException, InterruptedException {
+    return ask(Kind.READ, () -> intents.retrieve(payment));
+  }
+
+  /** Pays with what the buyer's page made of the card: a token, which also knows the way back. */
+  PaymentIntent confirm(String payment, String token) throws StripeException, InterruptedException {
+    PaymentIntentConfirmParams params =
+        PaymentIntentConfirmParams.builder().setConfirmationToken(token).build();
+    return ask(Kind.CONFIRM, () -> intents.confirm(payment, params));
+  }
+
+  PaymentIntent capture(String payment) throws StripeException, InterruptedException {
+    return ask(Kind.CAPTURE, () -> intents.capture(payment));
+  }
+
+  PaymentIntent cancel(String payment) throws StripeException, InterruptedException {
+    PaymentIntentCancelParams params =
+        PaymentIntentCancelParams.builder()
+            .setCancellationReason(CancellationReason.ABANDONED)
+            .build();
+    return ask(Kind.CANCEL, () -> intents.cancel(payment, params));
+  }
+
+  /** All refunds of a payment, the newest first. */
+  List<Refund> refunds(String payment) throws StripeException, InterruptedException {
+    RefundListParams params =
+        RefundListParams.builder().setPaymentIntent(payment).setLimit(PAGE).build();
+    return ask(Kind.READ, () -> refunds.list(params)).getData();
+  }
+
+  /** Returns all that is left of a payment: Stripe refuses to do that twice. */
+  Refund refund(String payment, String key) throws StripeException, InterruptedException {
+    return refund(RefundCreateParams.builder().setPaymentIntent(payment).build(), key, 0);
+  }
+
+  /** Returns a part of a payment; to be called when the payment's refunds have been looked at. */
+  Refund refund(String payment, long amount, String key)
+      throws StripeException, InterruptedException {
+    RefundCreateParams params =
+        RefundCreateParams.builder().setPaymentIntent(payment).setAmount(amount).build();
+    return refund(params, key, REFUND_SHOWS_NANOS);
+  }
+
+  private Refund refund(RefundCreateParams params, String name, long patienceNanos)
+      throws StripeException, InterruptedException {
+    return keys.ask(
+        name, patienceNanos, key -> ask(Kind.REFUND, () -> refunds.create(params, key)));
+  }
+
+  /**
+   * All payments of the account whose money is reserved, and not taken: other shops may have some,
+   * too. The latest may be missing for a while.
+   */
+  List<PaymentIntent> reserved() throws StripeException, InterruptedException {
+    return search(WAITING);
+  }
+
+  /**
+   * What was paid since a time for changed orders. Nobody looks after those orders: a node that
+   * died before it recorded the money has left it unknown.
+   */
+  List<PaymentIntent> differencesTaken(Instant since) throws StripeException, InterruptedException {
+    return search(DIFFERENCES_TAKEN + since.getEpochSecond());
+  }
+
+  private List<PaymentIntent> search(String query) throws StripeException, InterruptedException {
+    List<PaymentIntent> all = new ArrayList<>();
+    StripeSearchResult<PaymentIntent> found;
+    String next = null;
+    do {
+      PaymentIntentSearchParams params =
+          PaymentIntentSearchParams.builder().setQuery(query).setLimit(PAGE).setPage(next).build();
+      found = ask(Kind.SEARCH, () -> intents.search(params));
+      all.addAll(found.getData());
+      next = found.getNextPage();
+    } while (Boolean.TRUE.equals(found.getHasMore()));
+    return all;
+  }
+
+  /**
+   * A page of events, the newest first, as they were written; there are none older than 30 days.
+   *
+   * @param undelivered whether only those are wanted that a webhook did not take
+   * @param after only newer ones than this; empty for the newest of all
+   * @param before only older ones than this; empty otherwise
+   */
+  StripeFields events(Collection<String> types, boolean undelivered, String after, String before)
+      throws StripeException, InterruptedException {
+    EventListParams.Builder params =
+        EventListParams.builder().addAllType(List.copyOf(types)).setLimit(PAGE);
+    if (undelivered) {
+      params.setDeliverySuccess(false);
+    }
+    if (!after.isEmpty()) {
+      params.setEndingBefore(after);
+    }
+    if (!before.isEmpty()) {
+      params.setStartingAfter(before);
+    }
+    String text = ask(Kind.EVENTS, () -> events.list(params.build())).getLastResponse().body();
+    return StripeFields.of(text.getBytes(UTF_8));
+  }
+}

@@ -1,0 +1,59 @@
+package io.seatkeeper.server.scheduling;
+
+import io.seatkeeper.replication.ShardException;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.Scheduler.Work;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.problem.ProblemException;
+import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Starts periodic and delayed tasks. A shard without a leader is no reason for a warning. */
+public final class PeriodicTask {
+  private static final Logger LOG = LoggerFactory.getLogger(PeriodicTask.class);
+
+  private PeriodicTask() {}
+
+  /**
+   * Starts a periodic task, which first runs after one delay.
+   *
+   * @param millis the delay; 0 for work that blocks itself
+   */
+  public static ScheduledTask every(Scheduler scheduler, long millis, String name, Work work) {
+    return scheduler.every(Duration.ofMillis(millis), name, () -> attempt(name, work));
+  }
+
+  /** Runs a task once after a delay, on a virtual thread. */
+  public static void after(TimeSource time, long millis, Runnable task) {
+    long dueNanos = time.nanos() + Duration.ofMillis(millis).toNanos();
+    Thread.startVirtualThread(
+        () -> {
+          try {
+            time.sleepUntil(dueNanos);
+            task.run();
+          } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+          }
+        });
+  }
+
+  /** Does a part of the work: where it fails, the other parts are done all the same. */
+  public static void attempt(String name, Work part) throws InterruptedException {
+    try {
+      part.run();
+    } catch (ShardException | ProblemException e) {
+      LOG.debug("{} is done again shortly: {}", name, e.getMessage());
+    } catch (RuntimeException e) {
+      LOG.warn("{} is done again shortly", name, withoutText(e));
+    }
+  }
+
+  /** What went wrong, and where: an exception's text may have a buyer's name or address in it. */
+  private static Exception withoutText(RuntimeException failure) {
+    Exception told = new Exception(failure.getClass().getName());
+    told.setStackTrace(failure.getStackTrace());
+    return told;
+  }
+}

@@ -1,0 +1,226 @@
+package io.seatkeeper.server.sheets;
+
+import de.siegmar.fastcsv.reader.CsvParseException;
+import de.siegmar.fastcsv.reader.CsvReader;
+import de.siegmar.fastcsv.reader.CsvRecord;
+import io.seatkeeper.server.cells.EncodingDetector;
+import io.seatkeeper.server.cells.ListColumns;
+import io.seatkeeper.server.cells.SheetRow;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.Charset;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.CoderResult;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Reads a table from text: CSV as spreadsheets save it, or cells that were copied from one. */
+final class DelimitedTextReader {
+  private static final String TOLD = "sep=";
+  private static final char[] SEPARATORS = {';', '\t', ',', '|'};
+
+  /** So many lines tell which character separates their cells. */
+  private static final int TELLING_LINES = 50;
+
+  /** Room for all lines of a large house, which are one when a quotation mark is not closed. */
+  private static final int LONGEST_RECORD = 8 << 20;
+
+  private static final int PIECE_CHARACTERS = 8 * 1024;
+
+  private DelimitedTextReader() {}
+
+  /**
+   * The lines of a table.
+   *
+   * @throws RowCollector.TooMuchException when it has more than a house needs
+   */
+  static TableFile read(byte[] bytes, String encoding, Function<String, RowInspector> watches)
+      throws IOException {
+    Charset charset = encoding.isEmpty() ? shown(bytes) : EncodingDetector.named(encoding);
+    if (charset == null && hasZero(bytes)) {
+      throw new TableFile.UnreadableException(
+          0, "This is neither a text nor a workbook. Save the list as .xlsx or CSV.");
+    }
+    int stray = charset == null ? EncodingDetector.strayByte(bytes) : -1;
+    if (stray >= 0) {
+      throw new TableFile.UnreadableException(
+          stray,
+          "A letter in this line is in another encoding than the rest of the list, which is in"
+              + " UTF-8. Write it again.");
+    }
+    Map<Charset, String> guessed = charset == null ? EncodingDetector.likely(bytes) : Map.of();
+    Charset best = charset == null ? guessed.keySet().iterator().next() : charset;
+    List<SheetRow> lines = lines(new String(bytes, best), watches.apply(""));
+    return new TableFile(List.of(new NamedSheet("", lines)), false, guessed);
+  }
+
+  private static List<SheetRow> lines(String marked, RowInspector places) throws IOException {
+    String text = marked.startsWith("\uFEFF") ? marked.substring(1) : marked;
+    char separator = separator(text);
+    boolean isTold = isTold(text);
+    List<SheetRow> lines = new ArrayList<>();
+    RowCollector collector = new RowCollector();
+    boolean isLong = false;
+    boolean isEndless = false;
+    int number = 0;
+    try (CsvReader<CsvRecord> records = reader(text, separator)) {
+      for (CsvRecord each : records) {
+        isLong = isLong(each.getFields());
+        number = (int) each.getStartingLineNumber();
+        if (isTold && number == 1) {
+          continue;
+        }
+        isEndless = longest(each.getFields()) > CellText.LONGEST_CELL;
+        if (isEndless) {
+          break;
+        }
+        List<String> cells = cells(each.getFields(), collector);
+        collector.count(number, cells.size());
+        if (!cells.isEmpty()) {
+          lines.add(new SheetRow(number, cells));
+          places.count(lines.getLast());
+        }
+      }
+    } catch (CsvParseException _) {
+      isEndless = true;
+      number++;
+    }
+    boolean isOpen = (isLong || isEndless) && hasOpenMark(text);
+    if (isEndless && !isOpen) {
+      throw new RowCollector.TooMuchException(
+          "Line "
+              + number
+              + " has a text of more than "
+              + CellText.LONGEST_CELL
+              + " characters, and no spreadsheet has such a cell. Is this a list of seats? Save it"
+              + " as .xlsx or CSV.");
+    }
+    if (isOpen) {
+      // All lines behind the mark are in one cell.
+      throw new TableFile.UnreadableException(
+          number, "A quotation mark in this line is not closed: close it, or leave it out.");
+    }
+    return lines;
+  }
+
+  private static boolean hasOpenMark(String text) {
+    int marks = 0;
+    for (int at = text.indexOf('"'); at >= 0; at = text.indexOf('"', at + 1)) {
+      marks++;
+    }
+    return marks % 2 != 0;
+  }
+
+  private static boolean hasZero(byte[] bytes) {
+    for (byte one : bytes) {
+      if (one == 0) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static int longest(List<String> fields) {
+    int longest = 0;
+    for (String field : fields) {
+      longest = Math.max(longest, field.length());
+    }
+    return longest;
+  }
+
+  /** As people see them, down to the last that is not empty. */
+  private static List<String> cells(List<String> fields, RowCollector collector)
+      throws RowCollector.TooMuchException {
+    String[] cells = new String[fields.size()];
+    int width = 0;
+    for (int at = 0; at < cells.length; at++) {
+      cells[at] = collector.text(CellText.trimmed(fields.get(at)));
+      width = cells[at].isEmpty() ? width : at + 1;
+    }
+    return List.of(width == cells.length ? cells : Arrays.copyOf(cells, width));
+  }
+
+  private static boolean isLong(List<String> fields) {
+    for (String field : fields) {
+      if (field.indexOf('\n') >= 0) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static CsvReader<CsvRecord> reader(String text, char separator) {
+    return CsvReader.builder()
+        .fieldSeparator(separator)
+        .skipEmptyLines(true)
+        .allowExtraFields(true)
+        .allowMissingFields(true)
+        .allowExtraCharsAfterClosingQuote(true)
+        .maxBufferSize(LONGEST_RECORD)
+        .ofCsvRecord(text);
+  }
+
+  /** The encoding that the bytes show; null for one of a byte a character, which shows nothing. */
+  private static @Nullable Charset shown(byte[] bytes) {
+    Charset charset = EncodingDetector.unicodeOf(bytes);
+    return isIn(charset, bytes) ? charset : null;
+  }
+
+  /** Looks piece by piece: the text of a long list would take twice its memory once more. */
+  private static boolean isIn(Charset charset, byte[] bytes) {
+    CharsetDecoder decoder = charset.newDecoder();
+    ByteBuffer left = ByteBuffer.wrap(bytes);
+    CharBuffer piece = CharBuffer.allocate(PIECE_CHARACTERS);
+    CoderResult result;
+    do {
+      result = decoder.decode(left, piece.clear(), true);
+    } while (result.isOverflow());
+    return !result.isError();
+  }
+
+  /** Excel reads and writes a first line that says it. */
+  private static boolean isTold(String text) {
+    return text.regionMatches(true, 0, TOLD, 0, TOLD.length()) && text.length() > TOLD.length();
+  }
+
+  private static boolean isHeader(String line, char separator) {
+    String beginning = line.substring(0, Math.min(line.length(), PIECE_CHARACTERS));
+    List<String> cells = List.of(beginning.split(Pattern.quote(String.valueOf(separator)), -1));
+    return ListColumns.of(new SheetRow(0, cells)) != null;
+  }
+
+  /** What divides headers, or else the most lines into as many cells as the line before has. */
+  private static char separator(String text) {
+    if (isTold(text)) {
+      return text.charAt(TOLD.length());
+    }
+    List<String> lines = text.lines().filter(line -> !line.isBlank()).limit(TELLING_LINES).toList();
+    for (char separator : SEPARATORS) {
+      if (lines.stream().anyMatch(line -> isHeader(line, separator))) {
+        return separator;
+      }
+    }
+    char best = SEPARATORS[0];
+    long most = 0;
+    for (char separator : SEPARATORS) {
+      long alike = 0;
+      long before = -1;
+      for (String line : lines) {
+        long cells = line.chars().filter(letter -> letter == separator).count();
+        alike += cells > 0 && (before < 0 || cells == before) ? 1 + cells : 0;
+        before = cells > 0 ? cells : before;
+      }
+      if (alike > most) {
+        most = alike;
+        best = separator;
+      }
+    }
+    return best;
+  }
+}

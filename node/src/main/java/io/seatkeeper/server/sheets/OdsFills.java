@@ -1,0 +1,100 @@
+package io.seatkeeper.server.sheets;
+
+import static io.seatkeeper.server.sheets.WorkbookXml.attribute;
+import static io.seatkeeper.server.sheets.WorkbookXml.endsWith;
+import static io.seatkeeper.server.sheets.WorkbookXml.number;
+
+import io.seatkeeper.server.cells.CellFills;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamReader;
+import org.apache.commons.compress.archivers.zip.ZipFile;
+
+/** The colours of cells in LibreOffice's workbooks: a cell has a style, or its column's. */
+final class OdsFills {
+  private static final Pattern RGB = Pattern.compile("#\\p{XDigit}{6}");
+  private static final int MOST_STYLES = 100_000;
+
+  /** One line can stand for a million that look the same, and no plan has more than a few. */
+  private static final int MOST_REPEATS = 200;
+
+  private static final int MOST_LOOKS = 2 * RowCollector.MOST_CELLS;
+
+  private final CellFills cells;
+  private final String sheet;
+  private final Map<String, Integer> styles = new HashMap<>();
+  private final List<String> stylesOfColumns = new ArrayList<>();
+  private String style = "";
+  private boolean isInSheet;
+  private long line = 1;
+  private int lines;
+  private int column;
+  private long looks;
+
+  OdsFills(CellFills cells, String sheet) {
+    this.cells = cells;
+    this.sheet = sheet;
+  }
+
+  void read(ZipFile book) throws IOException, XMLStreamException {
+    WorkbookXml.walk(book, "styles.xml", this::take);
+    WorkbookXml.walk(book, OdsReader.CONTENT, this::take);
+  }
+
+  private void take(List<String> path, XMLStreamReader element) {
+    if (endsWith(path, "style") && styles.size() < MOST_STYLES) {
+      style = attribute(element, "name");
+      styles.put(style, colourOf(attribute(element, "parent-style-name")));
+    } else if (endsWith(path, "style", "table-cell-properties")) {
+      String colour = attribute(element, "background-color");
+      if (!colour.isEmpty()) {
+        boolean isOne = RGB.matcher(colour).matches();
+        styles.put(style, isOne ? Integer.parseInt(colour.substring(1), 16) : CellFills.NONE);
+      }
+    } else if (endsWith(path, "spreadsheet", "table")) {
+      isInSheet = attribute(element, "name").equals(sheet);
+    } else if (isInSheet) {
+      takeOfSheet(path.getLast(), element);
+    }
+  }
+
+  private void takeOfSheet(String name, XMLStreamReader element) {
+    int across = Math.min(number(element, "number-columns-repeated", 1), RowCollector.MOST_COLUMNS);
+    switch (name) {
+      case "table-column" ->
+          stylesOfColumns.addAll(
+              Collections.nCopies(
+                  Math.min(across, RowCollector.MOST_COLUMNS - stylesOfColumns.size()),
+                  attribute(element, "default-cell-style-name")));
+      case "table-row" -> {
+        line += lines;
+        lines = number(element, "number-rows-repeated", 1);
+        column = 0;
+      }
+      case "table-cell", "covered-table-cell" -> paint(attribute(element, "style-name"), across);
+      default -> {}
+    }
+  }
+
+  private void paint(String own, int across) {
+    int end = Math.min(column + across, RowCollector.MOST_COLUMNS);
+    for (; column < end && lines <= MOST_REPEATS && looks < MOST_LOOKS; column++) {
+      boolean inherits = own.isEmpty() && column < stylesOfColumns.size();
+      int colour = colourOf(inherits ? stylesOfColumns.get(column) : own);
+      for (int down = 0; down < lines; down++) {
+        cells.put(line + down, column, colour);
+      }
+      looks += lines + 1;
+    }
+  }
+
+  private int colourOf(String name) {
+    return styles.getOrDefault(name, CellFills.NONE);
+  }
+}

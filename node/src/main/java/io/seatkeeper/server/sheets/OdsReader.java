@@ -1,0 +1,259 @@
+package io.seatkeeper.server.sheets;
+
+import com.fasterxml.aalto.UncheckedStreamException;
+import io.seatkeeper.server.cells.DateCorruptedRange;
+import io.seatkeeper.server.cells.SheetRow;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import javax.xml.stream.XMLStreamConstants;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamReader;
+
+/** Reads the sheets of an OpenDocument workbook, as LibreOffice saves it. */
+final class OdsReader {
+  /** The file in the workbook that has the sheets. */
+  static final String CONTENT = "content.xml";
+
+  private static final String TABLE = "urn:oasis:names:tc:opendocument:xmlns:table:1.0";
+  private static final String OFFICE = "urn:oasis:names:tc:opendocument:xmlns:office:1.0";
+  private static final String STYLE = "urn:oasis:names:tc:opendocument:xmlns:style:1.0";
+  private static final String TEXT = "urn:oasis:names:tc:opendocument:xmlns:text:1.0";
+  private static final String EXTENSION =
+      "urn:org:documentfoundation:names:experimental:calc:xmlns:calcext:1.0";
+
+  /** What has texts that are in no cell, or beside it. */
+  private static final Set<String> BESIDE =
+      Set.of("tracked-changes", "shapes", "annotation", "frame", "custom-shape", "forms");
+
+  private static final Pattern PADDED = Pattern.compile("\\d{4,20}");
+  private static final Set<String> INLINE = Set.of("span", "a");
+
+  private final XMLStreamReader xml;
+  private final Set<String> hidden = new HashSet<>();
+  private final List<NamedSheet> sheets = new ArrayList<>();
+  private final Function<String, RowInspector> watches;
+  private final RowCollector collector;
+
+  private OdsReader(
+      XMLStreamReader xml, Function<String, RowInspector> watches, RowCollector collector) {
+    this.xml = xml;
+    this.watches = watches;
+    this.collector = collector;
+  }
+
+  /**
+   * The sheets that people see and that have any lines.
+   *
+   * @throws IOException when it is damaged, or has a password
+   * @throws RowCollector.TooMuchException when it has more than a house needs
+   */
+  static List<NamedSheet> sheets(
+      InputStream content, Function<String, RowInspector> watches, RowCollector collector)
+      throws IOException {
+    try {
+      OdsReader reader = new OdsReader(WorkbookXml.reader(content), watches, collector);
+      reader.read();
+      return reader.sheets;
+    } catch (XMLStreamException | UncheckedStreamException e) {
+      throw refusal(e);
+    }
+  }
+
+  /** What ended the stream, if that was one of our limits: XML hides it in faults of its own. */
+  private static IOException refusal(Exception fault) {
+    for (Throwable cause = fault; cause != null; cause = cause.getCause()) {
+      if (cause instanceof RowCollector.TooMuchException
+          || cause instanceof BoundedStream.TooLongException) {
+        return (IOException) cause;
+      }
+    }
+    return new IOException("The workbook is damaged, or has a password", fault);
+  }
+
+  private void read() throws XMLStreamException, IOException {
+    String style = "";
+    while (xml.hasNext()) {
+      if (xml.next() != XMLStreamConstants.START_ELEMENT) {
+        continue;
+      }
+      if (is(STYLE, "style")) {
+        style = attribute(STYLE, "name");
+      } else if (is(STYLE, "table-properties") && attribute(TABLE, "display").equals("false")) {
+        hidden.add(style);
+      } else if (is(TABLE, "table")) {
+        String name = attribute(TABLE, "name");
+        boolean isHidden = hidden.contains(attribute(TABLE, "style-name"));
+        List<SheetRow> lines = lines(isHidden ? RowInspector.NONE : watches.apply(name));
+        if (!isHidden && !lines.isEmpty()) {
+          sheets.add(new NamedSheet(name, lines));
+        }
+      }
+    }
+  }
+
+  private boolean is(String space, String name) {
+    return xml.getLocalName().equals(name) && space.equals(xml.getNamespaceURI());
+  }
+
+  private String attribute(String space, String name) {
+    String value = xml.getAttributeValue(space, name);
+    return value == null ? "" : value;
+  }
+
+  private static int repeated(String value) {
+    try {
+      return value.isEmpty() ? 1 : Math.max(1, Integer.parseInt(value));
+    } catch (NumberFormatException _) {
+      return 1;
+    }
+  }
+
+  /** Goes to the next element in one that has begun; false at its end. */
+  private boolean inside(String name) throws XMLStreamException {
+    while (true) {
+      int event = xml.next();
+      if (event == XMLStreamConstants.END_ELEMENT && xml.getLocalName().equals(name)) {
+        return false;
+      }
+      if (event == XMLStreamConstants.START_ELEMENT) {
+        if (!BESIDE.contains(xml.getLocalName())) {
+          return true;
+        }
+        skip();
+      }
+    }
+  }
+
+  private void skip() throws XMLStreamException {
+    int depth = 1;
+    while (depth > 0) {
+      int event = xml.next();
+      depth +=
+          event == XMLStreamConstants.START_ELEMENT
+              ? 1
+              : event == XMLStreamConstants.END_ELEMENT ? -1 : 0;
+    }
+  }
+
+  private List<SheetRow> lines(RowInspector places) throws XMLStreamException, IOException {
+    List<SheetRow> lines = new ArrayList<>();
+    int number = 1;
+    while (inside("table")) {
+      if (is(TABLE, "table-row")) {
+        int times = repeated(attribute(TABLE, "number-rows-repeated"));
+        List<String> cells = List.copyOf(cells(number));
+        for (int time = 0; time < times && !cells.isEmpty(); time++) {
+          collector.count(number + time, cells.size());
+          lines.add(new SheetRow(number + time, cells));
+          places.count(lines.getLast());
+        }
+        number += times;
+      }
+    }
+    return lines;
+  }
+
+  /** A line's texts, without the empty cells behind the last one: there are often thousands. */
+  private List<String> cells(int line) throws XMLStreamException, IOException {
+    List<String> cells = new ArrayList<>();
+    int empty = 0;
+    while (inside("table-row")) {
+      if (is(TABLE, "table-cell") || is(TABLE, "covered-table-cell")) {
+        CellHead head = CellHead.of(xml);
+        int times = repeated(head.repeated());
+        String text = cell(xml.getLocalName(), head);
+        if (text.isEmpty()) {
+          empty += times;
+        } else {
+          collector.requireColumn(line, (long) cells.size() + empty + times);
+          cells.addAll(Collections.nCopies(empty, ""));
+          cells.addAll(Collections.nCopies(times, collector.text(text)));
+          empty = 0;
+        }
+      }
+    }
+    return cells;
+  }
+
+  /** What a workbook of Excel has in the same cell. */
+  private String cell(String element, CellHead head) throws XMLStreamException {
+    String known =
+        switch (head.type()) {
+          case "date", "time" -> DateCorruptedRange.ofWorkbook(head.value());
+          case "boolean" -> head.truth().equals("true") ? "1" : "0";
+          case "float", "currency", "percentage" -> CellText.number(head.value());
+          default -> head.isError() ? WorkbookReader.ERROR : null;
+        };
+    if (known == null) {
+      return CellText.trimmed(text(element));
+    }
+    // The numbers of members often have zeros in front, which only the text has.
+    String shown = text(element);
+    return shown.startsWith("0") && PADDED.matcher(shown).matches() ? shown : known;
+  }
+
+  /** What stands in the element of a cell, looked through once: a list has a million of them. */
+  private record CellHead(
+      String repeated, String type, String value, String truth, boolean isError) {
+    private static CellHead of(XMLStreamReader xml) {
+      String repeated = "";
+      String type = "";
+      String value = "";
+      String truth = "";
+      boolean isError = false;
+      for (int at = 0; at < xml.getAttributeCount(); at++) {
+        String space = xml.getAttributeNamespace(at);
+        switch (xml.getAttributeLocalName(at)) {
+          case "number-columns-repeated" ->
+              repeated = TABLE.equals(space) ? xml.getAttributeValue(at) : repeated;
+          case "value-type" -> {
+            type = OFFICE.equals(space) ? xml.getAttributeValue(at) : type;
+            isError |= EXTENSION.equals(space) && xml.getAttributeValue(at).equals("error");
+          }
+          case "value", "date-value" ->
+              value = OFFICE.equals(space) ? xml.getAttributeValue(at) : value;
+          case "boolean-value" -> truth = OFFICE.equals(space) ? xml.getAttributeValue(at) : truth;
+          default -> {}
+        }
+      }
+      return new CellHead(repeated, type, value, truth, isError);
+    }
+  }
+
+  /** Of a text that no cell can have the beginning is enough, which is refused like any other. */
+  private void append(StringBuilder text) {
+    int room = CellText.LONGEST_CELL - text.length();
+    if (room > 0) {
+      text.append(xml.getTextCharacters(), xml.getTextStart(), Math.min(room, xml.getTextLength()));
+    }
+  }
+
+  private String text(String element) throws XMLStreamException {
+    StringBuilder text = new StringBuilder();
+    while (true) {
+      int event = xml.next();
+      if (event == XMLStreamConstants.END_ELEMENT && xml.getLocalName().equals(element)) {
+        return text.toString();
+      }
+      if (event == XMLStreamConstants.CHARACTERS) {
+        append(text);
+      } else if (event == XMLStreamConstants.START_ELEMENT) {
+        if (BESIDE.contains(xml.getLocalName())) {
+          skip();
+        } else if (!text.isEmpty()
+            && TEXT.equals(xml.getNamespaceURI())
+            && !INLINE.contains(xml.getLocalName())) {
+          // A paragraph, a line's end, a tab, or spaces that XML would lose.
+          text.append(' ');
+        }
+      }
+    }
+  }
+}

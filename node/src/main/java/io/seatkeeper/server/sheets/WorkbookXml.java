@@ -1,0 +1,81 @@
+package io.seatkeeper.server.sheets;
+
+import com.fasterxml.aalto.stax.InputFactoryImpl;
+import io.seatkeeper.server.cells.SeatRangeCell;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
+import javax.xml.stream.XMLInputFactory;
+import javax.xml.stream.XMLStreamConstants;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamReader;
+import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
+import org.apache.commons.compress.archivers.zip.ZipFile;
+
+/** The XML files in a workbook. */
+final class WorkbookXml {
+  private WorkbookXml() {}
+
+  /** Is told of each element when it begins. */
+  @FunctionalInterface
+  interface Visitor {
+    /** Looks at one; {@code path} has the names of all that have begun, its own last. */
+    void visit(List<String> path, XMLStreamReader element);
+  }
+
+  /** A reader that fetches nothing from elsewhere. */
+  static XMLStreamReader reader(InputStream file) throws XMLStreamException {
+    XMLInputFactory factory = new InputFactoryImpl();
+    factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
+    factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
+    return factory.createXMLStreamReader(file);
+  }
+
+  /** Goes through a file of a workbook, if it has one of this name. */
+  static void walk(ZipFile book, String name, Visitor visitor)
+      throws IOException, XMLStreamException {
+    ZipArchiveEntry entry = book.getEntry(name);
+    if (entry == null) {
+      return;
+    }
+    try (InputStream file =
+        new WorkbookStream(book.getInputStream(entry), TableFile.MOST_UNPACKED_BYTES)) {
+      XMLStreamReader xml = reader(file);
+      List<String> path = new ArrayList<>();
+      while (xml.hasNext()) {
+        int event = xml.next();
+        if (event == XMLStreamConstants.START_ELEMENT) {
+          path.add(xml.getLocalName());
+          visitor.visit(path, xml);
+        } else if (event == XMLStreamConstants.END_ELEMENT) {
+          path.removeLast();
+        }
+      }
+    }
+  }
+
+  /** Whether the innermost elements have these names. */
+  static boolean endsWith(List<String> path, String... names) {
+    return path.size() >= names.length
+        && path.subList(path.size() - names.length, path.size()).equals(List.of(names));
+  }
+
+  /** An attribute in whatever namespace; empty for none. */
+  static String attribute(XMLStreamReader element, String name) {
+    for (int at = 0; at < element.getAttributeCount(); at++) {
+      if (element.getAttributeLocalName(at).equals(name)) {
+        return element.getAttributeValue(at);
+      }
+    }
+    return "";
+  }
+
+  /** An attribute that counts. */
+  static int number(XMLStreamReader element, String name, int otherwise) {
+    String value = attribute(element, name);
+    return SeatRangeCell.isNumber(value) && value.length() < 10
+        ? Integer.parseInt(value)
+        : otherwise;
+  }
+}

@@ -1,0 +1,60 @@
+package io.seatkeeper.server.telemetry;
+
+import io.opentelemetry.sdk.common.CompletableResultCode;
+import io.opentelemetry.sdk.trace.data.SpanData;
+import io.opentelemetry.sdk.trace.export.SpanExporter;
+import java.util.Collection;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Logs once when the trace collector becomes unreachable, and once when it is back. */
+final class CollectorStatusLog implements SpanExporter {
+  private static final Logger LOG = LoggerFactory.getLogger(CollectorStatusLog.class);
+
+  private final SpanExporter exporter;
+  private final String endpoint;
+  private final AtomicBoolean away = new AtomicBoolean();
+
+  CollectorStatusLog(SpanExporter exporter, String endpoint) {
+    this.exporter = exporter;
+    this.endpoint = endpoint;
+  }
+
+  @Override
+  public CompletableResultCode export(Collection<SpanData> spans) {
+    CompletableResultCode result = exporter.export(spans);
+    return result.whenComplete(() -> told(result));
+  }
+
+  private void told(CompletableResultCode result) {
+    if (!result.isSuccess() && away.compareAndSet(false, true)) {
+      LOG.warn(
+          "Traces do not reach {} ({}). They are dropped until they do; nothing else waits for"
+              + " them",
+          endpoint,
+          reason(result.getFailureThrowable()));
+    } else if (result.isSuccess() && away.compareAndSet(true, false)) {
+      LOG.info("Traces reach {} again", endpoint);
+    }
+  }
+
+  private static String reason(@Nullable Throwable failure) {
+    Throwable cause = failure;
+    while (cause != null && cause.getCause() != null) {
+      cause = cause.getCause();
+    }
+    return cause == null ? "it does not say why" : cause.toString();
+  }
+
+  @Override
+  public CompletableResultCode flush() {
+    return exporter.flush();
+  }
+
+  @Override
+  public CompletableResultCode shutdown() {
+    return exporter.shutdown();
+  }
+}

@@ -1,0 +1,80 @@
+package io.seatkeeper.server.text;
+
+import java.text.Normalizer;
+import java.text.Normalizer.Form;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** Normalises typed or pasted text, so that texts that look the same compare equal. */
+public final class NormalizedText {
+  /** Joins letters, or keeps them apart, in the scripts of Persian, Hindi and others. */
+  private static final String JOINERS = "\\x{200C}\\x{200D}";
+
+  private static final Pattern UNSEEN = Pattern.compile("[\\p{Cf}&&[^" + JOINERS + "]]");
+  private static final Pattern CONTROL = Pattern.compile("[\\p{C}&&[^" + JOINERS + "]]");
+
+  private NormalizedText() {}
+
+  /**
+   * A text as it was meant: what is copied from contacts or pages brings marks that nobody sees.
+   */
+  public static String clean(String typed) {
+    return UNSEEN.matcher(typed).replaceAll("").strip();
+  }
+
+  /** Whether a text has something in it that no line of writing has. */
+  public static boolean hasControls(String text) {
+    return CONTROL.matcher(text).find();
+  }
+
+  /**
+   * A form that is the same for all texts that read the same: capitals or not, an umlaut as one
+   * character or two, letters of full width, blanks and dashes of every kind. Blanks around the
+   * text and around dashes do not count, nor do characters that nobody sees.
+   */
+  public static String fold(String text) {
+    String plain = capitals(Normalizer.normalize(text, Form.NFKC));
+    StringBuilder folded = new StringBuilder(plain.length());
+    boolean blank = false;
+    int next;
+    for (int at = 0; at < plain.length(); at += Character.charCount(next)) {
+      next = plain.codePointAt(at);
+      if (Character.getType(next) == Character.FORMAT) {
+        continue;
+      }
+      if (Character.isWhitespace(next) || Character.isSpaceChar(next)) {
+        blank = true;
+        continue;
+      }
+      int seen = seen(next);
+      boolean afterDash = !folded.isEmpty() && folded.charAt(folded.length() - 1) == '-';
+      if (blank && seen != '-' && !afterDash && !folded.isEmpty()) {
+        folded.append(' ');
+      }
+      blank = false;
+      // Phones make one long dash of two short ones.
+      if (seen != '-' || !afterDash) {
+        folded.appendCodePoint(seen);
+      }
+    }
+    return folded.toString();
+  }
+
+  /** By way of small letters, because there is a capital ß; an I has no dot in any language. */
+  private static String capitals(String text) {
+    String small = text.toLowerCase(Locale.ROOT).replace("i\u0307", "i");
+    return Normalizer.normalize(small.toUpperCase(Locale.ROOT), Form.NFKC);
+  }
+
+  /**
+   * What a character looks like: phones and word processors choose dashes and quotes themselves.
+   */
+  private static int seen(int character) {
+    return switch (character) {
+      case '\u2212', '\u2043', '\u02D7' -> '-';
+      case '\u2018', '\u2019', '\u201B', '\u02BC', '\u2032', '`' -> '\'';
+      case '\u201C', '\u201D', '\u201E', '\u201F' -> '"';
+      default -> Character.getType(character) == Character.DASH_PUNCTUATION ? '-' : character;
+    };
+  }
+}

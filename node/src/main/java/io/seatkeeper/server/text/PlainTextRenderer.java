@@ -1,0 +1,20 @@
+package io.seatkeeper.server.text;
+
+import java.util.regex.Pattern;
+
+/** Renders an event's description without markup: calendars, feeds, shared links. */
+public final class PlainTextRenderer {
+  private static final Pattern LINK =
+      Pattern.compile("\\[([^\\]\\n]+)]\\(((?:https?://|mailto:)[^\\s)]+)\\)");
+  private static final Pattern STRESS =
+      Pattern.compile("(\\*\\*?)([^\\s*](?:[^*\\n]*[^\\s*])?)\\1");
+  private static final Pattern HEADING = Pattern.compile("(?m)^#{1,3} +");
+
+  private PlainTextRenderer() {}
+
+  /** Without the marks that {@code marked-text.js} reads; a link's address follows its words. */
+  public static String of(String marked) {
+    String linked = LINK.matcher(marked).replaceAll("$1 ($2)");
+    return HEADING.matcher(STRESS.matcher(linked).replaceAll("$2")).replaceAll("");
+  }
+}

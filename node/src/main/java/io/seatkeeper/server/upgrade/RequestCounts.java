@@ -1,0 +1,63 @@
+package io.seatkeeper.server.upgrade;
+
+/**
+ * A node's own count of its responses since it started.
+ *
+ * @param startSeconds when its process started, by its wall clock; tells one process from the next
+ * @param answered requests
+ * @param failed those of them that it failed on: answered with 500 and above
+ */
+public record RequestCounts(double startSeconds, long answered, long failed) {
+  /** So few failures are no rate. */
+  private static final long FEW = 5;
+
+  private static final double USUAL_TIMES = 2;
+  private static final double TOLERATED_SHARE = 0.01;
+  private static final String ANSWERED = "seatkeeper_http_requests_seconds_count{";
+  private static final String STATUS = "status=\"";
+  private static final String START = "process_start_time_seconds ";
+
+  /** The figures in what a node shows to Prometheus. */
+  public static RequestCounts parse(String metrics) {
+    double start = 0;
+    long answered = 0;
+    long failed = 0;
+    for (String line : metrics.lines().toList()) {
+      if (line.startsWith(START)) {
+        start = Double.parseDouble(line.substring(START.length()).strip());
+      } else if (line.startsWith(ANSWERED) && !line.contains("route=\"/health/")) {
+        long count = Math.round(Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)));
+        int status = line.indexOf(STATUS) + STATUS.length();
+        answered += count;
+        failed += line.charAt(status) == '5' ? count : 0;
+      }
+    }
+    return new RequestCounts(start, answered, failed);
+  }
+
+  /** What came since an earlier look; all of it when the process is another one. */
+  public RequestCounts since(RequestCounts earlier) {
+    return startSeconds == earlier.startSeconds
+        ? new RequestCounts(startSeconds, answered - earlier.answered, failed - earlier.failed)
+        : this;
+  }
+
+  /** Both nodes' together. */
+  public RequestCounts plus(RequestCounts other) {
+    return new RequestCounts(startSeconds, answered + other.answered, failed + other.failed);
+  }
+
+  /** The share of the requests that it failed on; 0 when there were none. */
+  public double failedShare() {
+    return answered == 0 ? 0 : (double) failed / answered;
+  }
+
+  /**
+   * Whether a node fails more than it may: on some requests, and on clearly more of them than it
+   * did before and than the others did meanwhile.
+   */
+  boolean isWorseThan(RequestCounts before, RequestCounts others) {
+    double usual = Math.max(before.failedShare(), others.failedShare());
+    return failed >= FEW && failedShare() > USUAL_TIMES * usual + TOLERATED_SHARE;
+  }
+}

@@ -1,0 +1,185 @@
+package io.seatkeeper.server.webhook;
+
+import io.seatkeeper.replication.time.TimeSource;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpClientRequest;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.PoolOptions;
+import io.vertx.core.http.RequestOptions;
+import io.vertx.core.net.SocketAddress;
+import java.net.InetAddress;
+import java.net.URI;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+
+/** Posts webhook messages. It has a thread of its own: no request waits for a slow receiver. */
+public final class WebhookClient implements AutoCloseable {
+  /** Messages that may be on their way to one address at once. */
+  public static final int AT_ONCE = 8;
+
+  private static final int CONNECT_MILLIS = 5_000;
+  private static final long ANSWER_SECONDS = 15;
+  private static final int MOST_FETCHED = 16_384;
+
+  private final TimeSource time;
+  private final WebhookUrlPolicy webhookUrlPolicy;
+  private @Nullable Vertx vertx;
+  private @Nullable HttpClient client;
+
+  public WebhookClient(WebhookUrlPolicy webhookUrlPolicy, TimeSource time) {
+    this.time = time;
+    this.webhookUrlPolicy = webhookUrlPolicy;
+  }
+
+  /**
+   * What became of a message.
+   *
+   * @param status what the receiver answered; 0 when it did not
+   * @param fault why it did not: {@code address}, {@code connection}, {@code certificate} or {@code
+   *     silence}; otherwise empty
+   */
+  public record Receipt(int status, String fault) {
+    public boolean isDelivered() {
+      return status / 100 == 2;
+    }
+  }
+
+  /** Sends a message and waits for its answer. A redirection is not followed. */
+  public Receipt send(String url, WebhookSecret secret, String id, byte[] body)
+      throws InterruptedException {
+    try {
+      URI uri = WebhookUrlPolicy.parsed(url);
+      Receipt receipt = new Receipt(0, "address");
+      for (InetAddress address : webhookUrlPolicy.resolve(uri)) {
+        receipt = send(options(uri, address, secret, id, body), body);
+        if (!receipt.fault.equals("connection")) {
+          break;
+        }
+      }
+      return receipt;
+    } catch (WebhookUrlPolicy.Closed _) {
+      return new Receipt(0, "address");
+    }
+  }
+
+  /** Reads a short document from an address; empty when there is none, whatever the reason. */
+  public String fetch(String url) throws InterruptedException {
+    try {
+      URI uri = WebhookUrlPolicy.parsed(url);
+      for (InetAddress address : webhookUrlPolicy.resolve(uri)) {
+        String read = fetch(options(uri, address));
+        if (!read.isEmpty()) {
+          return read;
+        }
+      }
+      return "";
+    } catch (WebhookUrlPolicy.Closed _) {
+      return "";
+    }
+  }
+
+  private String fetch(RequestOptions options) throws InterruptedException {
+    Buffer read = Buffer.buffer();
+    Future<HttpClientRequest> asking = client().request(options);
+    Future<Void> answered =
+        asking.compose(
+            request ->
+                request
+                    .exceptionHandler(_ -> {})
+                    .send()
+                    .compose(
+                        answer ->
+                            answer
+                                .handler(
+                                    part ->
+                                        read.appendBuffer(
+                                            read.length() < MOST_FETCHED ? part : Buffer.buffer()))
+                                .end()));
+    try {
+      answered.toCompletionStage().toCompletableFuture().get(CONNECT_MILLIS, TimeUnit.MILLISECONDS);
+      return read.toString();
+    } catch (ExecutionException | TimeoutException _) {
+      asking.onSuccess(HttpClientRequest::reset);
+      return "";
+    }
+  }
+
+  private RequestOptions options(
+      URI uri, InetAddress address, WebhookSecret secret, String id, byte[] body) {
+    long seconds = time.millis() / 1000;
+    return options(uri, address)
+        .setMethod(HttpMethod.POST)
+        .putHeader("content-type", "application/json")
+        .putHeader("webhook-id", id)
+        .putHeader("webhook-timestamp", Long.toString(seconds))
+        .putHeader("webhook-signature", secret.signature(id, seconds, body));
+  }
+
+  private static RequestOptions options(URI uri, InetAddress address) {
+    boolean secure = WebhookUrlPolicy.isSecure(uri);
+    int port = uri.getPort() >= 0 ? uri.getPort() : secure ? 443 : 80;
+    URI ascii = URI.create(uri.toASCIIString());
+    String path = ascii.getRawPath().isEmpty() ? "/" : ascii.getRawPath();
+    return new RequestOptions()
+        .setServer(SocketAddress.inetSocketAddress(port, address.getHostAddress()))
+        .setHost(uri.getHost())
+        .setPort(port)
+        .setSsl(secure)
+        .setURI(ascii.getRawQuery() == null ? path : path + "?" + ascii.getRawQuery())
+        .setConnectTimeout(CONNECT_MILLIS)
+        .putHeader("user-agent", "Seatkeeper");
+  }
+
+  private Receipt send(RequestOptions options, byte[] body) throws InterruptedException {
+    Future<HttpClientRequest> asking = client().request(options);
+    Future<Integer> answered =
+        asking.compose(
+            request ->
+                request
+                    .exceptionHandler(_ -> {})
+                    .send(Buffer.buffer(body))
+                    // The body is read and dropped: a receiver can make it as long as it likes.
+                    .compose(answer -> answer.handler(_ -> {}).end().map(answer.statusCode())));
+    try {
+      return new Receipt(
+          answered.toCompletionStage().toCompletableFuture().get(ANSWER_SECONDS, TimeUnit.SECONDS),
+          "");
+    } catch (ExecutionException e) {
+      return new Receipt(0, e.getCause() instanceof SSLException ? "certificate" : "connection");
+    } catch (TimeoutException _) {
+      asking.onSuccess(HttpClientRequest::reset);
+      return new Receipt(0, "silence");
+    }
+  }
+
+  /** Most nodes have no webhooks, and need no thread for them. */
+  private synchronized HttpClient client() {
+    HttpClient made = client;
+    if (made == null) {
+      vertx =
+          Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1).setInternalBlockingPoolSize(2));
+      // Shorter than servers keep a connection, or a message would meet one that is just closed.
+      made =
+          vertx.createHttpClient(
+              new HttpClientOptions().setKeepAliveTimeout(2),
+              new PoolOptions().setHttp1MaxSize(4 * AT_ONCE));
+      client = made;
+    }
+    return made;
+  }
+
+  @Override
+  public synchronized void close() {
+    if (vertx != null) {
+      var _ = vertx.close();
+    }
+  }
+}

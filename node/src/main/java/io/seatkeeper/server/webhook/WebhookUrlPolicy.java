@@ -1,0 +1,131 @@
+package io.seatkeeper.server.webhook;
+
+import io.seatkeeper.server.network.CidrRange;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.UnknownHostException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The addresses that webhooks may lead to: to the internet by HTTPS, and to what the configuration
+ * names. Whoever sets an address could else make the node ask its neighbours, or the cloud's
+ * metadata service.
+ */
+public record WebhookUrlPolicy(List<String> names, List<CidrRange> networks) {
+  /** The internet only. */
+  public static final WebhookUrlPolicy PUBLIC = new WebhookUrlPolicy(List.of(), List.of());
+
+  /** IPv4 that is not the internet, by IANA's registry of addresses for special purposes. */
+  private static final List<CidrRange> SPECIAL =
+      networks(
+          "0.0.0.0/8",
+          "10.0.0.0/8",
+          "100.64.0.0/10",
+          "127.0.0.0/8",
+          "169.254.0.0/16",
+          "172.16.0.0/12",
+          "192.0.0.0/24",
+          "192.168.0.0/16",
+          "198.18.0.0/15",
+          "224.0.0.0/3",
+          // Tunnels, which carry any IPv4 address.
+          "2001::/32",
+          "2002::/16");
+
+  private static final List<CidrRange> GLOBAL = networks("0.0.0.0/0", "2000::/3");
+  private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9.-]*");
+
+  /** An address to which nothing is sent; the message says why. */
+  public static final class Closed extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    Closed(String sentence) {
+      super(sentence, null, false, false);
+    }
+  }
+
+  /**
+   * The internet, and hosts of one's own network: by name, address or network.
+   *
+   * @throws IllegalArgumentException with a sentence that says what is wrong
+   */
+  public static WebhookUrlPolicy and(List<String> own) {
+    Map<Boolean, List<String>> named =
+        own.stream()
+            .map(each -> each.toLowerCase(Locale.ROOT))
+            .collect(Collectors.partitioningBy(NAME.asMatchPredicate()));
+    return new WebhookUrlPolicy(
+        named.getOrDefault(true, List.of()),
+        networks(named.getOrDefault(false, List.of()).toArray(String[]::new)));
+  }
+
+  private static List<CidrRange> networks(String... texts) {
+    return Stream.of(texts).map(CidrRange::of).toList();
+  }
+
+  /** What somebody typed, as an address that can be called. */
+  public static URI parsed(String url) throws Closed {
+    try {
+      URI uri = new URI(url.strip());
+      boolean web =
+          "https".equalsIgnoreCase(uri.getScheme()) || "http".equalsIgnoreCase(uri.getScheme());
+      if (web && uri.getHost() != null && uri.getUserInfo() == null && uri.getPort() <= 0xFFFF) {
+        return uri;
+      }
+    } catch (URISyntaxException _) {
+      // Told like any other text that is no address.
+    }
+    throw new Closed(
+        "Write the address in full and without a password, such as"
+            + " https://shop.example/seatkeeper.");
+  }
+
+  /**
+   * The machines that an address leads to now. Connect to exactly these: asked again, the name may
+   * lead elsewhere. May block.
+   */
+  public List<InetAddress> resolve(URI url) throws Closed {
+    try {
+      List<InetAddress> all = List.of(InetAddress.getAllByName(url.getHost()));
+      for (InetAddress address : all) {
+        permit(url, address);
+      }
+      return all;
+    } catch (UnknownHostException | SocketException _) {
+      throw new Closed("The name " + url.getHost() + " is not known. Check how it is written.");
+    }
+  }
+
+  void permit(URI url, InetAddress address) throws Closed, SocketException {
+    if (names.contains(url.getHost().toLowerCase(Locale.ROOT)) || isIn(networks, address)) {
+      return;
+    }
+    if (!isIn(GLOBAL, address)
+        || isIn(SPECIAL, address)
+        || NetworkInterface.getByInetAddress(address) != null) {
+      throw new Closed(
+          "The address leads into the node's own network. If that is meant, the operator names "
+              + url.getHost()
+              + " under webhooks.own-network in the configuration.");
+    }
+    if (!isSecure(url)) {
+      throw new Closed("Use https: over the internet, anybody could read what is sent by http.");
+    }
+  }
+
+  static boolean isSecure(URI url) {
+    return "https".equalsIgnoreCase(url.getScheme());
+  }
+
+  private static boolean isIn(List<CidrRange> networks, InetAddress address) {
+    return networks.stream().anyMatch(network -> network.has(address));
+  }
+}

@@ -1,0 +1,32 @@
+package io.seatkeeper.server.api.charts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.seatkeeper.server.problem.ProblemException;
+import org.junit.jupiter.api.Test;
+
+class ImportLimiterTest {
+  @Test
+  void shouldReadOutsideOfTheThreadsThatRequestsShare() throws Exception {
+    assertThat(ImportLimiter.<Boolean>compute(() -> Thread.currentThread().isVirtual())).isFalse();
+  }
+
+  @Test
+  void shouldHaveOnlySmallBodiesWaitForTheirTurn() {
+    assertThat(ImportLimiter.patienceMillis(30_000)).isPositive();
+    assertThat(ImportLimiter.patienceMillis(60 << 20)).isZero();
+  }
+
+  @Test
+  void shouldReadOneAtATimeInASmallHeap() throws InterruptedException {
+    ImportLimiter importLimiter = new ImportLimiter(256L << 20, new HeapGuard());
+    importLimiter.begin(0, 0);
+
+    assertThatThrownBy(() -> importLimiter.begin(0, 0)).isInstanceOf(ProblemException.class);
+
+    importLimiter.end();
+    assertThatCode(() -> importLimiter.begin(0, 0)).doesNotThrowAnyException();
+  }
+}

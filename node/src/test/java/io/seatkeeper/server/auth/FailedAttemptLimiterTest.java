@@ -1,0 +1,61 @@
+package io.seatkeeper.server.auth;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+class FailedAttemptLimiterTest {
+  private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
+
+  private final FailedAttemptLimiter limiter = new FailedAttemptLimiter();
+
+  private void wrong(String address, int times, long nowNanos) {
+    for (int time = 0; time < times; time++) {
+      limiter.wrong(address, nowNanos);
+    }
+  }
+
+  @Test
+  void shouldLetAnAddressTryTenTimesAMinute() {
+    wrong("a", FailedAttemptLimiter.MOST_WRONG - 1, 0);
+    assertThat(limiter.waitSeconds("a", 20 * SECOND)).isZero();
+
+    wrong("a", 1, 20 * SECOND);
+
+    assertThat(limiter.waitSeconds("a", 20 * SECOND)).isEqualTo(40);
+    assertThat(limiter.waitSeconds("b", 20 * SECOND)).isZero();
+    assertThat(limiter.waitSeconds("a", 60 * SECOND)).isZero();
+  }
+
+  @Test
+  void shouldCountAnewAfterAMinute() {
+    wrong("a", FailedAttemptLimiter.MOST_WRONG, 0);
+
+    wrong("a", 1, 61 * SECOND);
+
+    assertThat(limiter.waitSeconds("a", 61 * SECOND)).isZero();
+  }
+
+  @Test
+  void shouldCountTheSameMistakeOnceAMinute() {
+    wrong("a", FailedAttemptLimiter.MOST_WRONG - 2, 0);
+
+    limiter.wrongOnce("a", 7, SECOND);
+    limiter.wrongOnce("a", 7, 2 * SECOND);
+    assertThat(limiter.waitSeconds("a", 2 * SECOND)).isZero();
+    limiter.wrongOnce("a", 8, 2 * SECOND);
+
+    assertThat(limiter.waitSeconds("a", 2 * SECOND)).isEqualTo(58);
+  }
+
+  @Test
+  void shouldForgetTheAddressThatTriedLongestAgo() {
+    wrong("first", FailedAttemptLimiter.MOST_WRONG, 0);
+    for (int address = 0; address < FailedAttemptLimiter.MOST_ADDRESSES; address++) {
+      limiter.wrong("address " + address, SECOND);
+    }
+
+    assertThat(limiter.waitSeconds("first", SECOND)).isZero();
+  }
+}

@@ -1,0 +1,81 @@
+package io.seatkeeper.server.auth;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.seatkeeper.server.auth.ScannerToken.Door;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ScannerTokenSignerTest {
+  private static final Instant NOW = Instant.parse("2026-12-21T19:30:00Z");
+  private static final ScannerTokenSigner PASSES = passes("main", "a secret");
+
+  private final ScannerToken token =
+      PASSES.make(
+          PASSES.maker("a key's hash"),
+          List.of(new Door("gala", 0), new Door("gala.second", 7)),
+          "Entrée nord",
+          NOW.plusSeconds(60));
+
+  private static ScannerTokenSigner passes(String workspace, String secret) {
+    return new ScannerTokenSigner(workspace, secret.getBytes(UTF_8));
+  }
+
+  @Test
+  void shouldSayWhatItOpens() {
+    ScannerToken claimed = ScannerTokenSigner.claimed(token.text());
+
+    PASSES.verify(claimed, NOW);
+
+    assertThat(claimed).isEqualTo(token);
+    assertThat(token.text()).matches("[\\w-]+");
+  }
+
+  @Test
+  void shouldOpenWithAPassOfAnEarlierBuild() {
+    ScannerToken claimed =
+        ScannerTokenSigner.claimed(
+            "AWspfnQEbWFpbgxFbnRyw6llIG5vcmQEZ2FsYQtnYWxhLnNlY29uZPxVyDtLr28hYQZ743vMzM8");
+
+    PASSES.verify(claimed, NOW);
+
+    assertThat(claimed.events()).containsExactly("gala", "gala.second");
+    assertThat(claimed.maker()).isZero();
+  }
+
+  @Test
+  void shouldEnd() {
+    assertThatThrownBy(() -> PASSES.verify(token, token.until())).hasMessageContaining("has ended");
+  }
+
+  @Test
+  void shouldOpenNothingOfAnotherWorkspace() {
+    assertThatThrownBy(() -> passes("main", "another").verify(token, NOW))
+        .hasMessageContaining("not made here");
+    assertThatThrownBy(() -> passes("other", "a secret").verify(token, NOW))
+        .hasMessageContaining("not made here");
+  }
+
+  @Test
+  void shouldNotLetItselfBeAltered() {
+    for (int at = 0; at < token.text().length() - 1; at++) {
+      char other = token.text().charAt(at) == 'A' ? 'B' : 'A';
+      String altered = token.text().substring(0, at) + other + token.text().substring(at + 1);
+
+      assertThatThrownBy(() -> PASSES.verify(ScannerTokenSigner.claimed(altered), NOW))
+          .as(altered)
+          .hasMessageContaining("not made here");
+    }
+  }
+
+  @Test
+  void shouldRefuseWhatIsNoPass() {
+    for (String text : List.of("", "x", "====", "AAAA", "A".repeat(3000))) {
+      assertThatThrownBy(() -> ScannerTokenSigner.claimed(text))
+          .hasMessageContaining("not made here");
+    }
+  }
+}

@@ -1,0 +1,43 @@
+package io.seatkeeper.server.auth;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.security.SecureRandom;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Codes that a node knows by their signature. */
+class SignedPromoCodesTest {
+  private final SignedPromoCodes codes =
+      new SignedPromoCodes(SignedPromoCodes.newKey(new SecureRandom()));
+
+  @Test
+  void shouldKnowEachOfItsCodesByItsNumber() {
+    for (int number : new int[] {0, 1, 25, 26, 9999, SignedPromoCodes.NUMBERS - 1}) {
+      String plain = codes.code(number).replace("-", "");
+
+      assertThat(plain).hasSize(SignedPromoCodes.CHARACTERS);
+      assertThat(SignedPromoCodes.number(plain)).isEqualTo(number);
+      assertThat(codes.isCode(plain)).isTrue();
+    }
+  }
+
+  @Test
+  void shouldMakeNoCodeTwice() {
+    assertThat(IntStream.range(0, 10_000).mapToObj(codes::code)).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void shouldKnowNoCodeOfAnotherList() {
+    SignedPromoCodes other = new SignedPromoCodes(SignedPromoCodes.newKey(new SecureRandom()));
+
+    assertThat(codes.isCode(other.code(7).replace("-", ""))).isFalse();
+  }
+
+  @Test
+  void shouldTakeNothingElseForACode() {
+    assertThat(SignedPromoCodes.number("SUMMER")).isNegative();
+    assertThat(SignedPromoCodes.number("0000AAAAAAAA")).isNegative();
+    assertThat(SignedPromoCodes.number("ÄÖÜßAAAAAAAA")).isNegative();
+  }
+}

@@ -1,0 +1,84 @@
+package io.seatkeeper.server.charts;
+
+import static io.seatkeeper.server.charts.Drawings.faults;
+import static io.seatkeeper.server.charts.Drawings.json;
+import static io.seatkeeper.server.charts.Drawings.labels;
+import static io.seatkeeper.server.charts.Drawings.row;
+import static io.seatkeeper.server.charts.Drawings.seat;
+import static io.seatkeeper.server.charts.Drawings.seatsio;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.server.charts.ImportResult.Imported;
+import java.nio.charset.Charset;
+import java.util.Arrays;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Drawings as editors save them. */
+class DrawingDecoderTest {
+  private static final String DRAWING =
+      new String(json(seatsio("'rows':[" + row("Süd", seat("1", 0, 0)) + "]")), UTF_8);
+
+  @ParameterizedTest
+  @CsvSource({
+    "UTF-8, false",
+    "UTF-8, true",
+    "UTF-16LE, false",
+    "UTF-16LE, true",
+    "UTF-16BE, false",
+    "UTF-16BE, true"
+  })
+  void shouldReadWhatIsWritten(String encoding, boolean marked) {
+    byte[] saved = ((marked ? "\ufeff" : "") + DRAWING).getBytes(Charset.forName(encoding));
+
+    ImportResult result = DrawingImporter.read(saved);
+
+    assertThat(result).isInstanceOf(Imported.class);
+    assertThat(labels(((Imported) result).venue())).containsExactly("Süd-1");
+  }
+
+  @Test
+  void shouldNameTheEncodingThatItRefuses() {
+    byte[] saved = DRAWING.getBytes(Charset.forName("windows-1252"));
+
+    assertThat(faults(saved))
+        .singleElement()
+        .satisfies(fault -> assertThat(fault.message()).contains("Windows-1252", "as UTF-8"));
+  }
+
+  @Test
+  void shouldRefuseHalfACharacter() {
+    byte[] saved = DRAWING.getBytes(Charset.forName("UTF-16LE"));
+
+    assertThat(faults(Arrays.copyOf(saved, saved.length - 1)))
+        .singleElement()
+        .satisfies(fault -> assertThat(fault.message()).contains("UTF-16", "damaged"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          {"a":1 // note | JSON may have no comments
+          {"a":1,} | There is a comma too many
+          {"a":[1,]} | There is a comma too many
+          {"a":1 "b":2} | A comma is missing
+          {'a':1} | Texts must stand between double quotation marks
+          {“a”:1} | Quotation marks must be straight ones (")
+          {a:1} | A field's name must stand between quotation marks
+          {"a":True} | A word stands here without quotation marks
+          {"a":NaN} | A number is missing: NaN and Infinity are none
+          {"a":01} | A number is not written as in 12.5
+          {"a":[1} | A bracket is closed that is not open
+          {"a":[1 | It ends too early: a part of the file is missing
+          """)
+  void shouldSayInPlainWordsWhatIsNoJson(String text, String told) {
+    assertThat(Drawings.faults(text.getBytes(UTF_8)).getFirst().message())
+        .matches("The drawing is not JSON at line 1, column \\d+: .*")
+        .endsWith(": " + told + ". Export it again, or correct it there.");
+  }
+}

@@ -1,0 +1,155 @@
+package io.seatkeeper.server.exchange;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.server.exchange.AdaptiveAdmission.Ended;
+import io.seatkeeper.server.exchange.CrowdedNode.Figures;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A crowd that wants more than a node can do, in simulated time. */
+@Tag("integration")
+class AdaptiveAdmissionTest {
+  private static final long SEED = 7;
+
+  @ParameterizedTest(name = "{0} people, {1} answers a second, of {2} ms at least")
+  @CsvSource({
+    "3000, 30, 5",
+    "3000, 200, 5",
+    "10000, 300, 100",
+    "10000, 1000, 20",
+    "60000, 3000, 2",
+    "60000, 10000, 1"
+  })
+  void shouldKeepTheNodeBusyAndItsAnswersQuickWhateverItCanDo(
+      int people, int perSecond, long quickestMillis) {
+    CrowdedNode node = new CrowdedNode(people, perSecond, quickestMillis, SEED);
+    node.run(5);
+
+    Figures figures = node.run(30);
+
+    assertThat(figures.answersPerSecond()).isGreaterThan(0.95 * perSecond);
+    assertThat(figures.p99Millis()).isLessThan(1000);
+  }
+
+  @Test
+  void shouldSellAsMuchWhereAnswersAreSlowForAnotherReasonThanTheCrowd() {
+    CrowdedNode farAway = new CrowdedNode(20_000, 1000, 400, SEED);
+    farAway.run(10);
+
+    assertThat(farAway.run(30).answersPerSecond()).isGreaterThan(950);
+  }
+
+  @Test
+  void shouldBeBackWithinFiveSecondsWhenTheNodeStoodStill() {
+    CrowdedNode node = new CrowdedNode(10_000, 1000, 20, SEED);
+    node.run(10);
+    node.standStill(3000);
+    node.run(3 + 4);
+
+    Figures after = node.run(1);
+
+    assertThat(after.answersPerSecond()).isGreaterThan(950);
+    assertThat(after.p99Millis()).isLessThan(1000);
+  }
+
+  @Test
+  void shouldBeBackWithinFiveSecondsWhenTheNodeCanDoOnlyAThird() {
+    CrowdedNode node = new CrowdedNode(10_000, 900, 20, SEED);
+    node.run(10);
+    node.answers(300);
+    node.run(4);
+
+    Figures after = node.run(1);
+
+    assertThat(after.answersPerSecond()).isGreaterThan(285);
+    assertThat(after.p99Millis()).isLessThan(1000);
+  }
+
+  @Test
+  void shouldRefuseInProportionToWhatItLetsInOnceEverybodyWasToldWhenToComeBack() {
+    CrowdedNode node = new CrowdedNode(60_000, 3000, 2, SEED);
+    node.run(10);
+
+    Figures figures = node.run(30);
+
+    assertThat(figures.refusalsPerSecond()).isLessThan(2.5 * figures.answersPerSecond());
+  }
+
+  @Test
+  void shouldTurnNobodyAwayWhileAnswersAreQuick() {
+    CrowdedNode node = new CrowdedNode(50, 1000, 20, SEED);
+
+    assertThat(node.run(30).refusalsPerSecond()).isZero();
+  }
+
+  @Test
+  void shouldPrepareNoMorePurchasesThanItCouldLetInWhileThereIsACrowd() {
+    AdaptiveAdmission admission = new AdaptiveAdmission(0);
+    int places = admission.places();
+    for (int hold = 0; hold <= places; hold++) {
+      admission.tryToEnter(hold);
+    }
+    admission.leave(0, 1000, 0, Ended.ANSWERED);
+    admission.leave(1, 1000, 0, Ended.ANSWERED);
+
+    assertThat(admission.secondsToPrepare(2000, 0)).isZero();
+    assertThat(admission.secondsToPrepare(2000, 0)).isZero();
+    assertThat(admission.secondsToPrepare(2000, 0)).isPositive();
+  }
+
+  @Test
+  void shouldNotKeepPlacesForThosePreparedWhoTakeTheirTime() {
+    AdaptiveAdmission admission = new AdaptiveAdmission(0);
+    for (int token = 0; token < admission.places(); token++) {
+      admission.secondsToPrepare(0, 0);
+    }
+    assertThat(admission.hasPlace(1)).isFalse();
+
+    assertThat(admission.hasPlace(2_000_000_000L)).isTrue();
+  }
+
+  @Test
+  void shouldNotTakeForLateWhoeverEntersAfterTheTimeThatSomebodyElseTells() {
+    AdaptiveAdmission admission = new AdaptiveAdmission(0);
+    int places = admission.places();
+
+    for (int group = 0; group < 100; group++) {
+      long nanos = (group + 1) * AdaptiveAdmission.GOAL_NANOS;
+      for (int hold = 0; hold < 10; hold++) {
+        admission.tryToEnter(nanos + hold);
+      }
+      admission.hasPlace(nanos);
+      for (int hold = 0; hold < 10; hold++) {
+        admission.leave(nanos + hold, nanos + 1000, 0, Ended.ANSWERED);
+      }
+    }
+
+    assertThat(admission.places()).isGreaterThanOrEqualTo(places);
+  }
+
+  @Test
+  void shouldPrepareAsManyPurchasesAsSomebodyLikesWhileThereIsNoCrowd() {
+    AdaptiveAdmission admission = new AdaptiveAdmission(0);
+
+    for (int token = 0; token < 10_000; token++) {
+      assertThat(admission.secondsToPrepare(token, 0)).isZero();
+    }
+  }
+
+  @Test
+  void shouldNotCountWhatTookNoWork() {
+    AdaptiveAdmission admission = new AdaptiveAdmission(0);
+    int places = admission.places();
+
+    for (int request = 0; request < 1000; request++) {
+      long nanos = request * 10_000_000L;
+      admission.tryToEnter(nanos);
+      admission.leave(nanos, nanos + 2 * AdaptiveAdmission.GOAL_NANOS, 0, Ended.WITHOUT_WORK);
+    }
+
+    assertThat(admission.places()).isEqualTo(places);
+  }
+}

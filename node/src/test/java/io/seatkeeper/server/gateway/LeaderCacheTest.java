@@ -1,0 +1,89 @@
+package io.seatkeeper.server.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertx.core.http.HttpMethod;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class LeaderCacheTest {
+  private final DataNode leader = new DataNode("n1:7201");
+  private final DataNode other = new DataNode("n2:7201");
+  private long nowNanos;
+  private final LeaderCache leaderCache = new LeaderCache(() -> nowNanos);
+
+  @BeforeEach
+  void hearTheLeader() {
+    leader.ready(true);
+    other.ready(true);
+    leaderCache.leads("gala", leader);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "POST, /v1/events/gala/holds, gala",
+    "DELETE, /v1/events/gala/orders/7/buyer, gala",
+    "GET, /v1/events/gala/objects,",
+    "POST, /v1/events/gala/line,",
+    "POST, /v1/holds,"
+  })
+  void shouldFindTheEventOfAChange(String method, String path, @Nullable String event) {
+    assertThat(LeaderCache.changedEvent(HttpMethod.valueOf(method), path)).isEqualTo(event);
+  }
+
+  @Test
+  void shouldKnowTheLeaderOfThatEventOnly() {
+    assertThat(leaderCache.of("gala")).isSameAs(leader);
+    assertThat(leaderCache.of("matinee")).isNull();
+  }
+
+  @Test
+  void shouldForgetALeaderThatHasFallenSilent() {
+    nowNanos += LeaderCache.FRESH_NANOS;
+
+    assertThat(leaderCache.of("gala")).isNull();
+  }
+
+  @Test
+  void shouldFollowTheNextLeaderAtOnce() {
+    leaderCache.leads("gala", other);
+
+    assertThat(leaderCache.of("gala")).isSameAs(other);
+  }
+
+  @Test
+  void shouldPassOverALeaderWhoseConnectionWasLost() {
+    leader.suspect();
+
+    assertThat(leaderCache.of("gala")).isNull();
+  }
+
+  @Test
+  void shouldPassOverALeaderWhileItIsBusy() {
+    IntStream.range(0, LeaderCache.BUSY_REQUESTS)
+        .forEach(_ -> leader.begin(TrafficClass.BEGINNINGS));
+    assertThat(leaderCache.of("gala")).isNull();
+
+    leader.end(TrafficClass.BEGINNINGS);
+
+    assertThat(leaderCache.of("gala")).isSameAs(leader);
+  }
+
+  @Test
+  void shouldSpreadForAWhileAfterTheLeaderHasTurnedSomebodyAway() {
+    leaderCache.turnedAway("gala", leader);
+    nowNanos += LeaderCache.SPREAD_NANOS - 1;
+    leaderCache.tidy();
+    leaderCache.leads("gala", leader);
+    assertThat(leaderCache.of("gala")).isNull();
+
+    nowNanos++;
+    leaderCache.leads("gala", leader);
+
+    assertThat(leaderCache.of("gala")).isSameAs(leader);
+  }
+}

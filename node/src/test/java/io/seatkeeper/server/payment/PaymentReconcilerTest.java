@@ -1,0 +1,155 @@
+package io.seatkeeper.server.payment;
+
+import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
+import io.seatkeeper.core.outcome.Change.EventChanged;
+import io.seatkeeper.core.outcome.Change.EventFact;
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.payment.ReconciliationSchedule.Urgency;
+import io.seatkeeper.server.payment.Standing.Pending;
+import io.seatkeeper.server.payment.Standing.Taken;
+import io.seatkeeper.server.payment.Standing.Unknown;
+import io.seatkeeper.testsupport.Until;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Payments that nobody drives any more, on a real engine whose shard this node leads. */
+class PaymentReconcilerTest {
+  private static final Standing UNKNOWN = new Unknown();
+
+  private final OrderHouse house = new OrderHouse();
+  private final ScriptedProvider provider = new ScriptedProvider(_ -> UNKNOWN);
+  private final PaymentProcessor payments =
+      new PaymentProcessor(
+          house,
+          new PaymentSettings(
+              new Providers(provider, null), 1, Duration.ofMinutes(1), Duration.ofSeconds(1)),
+          TimeSource.SYSTEM);
+
+  @AfterEach
+  void close() {
+    payments.close();
+  }
+
+  private PaymentReconciler settler(Duration settleAfter) {
+    PaymentReconciler paymentReconciler =
+        new PaymentReconciler(List.of(house.shard()), payments, settleAfter, TimeSource.SYSTEM);
+    paymentReconciler.start(new Scheduler(TimeSource.SYSTEM));
+    return paymentReconciler;
+  }
+
+  private OrderName confirmed(long number) {
+    OrderName order = house.open(number);
+    house.take(order, (event, name) -> new ConfirmOrder(event, name, "paid-" + number));
+    return order;
+  }
+
+  private OrderName expired(int... events) {
+    OrderName order = house.open(1, events);
+    house.pass(OrderHouse.PAY_MILLIS + 1);
+    return order;
+  }
+
+  private static Standing silence() {
+    throw new UnansweredException("Nobody hears it.");
+  }
+
+  @Test
+  void shouldGoOnWithOthersWhileAProviderThinksAboutOneOrder() {
+    OrderName slow = confirmed(1);
+    List<OrderName> others = new ArrayList<>();
+    for (int number = 2; number <= 130; number++) {
+      others.add(confirmed(number));
+    }
+    CompletableFuture<Standing> thinking = new CompletableFuture<>();
+    provider.answer(
+        charge -> charge.name().equals(slow) ? thinking.join() : new Taken(charge.payment()));
+
+    try (PaymentReconciler _ = settler(Duration.ofMillis(10))) {
+      Until.holds(
+          "the others are captured",
+          () -> others.stream().allMatch(each -> house.order(each).state() == OrderState.CAPTURED));
+    } finally {
+      thinking.complete(UNKNOWN);
+    }
+  }
+
+  @Test
+  void shouldNotCountQuestionsThatWereNotAnswered() {
+    OrderName order = expired(house.firstEvent());
+    provider.answer(_ -> silence());
+
+    try (PaymentReconciler _ = settler(Duration.ofMillis(1))) {
+      Until.holds("it is asked again and again", () -> provider.asked().size() > 15);
+      provider.answer(_ -> new Taken("late"));
+
+      Until.holds("it is known", () -> house.order(order).state() == OrderState.REFUND_DUE);
+    }
+  }
+
+  @Test
+  void shouldNotPutAPaymentOffWhenGroupsMoveIn() {
+    confirmed(1);
+    ReconciliationSchedule schedule =
+        new ReconciliationSchedule(house.shard(), Duration.ofMillis(300), TimeSource.SYSTEM);
+    EventChanged moved = new EventChanged(house.firstEvent(), 1, EventFact.MOVED_HERE, "show");
+
+    Until.holds(
+        "it is due",
+        () -> {
+          schedule.onEntry(1, 1, 1, List.of(moved));
+          schedule.refresh();
+          return schedule.next(Urgency.CONFIRMED) != null;
+        });
+  }
+
+  @Test
+  void shouldLookAfterAnOrderWhoseFirstEventIsForgotten() {
+    int second = house.createEvent("show.second");
+    OrderName order = expired(house.firstEvent(), second);
+
+    try (PaymentReconciler _ = settler(Duration.ofMillis(10))) {
+      Until.holds("it is asked about", () -> isAskedAbout(order));
+      house.forgetFirstEvent();
+
+      OrderName left = new OrderName("show.second", order.reference());
+      Until.holds("it is asked about by what is left", () -> isAskedAbout(left));
+    }
+  }
+
+  private boolean isAskedAbout(OrderName order) {
+    return provider.asked().contains(new ScriptedProvider.Asked("find", order));
+  }
+
+  @Test
+  void shouldLookAgainWhenNobodyAnswersAfterTheProvidersWord() {
+    OrderName order = expired(house.firstEvent());
+    provider.answer(_ -> silence());
+
+    provider.tell(order);
+    Until.holds("it is asked about", () -> isAskedAbout(order));
+    provider.answer(_ -> new Taken("late"));
+
+    Until.holds("it is known", () -> house.order(order).state() == OrderState.REFUND_DUE);
+  }
+
+  @Test
+  void shouldLookOnceMoreWhenTheProviderSpeaksWhileItIsAsked() {
+    OrderName order = expired(house.firstEvent());
+    CompletableFuture<Standing> thinking = new CompletableFuture<>();
+    provider.answer(_ -> thinking.join());
+
+    provider.tell(order);
+    Until.holds("it is asked about", () -> isAskedAbout(order));
+    provider.answer(_ -> new Taken("late"));
+    provider.tell(order);
+    thinking.complete(new Pending());
+
+    Until.holds("it is known", () -> house.order(order).state() == OrderState.REFUND_DUE);
+  }
+}

@@ -1,0 +1,27 @@
+package io.seatkeeper.server.payment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+/** Whether there may be something that a provider has told nobody. */
+class ProviderPollTriggerTest {
+  @Test
+  void shouldBeBusyWhileOrdersThatCostMoneyChange() {
+    OrderHouse house = new OrderHouse();
+    AtomicLong nanos = new AtomicLong();
+    try (ProviderPollTrigger trigger =
+        new ProviderPollTrigger(house.shard(), List.of(house.shard()), nanos::get)) {
+      assertThat(trigger.isBusy()).isTrue();
+
+      nanos.addAndGet(ProviderPollTrigger.LATELY.toNanos());
+      assertThat(trigger.isBusy()).isFalse();
+
+      house.open(1);
+      assertThat(trigger.isBusy()).isTrue();
+      assertThat(trigger.isOnDuty()).isTrue();
+    }
+  }
+}

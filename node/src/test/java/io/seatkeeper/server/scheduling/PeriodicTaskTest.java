@@ -1,0 +1,27 @@
+package io.seatkeeper.server.scheduling;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Test;
+
+final class PeriodicTaskTest {
+  private static final String NAME = "work without a pause";
+
+  @Test
+  void shouldEndWorkThatHasNoPause() throws Exception {
+    CountDownLatch begun = new CountDownLatch(1);
+    ScheduledTask upkeep =
+        PeriodicTask.every(new Scheduler(TimeSource.SYSTEM), 0, NAME, begun::countDown);
+    begun.await();
+
+    upkeep.close();
+
+    assertThat(Thread.getAllStackTraces().keySet())
+        .extracting(Thread::getName)
+        .doesNotContain(NAME);
+  }
+}

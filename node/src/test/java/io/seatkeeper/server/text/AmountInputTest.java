@@ -1,0 +1,31 @@
+package io.seatkeeper.server.text;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class AmountInputTest {
+  @ParameterizedTest
+  @CsvSource({
+    "93, 9300, 2",
+    "93.5, 9350, 2",
+    "'93,50', 9350, 2",
+    "'1,234.50', 123450, 2",
+    "'1.234,50', 123450, 2",
+    "1 234.50, 123450, 2",
+    "'1.234', 123400, 2",
+    "'1.234', 1234, 3",
+    "4500, 4500, 0"
+  })
+  void shouldKnowAnAmountHoweverItIsTyped(String typed, long amount, int digits) {
+    assertThat(AmountInput.is(typed, amount, digits)).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "K7Q2-9XFD", "9", "93.51", "935", "93.50.", "-93.50"})
+  void shouldTakeNothingElseForIt(String typed) {
+    assertThat(AmountInput.is(typed, 9350, 2)).isFalse();
+  }
+}

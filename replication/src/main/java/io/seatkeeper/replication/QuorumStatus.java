@@ -1,0 +1,61 @@
+package io.seatkeeper.replication;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The voters and followers of a log as its leader has them, and which of them are reachable. Every
+ * node can say that of every log, from what it has heard last.
+ *
+ * @param shard the log's name
+ * @param led whether this node leads the log or hears who does; otherwise the members are those
+ *     that this node knew last
+ * @param voters who has a vote, by name
+ * @param followers who follows without one, by name
+ * @param voteAwaited a sentence about the vote that this node should have here and has not yet; it
+ *     says what that waits for. Null where nothing is missing that this node could mend: it votes,
+ *     or is not to vote, or enough others do
+ */
+public record QuorumStatus(
+    String shard,
+    boolean led,
+    List<Member> voters,
+    List<Member> followers,
+    @Nullable String voteAwaited) {
+  /** With fewer voters a cluster is not meant to survive a loss. */
+  public static final int VOTERS_THAT_SURVIVE_ONE = 3;
+
+  public QuorumStatus {
+    voters = List.copyOf(voters);
+    followers = List.copyOf(followers);
+  }
+
+  /**
+   * A member of a log.
+   *
+   * @param name its name; empty while nobody here has heard it
+   * @param id its id: a node that lost its data directory comes back with another one
+   * @param address where its peers reach it, or reached it last
+   * @param heard whether it is this node, or has answered within the last seconds
+   */
+  public record Member(String name, String id, String address, boolean heard) {
+    /** What to call it in a sentence. */
+    public String called() {
+      return name.isEmpty() ? id + " at " + address : name;
+    }
+  }
+
+  /** The voters that nothing is heard of. */
+  public List<Member> missing() {
+    return voters.stream().filter(voter -> !voter.heard()).toList();
+  }
+
+  /**
+   * How many more voters can be lost before nobody can sell: 0 when the next loss stops the sale,
+   * or when it stands still already.
+   */
+  public int lossesLeft() {
+    int majority = voters.size() / 2 + 1;
+    return Math.max(0, voters.size() - missing().size() - majority);
+  }
+}

@@ -1,0 +1,153 @@
+package io.seatkeeper.replication.audit;
+
+import io.seatkeeper.core.snapshot.SnapshotCodec;
+import io.seatkeeper.core.state.DeletedEvent;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.DeletedEvents;
+import io.seatkeeper.replication.ShardUnavailableException;
+import io.seatkeeper.replication.snapshot.SnapshotFile;
+import io.seatkeeper.replication.storage.DurableFiles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Stores the last state of deleted events: a file for each part, called {@code
+ * workspace~key~number~part}.
+ *
+ * <p>A file is durable before the next snapshot is. A node that stops before that applies the
+ * deletion again, and writes the same file.
+ */
+final class DeletedEventFiles implements DeletedEvents {
+  private static final Logger LOG = LoggerFactory.getLogger(DeletedEventFiles.class);
+  private static final long WAIT_NANOS = Duration.ofSeconds(5).toNanos();
+  private static final String BETWEEN = "~";
+
+  private final Path root;
+  private final ShardAuditLogs logs;
+
+  DeletedEventFiles(Path trailsRoot, ShardAuditLogs logs) {
+    this.root = trailsRoot.resolve("deleted");
+    this.logs = logs;
+  }
+
+  /** Writes an event's files. */
+  void keep(DeletedEvent event) throws IOException {
+    Name name = new Name(event.workspace(), event.key(), event.number());
+    DurableFiles.createDirectory(root);
+    for (int part = 0; part < event.parts(); part++) {
+      try {
+        var snapshot = SnapshotCodec.of(event, part);
+        SnapshotFile.write(file(name, part), sink -> snapshot.frames(sink::frame));
+      } catch (RuntimeException broken) {
+        // A fenced event may not hang together; every node would stop at its deletion for ever.
+        LOG.error("Orders of the deleted event {} cannot be kept", event.key(), broken);
+      }
+    }
+    DurableFiles.syncDirectory(root);
+  }
+
+  /** Deletes the files of some events. */
+  void drop(IntPredicate unwanted) throws IOException {
+    for (Part part : parts()) {
+      if (unwanted.test(part.event().number())) {
+        Files.delete(part.file());
+      }
+    }
+  }
+
+  /** A file of an event; each event has one that is its first. */
+  private record Part(Path file, Name event, boolean first) {}
+
+  private List<Part> parts() throws IOException {
+    if (!Files.isDirectory(root)) {
+      return List.of();
+    }
+    List<Part> parts = new ArrayList<>();
+    try (Stream<Path> files = Files.list(root)) {
+      for (Path file : files.toList()) {
+        String[] words = String.valueOf(file.getFileName()).split(BETWEEN, -1);
+        if (words.length == 4) {
+          Name event = new Name(words[0], words[1], Integer.parseInt(words[2]));
+          parts.add(new Part(file, event, words[3].equals("0")));
+        }
+      }
+    }
+    return parts;
+  }
+
+  @Override
+  public List<Name> named(String key) {
+    return names(name -> name.key().equals(key));
+  }
+
+  @Override
+  public List<Name> of(String workspace) {
+    return names(name -> name.workspace().equals(workspace));
+  }
+
+  @Override
+  public @Nullable Name numbered(int number) {
+    List<Name> names = names(name -> name.number() == number);
+    return names.isEmpty() ? null : names.getFirst();
+  }
+
+  @Override
+  public int parts(Name event) {
+    int parts = 1;
+    while (Files.exists(file(event, parts))) {
+      parts++;
+    }
+    return parts;
+  }
+
+  @Override
+  public ShardView read(Name event, int part) {
+    try (SnapshotFile.Reader reader = new SnapshotFile.Reader(file(event, part))) {
+      return SnapshotCodec.restore(reader::next).view();
+    } catch (IOException e) {
+      throw new UncheckedIOException("the deleted event " + event.key() + " cannot be read", e);
+    }
+  }
+
+  private Path file(Name event, int part) {
+    return root.resolve(
+        String.join(
+            BETWEEN,
+            event.workspace(),
+            event.key(),
+            Integer.toString(event.number()),
+            Integer.toString(part)));
+  }
+
+  private List<Name> names(Predicate<Name> wanted) {
+    try {
+      if (!logs.awaitWritten(WAIT_NANOS)) {
+        throw new ShardUnavailableException(
+            "What was deleted is being written and not complete yet. Try again in a second.");
+      }
+      return parts().stream()
+          .filter(Part::first)
+          .map(Part::event)
+          .filter(wanted)
+          .sorted(Comparator.comparingInt(Name::number).reversed())
+          .toList();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new ShardUnavailableException("The read was interrupted.");
+    } catch (IOException e) {
+      throw new UncheckedIOException("the deleted events cannot be listed", e);
+    }
+  }
+}

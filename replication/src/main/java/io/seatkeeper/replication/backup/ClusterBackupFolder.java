@@ -1,0 +1,75 @@
+package io.seatkeeper.replication.backup;
+
+import io.seatkeeper.replication.storage.NodeIdentity;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The part of a backup's folder that one history of one cluster has: a folder named after both, so
+ * that nothing is ever mixed, and in it one for each node that copies.
+ */
+record ClusterBackupFolder(Path place, String cluster, long incarnation, int shards) {
+  private static final Pattern NAME =
+      Pattern.compile("([0-9a-f-]{36})\\.([0-9a-f]{1,16})\\.(\\d{1,2})");
+
+  static ClusterBackupFolder of(Path folder, NodeIdentity node) {
+    String cluster = node.cluster().toString();
+    String name = cluster + "." + Long.toHexString(node.incarnation()) + "." + node.shards();
+    return new ClusterBackupFolder(
+        folder.resolve(name), cluster, node.incarnation(), node.shards());
+  }
+
+  /** What a folder has: the folder of a configuration, or one of those in it. */
+  static List<ClusterBackupFolder> in(Path folder) throws IOException {
+    List<ClusterBackupFolder> found = new ArrayList<>();
+    List<Path> places = new ArrayList<>(List.of(folder.toAbsolutePath().normalize()));
+    places.addAll(folders(folder));
+    for (Path place : places) {
+      Matcher name = NAME.matcher(String.valueOf(place.getFileName()));
+      if (name.matches()) {
+        found.add(
+            new ClusterBackupFolder(
+                place,
+                name.group(1),
+                Long.parseUnsignedLong(name.group(2), 16),
+                Integer.parseInt(name.group(3))));
+      }
+    }
+    return found;
+  }
+
+  /** The names of the nodes that have copied something. */
+  List<Path> nodes() throws IOException {
+    return folders(place);
+  }
+
+  /**
+   * The folder of a node. When the node was put back to an older state, its copies go on in another
+   * one.
+   *
+   * @param life how often that was, as far as the folder shows
+   */
+  Path of(String name, NodeIdentity node, int life) {
+    return place.resolve(name + "." + node.node() + (life == 0 ? "" : "." + life));
+  }
+
+  LogBackupFolder log(Path node, String group) {
+    return new LogBackupFolder(Objects.requireNonNull(place.getParent()), node.resolve(group));
+  }
+
+  private static List<Path> folders(Path place) throws IOException {
+    if (!Files.isDirectory(place)) {
+      return List.of();
+    }
+    try (Stream<Path> files = Files.list(place)) {
+      return files.filter(Files::isDirectory).sorted().toList();
+    }
+  }
+}

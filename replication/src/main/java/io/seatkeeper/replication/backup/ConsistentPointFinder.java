@@ -1,0 +1,89 @@
+package io.seatkeeper.replication.backup;
+
+import io.seatkeeper.core.state.PlacementView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.state.OfflineState;
+import io.seatkeeper.replication.state.SeatState;
+import io.seatkeeper.replication.storage.DataDirectory;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Finds a moment at which no placement group was on its way to another shard: the clocks of two
+ * shards may differ, so that a group could be in both of them, or in none.
+ */
+final class ConsistentPointFinder {
+  /** More than the clocks differ, less than a move takes to begin again. */
+  private static final long AROUND_MILLIS = 1_000;
+
+  /** What ended earlier is of no matter. */
+  private static final long BEFORE_MILLIS = 60_000;
+
+  private ConsistentPointFinder() {}
+
+  /** When a group moved. */
+  private record Move(long fromWallMillis, long toWallMillis) {
+    boolean disturbs(long wallMillis) {
+      return fromWallMillis - AROUND_MILLIS <= wallMillis
+          && wallMillis <= toWallMillis + AROUND_MILLIS;
+    }
+  }
+
+  /**
+   * The moment itself, or the first calm one after it, or the last one before it where the copies
+   * end in a move.
+   */
+  static RestorePoint near(RestorePoint point, long newestWallMillis)
+      throws IOException, InterruptedException {
+    List<Move> moves = moves(point, newestWallMillis);
+    long calm = point.wallMillis();
+    for (Move move : moves) {
+      calm = move.disturbs(calm) ? Math.addExact(move.toWallMillis, AROUND_MILLIS + 1) : calm;
+    }
+    if (calm > newestWallMillis) {
+      calm = point.wallMillis();
+      for (Move move : moves.reversed()) {
+        calm = move.disturbs(calm) ? move.fromWallMillis - AROUND_MILLIS - 1 : calm;
+      }
+    }
+    return calm == point.wallMillis() ? point : point.at(calm);
+  }
+
+  /** The moves that the catalogue shows, up to one that ended well after the moment. */
+  private static List<Move> moves(RestorePoint point, long newestWallMillis)
+      throws IOException, InterruptedException {
+    BackedUpLog catalogue = Objects.requireNonNull(point.copies().get(DataDirectory.MAIN));
+    List<Move> moves = new ArrayList<>();
+    long[] since = {0};
+    try (OfflineState offlineState = catalogue.replay(SeatState.FACTORY, null)) {
+      catalogue.each(
+          entry -> {
+            offlineState.apply(entry.place(), entry.bytes());
+            long now = entry.wallMillis();
+            if (now < point.wallMillis() - BEFORE_MILLIS) {
+              return true;
+            }
+            boolean moving = isMoving(offlineState);
+            if (moving && since[0] == 0) {
+              since[0] = now;
+            } else if (!moving && since[0] > 0) {
+              moves.add(new Move(since[0], now));
+              since[0] = 0;
+            }
+            return moving || now <= point.wallMillis() + 2 * AROUND_MILLIS;
+          });
+    }
+    if (since[0] > 0) {
+      moves.add(new Move(since[0], newestWallMillis + AROUND_MILLIS));
+    }
+    return moves;
+  }
+
+  private static boolean isMoving(OfflineState offlineState) {
+    return offlineState.read(ShardView::placements).stream()
+        .map(PlacementView::movingTo)
+        .anyMatch(Objects::nonNull);
+  }
+}

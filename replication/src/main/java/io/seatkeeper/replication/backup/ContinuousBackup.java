@@ -1,0 +1,236 @@
+package io.seatkeeper.replication.backup;
+
+import io.seatkeeper.core.command.Command.Tick;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.replication.NodeHealth;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.cluster.Replica;
+import io.seatkeeper.replication.node.Node;
+import io.seatkeeper.replication.storage.PrivateFolder;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.TimeSource;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Copies every few seconds what is new in this node's logs. The sale never waits for it: it has a
+ * thread of its own, which may hang with the disk that it writes to.
+ */
+public final class ContinuousBackup implements AutoCloseable {
+  private static final Logger LOGGER = LoggerFactory.getLogger(ContinuousBackup.class);
+  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final long TIDY_NANOS = Duration.ofHours(1).toNanos();
+  private static final long NOTED_MILLIS = Duration.ofHours(1).toMillis();
+
+  private final Node node;
+  private final BackupSettings settings;
+  private final String name;
+  private final ClusterBackupFolder clusterBackupFolder;
+  private final TimeSource time;
+  private final ScheduledTask task;
+  private final Thread lastRound;
+  private volatile Map<Replica, LogBackupWriter> copies = Map.of();
+  private volatile String fault = "";
+  private int life;
+  private long tidiedNanos;
+
+  private ContinuousBackup(Node node, BackupSettings settings, String name) {
+    this.node = node;
+    this.settings = settings;
+    this.name = name;
+    this.time = node.scheduler().time();
+    this.tidiedNanos = time.nanos() - TIDY_NANOS;
+    this.clusterBackupFolder = ClusterBackupFolder.of(settings.folder(), node.identity());
+    for (String group : node.identity().logs()) {
+      Replica replica = node.replica(group);
+      if (replica.sells()) {
+        // That of personal data has to forget.
+        replica.keepLogFor(() -> neededIndex(replica));
+      }
+    }
+    Duration interval = Duration.ofMillis(settings.everyMillis());
+    this.task = node.scheduler().unstarted(() -> interval, "backup", this::round);
+    this.lastRound = Thread.ofPlatform().name("backup").daemon().unstarted(this::finish);
+  }
+
+  /**
+   * Begins to copy.
+   *
+   * @param name the node's name, for those who look into the folder
+   */
+  public static ContinuousBackup start(Node node, BackupSettings settings, String name) {
+    ContinuousBackup backup = new ContinuousBackup(node, settings, name);
+    backup.task.startNow();
+    return backup;
+  }
+
+  /** Where the copies are. */
+  public Path folder() {
+    return settings.folder();
+  }
+
+  /**
+   * The wall time up to which everything that was sold is copied, milliseconds since the epoch; 0
+   * for nothing yet.
+   */
+  public long copiedWallMillis() {
+    return copies.entrySet().stream()
+        .filter(copy -> copy.getKey().sells())
+        .mapToLong(copy -> copy.getValue().copiedWallMillis())
+        .min()
+        .orElse(0);
+  }
+
+  /** Why nothing was copied last time; empty when something was. */
+  public String fault() {
+    return fault;
+  }
+
+  private long neededIndex(Replica replica) {
+    LogBackupWriter copy = copies.get(replica);
+    return copy == null ? -1 : copy.neededIndex();
+  }
+
+  /** Begins where an earlier process ended, or after what is of another history. */
+  private void begin(int nextLife) throws IOException {
+    PrivateFolder.forBackup(clusterBackupFolder.place());
+    copies.values().forEach(ContinuousBackup::close);
+    life = nextLife;
+    while (Files.exists(clusterBackupFolder.of(name, node.identity(), life + 1))) {
+      life++;
+    }
+    Path own = clusterBackupFolder.of(name, node.identity(), life);
+    Map<Replica, LogBackupWriter> begun = new LinkedHashMap<>();
+    for (String group : node.identity().logs()) {
+      Replica replica = node.replica(group);
+      LogBackupFolder folder = clusterBackupFolder.log(own, group);
+      begun.put(
+          replica,
+          new LogBackupWriter(
+              replica, folder, clusterBackupFolder.incarnation(), settings.keepMillis(), time));
+    }
+    copies = begun;
+  }
+
+  private void finish() {
+    try {
+      task.awaitEnd();
+      round();
+    } catch (InterruptedException _) {
+      // The node does not wait any longer.
+    } finally {
+      copies.values().forEach(ContinuousBackup::close);
+    }
+  }
+
+  private void round() throws InterruptedException {
+    try {
+      if (!Files.isDirectory(settings.folder())) {
+        throw new IOException(
+            settings.folder() + " is not there. Mount its disk, or make the folder");
+      }
+      if (copies.isEmpty()) {
+        begin(0);
+      }
+      try {
+        follow();
+      } catch (OtherHistoryException e) {
+        LOGGER.warn("{}: the copies go on in another folder", e.getMessage());
+        begin(life + 1);
+        follow();
+      }
+      if (!fault.isEmpty()) {
+        LOGGER.info("The backup in {} follows the log again", settings.folder());
+      }
+      fault = "";
+      noteBackup();
+    } catch (IOException | RuntimeException e) {
+      String why = NodeHealth.rootMessage(e);
+      if (!why.equals(fault)) {
+        LOGGER.warn(
+            "Nothing can be copied to {}: {}. The sale goes on; it is tried again.",
+            settings.folder(),
+            why);
+      }
+      fault = why;
+    }
+  }
+
+  private void follow() throws IOException, InterruptedException {
+    for (Map.Entry<Replica, LogBackupWriter> copy : copies.entrySet()) {
+      if (copy.getKey().isBegun()) {
+        if (copy.getKey().sells()) {
+          stamp(copy.getKey());
+        }
+        copy.getValue().follow();
+      }
+    }
+    if (time.nanos() - tidiedNanos >= TIDY_NANOS) {
+      tidiedNanos = time.nanos();
+      new StaleBackupCleaner(clusterBackupFolder, settings.keepMillis())
+          .tidy(clusterBackupFolder.of(name, node.identity(), life));
+    }
+  }
+
+  /**
+   * Has an idle log say what time it is, so that the copy shows that nothing is missing. While
+   * nobody leads, the copy gets older.
+   */
+  private void stamp(Replica replica) throws InterruptedException {
+    long silentMillis = time.millis() - replica.applied().wallMillis();
+    if (silentMillis < settings.everyMillis() || task.isCancelled()) {
+      return;
+    }
+    try {
+      Reply reply =
+          replica
+              .shard()
+              .submit(Request.unkeyed(new Tick()))
+              .get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+      replica.shard().await(reply.token(), PATIENCE).get();
+    } catch (ExecutionException | TimeoutException e) {
+      LOGGER.debug("{} does not say what time it is", replica.group(), e);
+    }
+  }
+
+  private void noteBackup() throws IOException {
+    if (time.millis() - node.backupWallMillis() > NOTED_MILLIS) {
+      node.backedUp();
+    }
+  }
+
+  private static void close(LogBackupWriter copy) {
+    try {
+      copy.close();
+    } catch (IOException e) {
+      LOGGER.debug("While closing a copy", e);
+    }
+  }
+
+  /** Copies what is left, if the folder answers soon. */
+  @Override
+  public void close() {
+    synchronized (lastRound) {
+      if (!task.isCancelled()) {
+        task.cancel();
+        lastRound.start();
+      }
+    }
+    try {
+      if (!lastRound.join(PATIENCE)) {
+        LOGGER.warn("{} does not answer: the last seconds are not copied", settings.folder());
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,100 @@
+package io.seatkeeper.replication.backup;
+
+import io.seatkeeper.replication.snapshot.SnapshotId;
+import io.seatkeeper.replication.storage.DurableFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * One node's backup of one log: states, files with the entries since, and the trails, which all
+ * states share.
+ *
+ * @param root the folder of the configuration
+ */
+record LogBackupFolder(Path root, Path place) {
+  private static final Pattern STATE = Pattern.compile("state-(\\d{19})-(\\d{1,19})-(\\d{1,19})");
+  private static final Pattern ENTRIES = Pattern.compile("entries-(\\d{19})");
+
+  /**
+   * A snapshot of the log's state.
+   *
+   * @param wallMillis when it was written, which is after everything it shows
+   */
+  record State(Path file, SnapshotId after, long wallMillis) {}
+
+  /**
+   * Makes a folder with those above it, but never the root: without its disk that would be a folder
+   * on another one.
+   */
+  void create(Path folder) throws IOException {
+    Path above = Objects.requireNonNull(folder.getParent());
+    if (Files.isDirectory(folder)) {
+      return;
+    }
+    if (!above.equals(root)) {
+      create(above);
+    }
+    Files.createDirectory(folder);
+    DurableFiles.syncDirectory(above);
+  }
+
+  /** The states, the oldest first. */
+  List<State> states() throws IOException {
+    List<State> states = new ArrayList<>();
+    for (Path file : files()) {
+      Matcher name = STATE.matcher(String.valueOf(file.getFileName()));
+      if (name.matches()) {
+        SnapshotId after = new SnapshotId(number(name, 2), number(name, 1));
+        states.add(new State(file, after, number(name, 3)));
+      }
+    }
+    states.sort(Comparator.comparingLong(state -> state.after().index()));
+    return states;
+  }
+
+  Path state(SnapshotId after, long wallMillis) {
+    return place.resolve("state-%019d-%d-%d".formatted(after.index(), after.term(), wallMillis));
+  }
+
+  /** The files with entries, by the index at which each begins. */
+  TreeMap<Long, Path> entries() throws IOException {
+    TreeMap<Long, Path> entries = new TreeMap<>();
+    for (Path file : files()) {
+      Matcher name = ENTRIES.matcher(String.valueOf(file.getFileName()));
+      if (name.matches()) {
+        entries.put(number(name, 1), file);
+      }
+    }
+    return entries;
+  }
+
+  Path entries(long first) {
+    return place.resolve("entries-%019d".formatted(first));
+  }
+
+  Path trails() {
+    return place.resolve("trails");
+  }
+
+  private static long number(Matcher name, int group) {
+    return Long.parseLong(name.group(group));
+  }
+
+  private List<Path> files() throws IOException {
+    if (!Files.isDirectory(place)) {
+      return List.of();
+    }
+    try (Stream<Path> files = Files.list(place)) {
+      return files.toList();
+    }
+  }
+}

@@ -1,0 +1,314 @@
+package io.seatkeeper.replication.backup;
+
+import io.seatkeeper.replication.backup.BackupSegment.Entry;
+import io.seatkeeper.replication.backup.LogBackupFolder.State;
+import io.seatkeeper.replication.cluster.Replica;
+import io.seatkeeper.replication.snapshot.SnapshotFile;
+import io.seatkeeper.replication.snapshot.SnapshotId;
+import io.seatkeeper.replication.snapshot.SnapshotStore;
+import io.seatkeeper.replication.storage.DurableFiles;
+import io.seatkeeper.replication.storage.GroupDirectory;
+import io.seatkeeper.replication.time.TimeSource;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Copies one log of this node, as far as the node has applied it: what it has applied is
+ * acknowledged, or will be. Used by one thread.
+ */
+final class LogBackupWriter {
+  private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
+  private static final long FILE_BYTES = 64L * 1024 * 1024;
+
+  /** So much is read and written at a time; a sale may need the same disk meanwhile. */
+  private static final long PIECE_BYTES = 4L * 1024 * 1024;
+
+  private static final long PAUSE_MILLIS = 20;
+
+  private final Replica replica;
+  private final GroupDirectory source;
+  private final LogBackupFolder folder;
+  private final long incarnation;
+  private final long keepMillis;
+  private final TimeSource time;
+  private BackupSegment.@Nullable Writer writer;
+  private volatile long copied = -1;
+  private long durable = Long.MAX_VALUE;
+  private long stateIndex = -1;
+  private long stateWallMillis;
+  private volatile long copiedWallMillis;
+
+  LogBackupWriter(
+      Replica replica, LogBackupFolder folder, long incarnation, long keepMillis, TimeSource time) {
+    this.replica = replica;
+    this.source = replica.directory();
+    this.folder = folder;
+    this.incarnation = incarnation;
+    this.keepMillis = keepMillis;
+    this.time = time;
+  }
+
+  /** The log's wall time up to which everything is copied; 0 for nothing. */
+  long copiedWallMillis() {
+    return copiedWallMillis;
+  }
+
+  /** From where on the log still has to be there: the entry copied last shows whose it is. */
+  long neededIndex() {
+    return copied - 1;
+  }
+
+  /**
+   * Copies what is new.
+   *
+   * @throws OtherHistoryException when what is in the folder did not become this log
+   */
+  void follow() throws IOException, InterruptedException {
+    BackupSegment.Writer open = writer;
+    if (open == null || !open.isThere()) {
+      lookAgain();
+    }
+    long knownState = stateIndex;
+    try {
+      copyEntries();
+      if (isStateDue()) {
+        copyState();
+        copyEntries();
+      }
+      if (stateIndex != knownState) {
+        forget();
+      }
+    } catch (IOException | RuntimeException e) {
+      abandon();
+      throw e;
+    }
+  }
+
+  /**
+   * Finds out what is there: of an earlier process, or on another disk. What this process could not
+   * make durable does not count, although it may be read.
+   */
+  private void lookAgain() throws IOException {
+    abandon();
+    folder.create(folder.place());
+    List<State> states = folder.states();
+    stateIndex = states.isEmpty() ? -1 : states.getLast().after().index();
+    long found = stateIndex;
+    stateWallMillis = states.isEmpty() ? 0 : states.getLast().wallMillis();
+    Entry last = null;
+    for (Path file : folder.entries().descendingMap().values()) {
+      last = last == null ? lastOf(file) : last;
+    }
+    if (last != null) {
+      requireOwn(last);
+      found = Math.max(found, last.place().index());
+      copiedWallMillis = Math.max(copiedWallMillis, last.wallMillis());
+    }
+    copied = Math.min(found, durable);
+  }
+
+  private @Nullable Entry lastOf(Path file) throws IOException {
+    try (BackupSegment.Reader reader = new BackupSegment.Reader(file, incarnation)) {
+      Entry last = null;
+      for (Entry entry = reader.next(); entry != null; entry = reader.next()) {
+        last = entry;
+      }
+      return last;
+    }
+  }
+
+  /**
+   * A node that was put back to an older state goes on with other entries under the same numbers.
+   * They must not follow those that were copied before.
+   */
+  private void requireOwn(Entry last) throws IOException {
+    LogEntryProto own = replica.member().division().getRaftLog().get(last.place().index());
+    if (own == null
+        || own.getTerm() != last.place().term()
+        || !Arrays.equals(commands(own), last.bytes())) {
+      throw new OtherHistoryException(folder.place() + " ends with an entry that the log lacks");
+    }
+  }
+
+  private static byte[] commands(LogEntryProto entry) {
+    return entry.getStateMachineLogEntry().getLogData().toByteArray();
+  }
+
+  private void copyEntries() throws IOException, InterruptedException {
+    RaftLog log = replica.member().division().getRaftLog();
+    long applied = replica.applied().index();
+    if (copied < applied && (copied < 0 ? newestSnapshot() != null : log.get(copied + 1) == null)) {
+      copyState();
+    }
+    BackupSegment.Writer to = writer();
+    long bytes = 0;
+    long wallMillis = copiedWallMillis;
+    for (long index = copied + 1; index <= applied; index++) {
+      LogEntryProto entry = log.get(index);
+      if (entry == null) {
+        // It was cleared away just now: the next round begins with a snapshot.
+        break;
+      }
+      Entry copy = new Entry(new SnapshotId(entry.getTerm(), index), commands(entry));
+      to.add(copy);
+      wallMillis = Math.max(wallMillis, copy.wallMillis());
+      bytes += copy.bytes().length;
+      if (bytes >= PIECE_BYTES || index == applied) {
+        to.force();
+        copied = index;
+        durable = index;
+        copiedWallMillis = wallMillis;
+        bytes = 0;
+        if (index < applied) {
+          time.sleep(Duration.ofMillis(PAUSE_MILLIS));
+        }
+      }
+    }
+  }
+
+  private BackupSegment.Writer writer() throws IOException {
+    BackupSegment.Writer open = writer;
+    if (open != null && open.size() < FILE_BYTES) {
+      return open;
+    }
+    abandon();
+    open = new BackupSegment.Writer(folder.entries(copied + 1), incarnation);
+    writer = open;
+    open.force();
+    DurableFiles.syncDirectory(folder.place());
+    return open;
+  }
+
+  private void abandon() throws IOException {
+    BackupSegment.Writer open = writer;
+    writer = null;
+    if (open != null) {
+      open.close();
+    }
+  }
+
+  /** Personal data is to leave the folder as soon as it has left the node. */
+  private boolean isStateDue() throws IOException {
+    boolean old = time.millis() - stateWallMillis >= DAY_MILLIS;
+    if (!old && replica.sells()) {
+      return false;
+    }
+    SnapshotId newest = newestSnapshot();
+    return newest != null && newest.index() > stateIndex;
+  }
+
+  private @Nullable SnapshotId newestSnapshot() throws IOException {
+    List<SnapshotId> snapshots = SnapshotStore.in(source.snapshots());
+    return snapshots.isEmpty() ? null : snapshots.getLast();
+  }
+
+  /** Copies the newest snapshot with its trails. */
+  private void copyState() throws IOException {
+    SnapshotId newest = newestSnapshot();
+    if (newest == null) {
+      throw new IOException("there is no snapshot of " + replica.group());
+    }
+    Path file = source.snapshots().resolve(newest.fileName());
+    long wallMillis = Files.getLastModifiedTime(file).toMillis();
+    Path target = folder.state(newest, wallMillis);
+    if (!Files.exists(target)) {
+      copyTrails();
+      Path aside = folder.place().resolve("state.unfinished");
+      Files.copy(file, aside, StandardCopyOption.REPLACE_EXISTING);
+      DurableFiles.syncFile(aside);
+      verify(aside);
+      DurableFiles.rename(aside, target);
+    }
+    stateIndex = newest.index();
+    stateWallMillis = wallMillis;
+    // Where personal data has to go, the entries after the state get a file of theirs: the others
+    // can be deleted then.
+    boolean anew = !replica.sells() && !folder.entries().containsKey(newest.index() + 1);
+    if (newest.index() > copied || anew) {
+      abandon();
+      copied = newest.index();
+      durable = copied;
+    }
+  }
+
+  private static void verify(Path snapshot) throws IOException {
+    try (SnapshotFile.Reader reader = new SnapshotFile.Reader(snapshot)) {
+      while (reader.next() != null) {
+        // Each step verifies a frame, the last one the whole file.
+      }
+    }
+  }
+
+  /**
+   * Trails only grow, and most of their files are full: what has its length is not written again.
+   */
+  private void copyTrails() throws IOException {
+    Path trails = source.audit();
+    if (!Files.isDirectory(trails)) {
+      return;
+    }
+    List<Path> files;
+    try (Stream<Path> all = Files.walk(trails)) {
+      files = all.filter(Files::isRegularFile).toList();
+    }
+    Path aside = folder.place().resolve("trail.unfinished");
+    for (Path file : files) {
+      Path target = folder.trails().resolve(trails.relativize(file).toString());
+      if (target.toFile().length() != Files.size(file)) {
+        folder.create(Objects.requireNonNull(target.getParent()));
+        Files.copy(file, aside, StandardCopyOption.REPLACE_EXISTING);
+        DurableFiles.syncFile(aside);
+        Files.move(
+            aside, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+      }
+    }
+    if (Files.isDirectory(folder.trails())) {
+      DurableFiles.syncDirectories(folder.trails());
+    }
+  }
+
+  /**
+   * Deletes what no moment needs that is to be restored. Personal data is restored as it was last,
+   * so that nobody comes back who was deleted: only its newest state is kept.
+   */
+  private void forget() throws IOException {
+    long begin = time.millis() - keepMillis;
+    State oldest = null;
+    for (State state : folder.states()) {
+      if (oldest == null || !replica.sells() || state.wallMillis() <= begin) {
+        oldest = state;
+      }
+    }
+    if (oldest == null || (replica.sells() && oldest.wallMillis() > begin)) {
+      return;
+    }
+    for (State state : folder.states()) {
+      if (state.after().index() < oldest.after().index()) {
+        Files.delete(state.file());
+      }
+    }
+    Map.Entry<Long, Path> needed = folder.entries().floorEntry(oldest.after().index() + 1);
+    if (needed != null) {
+      for (Path file : folder.entries().headMap(needed.getKey()).values()) {
+        Files.delete(file);
+      }
+    }
+    DurableFiles.syncDirectory(folder.place());
+  }
+
+  /** Leaves the files as they are. */
+  void close() throws IOException {
+    abandon();
+  }
+}

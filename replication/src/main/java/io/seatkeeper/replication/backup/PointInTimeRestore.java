@@ -1,0 +1,104 @@
+package io.seatkeeper.replication.backup;
+
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.personaldata.PersonalDataState;
+import io.seatkeeper.replication.snapshot.SnapshotStore;
+import io.seatkeeper.replication.state.OfflineState;
+import io.seatkeeper.replication.state.ReplicatedState;
+import io.seatkeeper.replication.state.SeatState;
+import io.seatkeeper.replication.storage.DataDirectory;
+import io.seatkeeper.replication.storage.DurableFiles;
+import io.seatkeeper.replication.storage.GroupDirectory;
+import io.seatkeeper.replication.storage.NodeIdentity;
+import io.seatkeeper.replication.storage.StorageException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.UUID;
+
+/**
+ * Restores a cluster from its nodes' continuous backups to a point in time.
+ *
+ * <p>Each log that sells is brought to that moment. What is kept about people is restored as it was
+ * last: nobody comes back who was deleted since.
+ */
+public final class PointInTimeRestore {
+  private final RestorePoint point;
+  private final NodeIdentity identity;
+  private final Set<String> groups = new HashSet<>();
+
+  private PointInTimeRestore(RestorePoint point) {
+    this.point = point;
+    this.identity =
+        NodeIdentity.restored(point.cluster().shards(), UUID.fromString(point.cluster().cluster()));
+  }
+
+  /**
+   * Makes the empty data directory the first node's of a new cluster.
+   *
+   * @throws StorageException when the directory is not empty, or the copies are damaged
+   */
+  public static NodeIdentity restore(RestorePoint point, Path dataDirectory)
+      throws IOException, InterruptedException {
+    PointInTimeRestore restore = new PointInTimeRestore(point);
+    boolean[] interrupted = {false};
+    DataDirectory.found(
+        dataDirectory,
+        restore.identity,
+        directory -> {
+          try {
+            restore.fill(directory);
+          } catch (InterruptedException _) {
+            interrupted[0] = true;
+          }
+        });
+    if (interrupted[0]) {
+      throw new InterruptedException();
+    }
+    return restore.identity;
+  }
+
+  /** The catalogue comes last, so that it has a place for every event that the others have. */
+  private void fill(DataDirectory directory) throws IOException, InterruptedException {
+    for (String group : identity.logs().reversed()) {
+      BackedUpLog copy = point.copies().get(group);
+      if (copy != null) {
+        fill(directory.group(group), copy);
+      }
+    }
+  }
+
+  private void fill(GroupDirectory directory, BackedUpLog copy)
+      throws IOException, InterruptedException {
+    boolean people = directory.group().equals(NodeIdentity.PEOPLE);
+    boolean catalogue = identity.shards() > 1 && directory.group().equals(DataDirectory.MAIN);
+    ReplicatedState.Factory states = people ? PersonalDataState.FACTORY : SeatState.FACTORY;
+    DurableFiles.copyTree(copy.folder().trails(), directory.audit());
+    try (OfflineState offlineState = copy.replay(states, directory.audit())) {
+      copy.each(
+          entry -> {
+            boolean wanted =
+                people
+                    || entry.wallMillis() <= point.wallMillis()
+                    || (catalogue && !offlineState.read(this::hasPlaces));
+            if (wanted) {
+              offlineState.apply(entry.place(), entry.bytes());
+            }
+            return wanted;
+          });
+      if (!people) {
+        groups.addAll(
+            offlineState.read(view -> view.events().stream().map(EventView::group).toList()));
+      }
+      offlineState.writeTo(
+          SnapshotStore.open(directory.snapshots()), identity.incarnation(), states);
+    }
+  }
+
+  /** Whether the catalogue knows where each event is. */
+  private boolean hasPlaces(ShardView view) {
+    return groups.stream().allMatch(group -> view.placement(group) != null);
+  }
+}

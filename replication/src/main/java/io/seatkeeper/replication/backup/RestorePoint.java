@@ -1,0 +1,147 @@
+package io.seatkeeper.replication.backup;
+
+import io.seatkeeper.replication.storage.DataDirectory;
+import io.seatkeeper.replication.storage.NodeIdentity;
+import io.seatkeeper.replication.storage.StorageException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A point in time to which a backup can restore a cluster: for each log what one of its nodes has
+ * copied, whichever goes so far.
+ *
+ * @param wallMillis the moment; the logs are brought to it
+ */
+public record RestorePoint(
+    ClusterBackupFolder cluster, long wallMillis, Map<String, BackedUpLog> copies) {
+  public RestorePoint {
+    copies = Map.copyOf(copies);
+  }
+
+  /** Whether a folder is one to which nodes copy their logs. */
+  public static boolean isIn(Path folder) throws IOException {
+    return !ClusterBackupFolder.in(folder).isEmpty();
+  }
+
+  /**
+   * Finds a moment.
+   *
+   * @param folder the folder of a configuration, or that of one cluster in it
+   * @param untilWallMillis the moment; null for the newest
+   * @throws StorageException when it is not there, or several clusters have it
+   */
+  public static RestorePoint find(Path folder, @Nullable Long untilWallMillis)
+      throws IOException, InterruptedException {
+    List<ClusterBackupFolder> clusters = ClusterBackupFolder.in(folder);
+    List<RestorePoint> found = new ArrayList<>();
+    List<String> newest = new ArrayList<>();
+    long newestOfFound = 0;
+    for (ClusterBackupFolder cluster : clusters) {
+      long end = newestOf(cluster);
+      newest.add(cluster.place() + " goes up to " + Instant.ofEpochMilli(end));
+      long wanted = untilWallMillis == null ? end : untilWallMillis;
+      Map<String, BackedUpLog> copies = wanted > end ? Map.of() : copiesTo(cluster, wanted);
+      if (!copies.isEmpty()) {
+        found.add(new RestorePoint(cluster, wanted, copies));
+        newestOfFound = end;
+      }
+    }
+    if (found.size() == 1) {
+      RestorePoint point = found.getFirst();
+      return point.cluster.shards() > 1 ? ConsistentPointFinder.near(point, newestOfFound) : point;
+    }
+    throw new StorageException(
+        (found.isEmpty()
+                ? folder + " does not have this moment: "
+                : "Several clusters have this moment. Name the folder of one: ")
+            + String.join("; ", newest)
+            + ".");
+  }
+
+  /** The same cluster at another moment, which must be there. */
+  RestorePoint at(long otherWallMillis) throws IOException, InterruptedException {
+    Map<String, BackedUpLog> others = copiesTo(cluster, otherWallMillis);
+    if (others.isEmpty()) {
+      throw new StorageException(
+          cluster.place() + " has nothing of " + Instant.ofEpochMilli(otherWallMillis) + ".");
+    }
+    return new RestorePoint(cluster, otherWallMillis, others);
+  }
+
+  private static List<String> logsThatSell(ClusterBackupFolder cluster) {
+    return NodeIdentity.founder(cluster.shards()).groups();
+  }
+
+  /** Up to when all logs that sell are copied. */
+  private static long newestOf(ClusterBackupFolder cluster)
+      throws IOException, InterruptedException {
+    long newest = Long.MAX_VALUE;
+    for (String group : logsThatSell(cluster)) {
+      long ofLog = 0;
+      for (Path node : cluster.nodes()) {
+        List<BackedUpLog> copies = BackedUpLog.in(cluster.log(node, group), cluster.incarnation());
+        if (!copies.isEmpty()) {
+          ofLog = Math.max(ofLog, copies.getFirst().reach(Long.MAX_VALUE));
+        }
+      }
+      newest = Math.min(newest, ofLog);
+    }
+    return newest;
+  }
+
+  /** What brings each log to a moment; nothing when one log has not got it. */
+  private static Map<String, BackedUpLog> copiesTo(ClusterBackupFolder cluster, long wallMillis)
+      throws IOException, InterruptedException {
+    Map<String, BackedUpLog> copies = new TreeMap<>();
+    for (String group : logsThatSell(cluster)) {
+      BackedUpLog copy = copyTo(cluster, group, wallMillis);
+      // The others may be empty for long after the cluster was founded.
+      boolean founding = group.equals(DataDirectory.MAIN);
+      if (copy == null || (founding && copy.firstWallMillis() > wallMillis)) {
+        return Map.of();
+      }
+      copies.put(group, copy);
+    }
+    BackedUpLog people = newestPeople(cluster);
+    if (people != null) {
+      copies.put(NodeIdentity.PEOPLE, people);
+    }
+    return copies;
+  }
+
+  private static @Nullable BackedUpLog copyTo(
+      ClusterBackupFolder cluster, String group, long wallMillis)
+      throws IOException, InterruptedException {
+    for (Path node : cluster.nodes()) {
+      for (BackedUpLog copy : BackedUpLog.in(cluster.log(node, group), cluster.incarnation())) {
+        if (copy.beginWallMillis() <= wallMillis && copy.reach(wallMillis) >= wallMillis) {
+          return copy;
+        }
+      }
+    }
+    return null;
+  }
+
+  private static @Nullable BackedUpLog newestPeople(ClusterBackupFolder cluster)
+      throws IOException, InterruptedException {
+    BackedUpLog newest = null;
+    long reached = -1;
+    for (Path node : cluster.nodes()) {
+      LogBackupFolder folder = cluster.log(node, NodeIdentity.PEOPLE);
+      for (BackedUpLog copy : BackedUpLog.in(folder, cluster.incarnation())) {
+        long reach = copy.reach(Long.MAX_VALUE);
+        if (reach > reached) {
+          newest = copy;
+          reached = reach;
+        }
+      }
+    }
+    return newest;
+  }
+}

@@ -1,0 +1,42 @@
+package io.seatkeeper.replication.backup;
+
+import io.seatkeeper.replication.storage.DataDirectory;
+import io.seatkeeper.replication.storage.DurableFiles;
+import io.seatkeeper.replication.storage.NodeIdentity;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Deletes the backups of nodes that no longer back up: nobody else would delete it. Personal data
+ * goes first, as it is restored from the newest copy only.
+ */
+record StaleBackupCleaner(ClusterBackupFolder cluster, long keepMillis) {
+  private static final long GONE_MILLIS = Duration.ofDays(1).toMillis();
+
+  /**
+   * Looks at all folders of the cluster.
+   *
+   * @param own the one that is being written
+   */
+  void tidy(Path own) throws IOException {
+    long now = Files.getLastModifiedTime(newest(own)).toMillis();
+    for (Path node : cluster.nodes()) {
+      long silentMillis = now - Files.getLastModifiedTime(newest(node)).toMillis();
+      if (!node.equals(own) && silentMillis > GONE_MILLIS) {
+        DurableFiles.deleteTree(node.resolve(NodeIdentity.PEOPLE));
+      }
+      if (!node.equals(own) && silentMillis > keepMillis) {
+        DurableFiles.deleteTree(node);
+      }
+    }
+  }
+
+  /** The catalogue's log is written to every few seconds, also where nothing is sold. */
+  private Path newest(Path node) throws IOException {
+    List<Path> files = cluster.log(node, DataDirectory.MAIN).entries().values().stream().toList();
+    return files.isEmpty() ? node : files.getLast();
+  }
+}

@@ -1,0 +1,82 @@
+package io.seatkeeper.replication.batch;
+
+import io.seatkeeper.replication.time.TimeSource;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds the next entry back for those who were just answered. Clients that ask again at once fall
+ * into two halves otherwise, which take turns: twice the entries for the same requests.
+ *
+ * <p>Where they do not come back, it opens ever more rarely. One thread opens it and waits; any
+ * thread tells of a request.
+ */
+final class BatchLinger {
+  private static final long LONGEST_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+  private static final int MOST_SKIPPED = 256;
+
+  private final IntSupplier queued;
+  private final TimeSource time;
+  private volatile @Nullable Thread waiter;
+  private volatile int expected;
+  private int answered;
+  private long endNanos;
+  private int skipped;
+  private int toSkip;
+
+  /**
+   * @param queued how many requests wait for the log
+   */
+  BatchLinger(IntSupplier queued, TimeSource time) {
+    this.queued = queued;
+    this.time = time;
+  }
+
+  /**
+   * Opens before callers are answered, if that is worth it; then this thread must {@link #await}.
+   *
+   * @param entryNanos how long their entry took. One entry for all pays if all can come back within
+   *     that time, so these get their share of it
+   */
+  boolean open(int callers, long entryNanos) {
+    if (callers < 2) {
+      return false;
+    }
+    if (toSkip > 0) {
+      toSkip--;
+      return false;
+    }
+    answered = callers;
+    expected = queued.getAsInt() + callers;
+    endNanos = time.nanos() + Math.min(LONGEST_NANOS, entryNanos * callers / expected);
+    waiter = Thread.currentThread();
+    return true;
+  }
+
+  /** Waits until as many have come as were answered, or the time is over. */
+  void await() {
+    long leftNanos;
+    while (queued.getAsInt() < expected && (leftNanos = endNanos - time.nanos()) > 0) {
+      LockSupport.parkNanos(this, leftNanos);
+    }
+    waiter = null;
+    boolean cameBack = expected - queued.getAsInt() <= answered / 4;
+    skipped = cameBack ? 0 : Math.clamp(2L * skipped, 1, MOST_SKIPPED);
+    toSkip = skipped;
+  }
+
+  boolean isOpen() {
+    return waiter != null;
+  }
+
+  /** A request was put in line; whether who waits here will take it. */
+  boolean takes() {
+    Thread waiting = waiter;
+    if (waiting != null && queued.getAsInt() >= expected) {
+      LockSupport.unpark(waiting);
+    }
+    return waiting != null;
+  }
+}

@@ -1,0 +1,397 @@
+package io.seatkeeper.replication.batch;
+
+import io.seatkeeper.replication.CancellationCheck;
+import io.seatkeeper.replication.CommandTrace;
+import io.seatkeeper.replication.LapsedException;
+import io.seatkeeper.replication.NodeConfig;
+import io.seatkeeper.replication.OutcomeUnknownException;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.ShardException;
+import io.seatkeeper.replication.ShardOverloadedException;
+import io.seatkeeper.replication.ShardUnavailableException;
+import io.seatkeeper.replication.Threads;
+import io.seatkeeper.replication.peer.PeerUnreachableException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Brings commands to whoever leads the shard, and again to the next leader when one is lost: a
+ * command with an idempotency key has one effect however often it arrives. One thread takes what
+ * waits, those who finish a purchase first, and sends it in one call; while calls are under way the
+ * next batch grows by itself.
+ */
+public final class LeaderForwarder implements AutoCloseable {
+  private static final int CALLS_AT_ONCE = 2;
+  private static final long LONGEST_NAP_NANOS = Duration.ofMillis(20).toNanos();
+  private static final long PAUSE_NANOS = Duration.ofMillis(10).toNanos();
+  private static final long NOBODY_LEADS_MILLIS = 4_000;
+
+  private final String shard;
+  private final NodeConfig.Batching bounds;
+  private final Supplier<@Nullable Leader> leaders;
+  private final LongSupplier nanoTime;
+  private final PriorityLanes<Ask> waiting = new PriorityLanes<>();
+  private final Set<Call> calls = ConcurrentHashMap.newKeySet();
+  private final AtomicInteger unanswered = new AtomicInteger();
+  private final AtomicLong unansweredBytes = new AtomicLong();
+  private final LongAdder refused = new LongAdder();
+  private final AtomicBoolean idle = new AtomicBoolean();
+  private final Thread thread;
+  private long ledNanos;
+  private volatile boolean running = true;
+  private volatile long pausedUntilNanos;
+
+  /**
+   * Who leads a shard.
+   *
+   * @param id tells leaders apart
+   * @param carryOut brings commands there; completes with an answer for each, in order
+   */
+  public record Leader(String id, Carrier carryOut) {}
+
+  /** The way to a leader. */
+  @FunctionalInterface
+  public interface Carrier {
+    /**
+     * Completes with the answers, or exceptionally when nobody knows what was done.
+     *
+     * @param contexts what the leader's {@link CommandTrace.Source} goes on with, one for each
+     */
+    CompletableFuture<List<Answer>> carry(List<byte[]> commands, List<String> contexts);
+  }
+
+  /** What a leader says to one command: a reply, or why there is none. */
+  public sealed interface Answer {}
+
+  /** It was carried out. */
+  public record Replied(Reply reply) implements Answer {}
+
+  /** There is no reply. */
+  public record NotReplied(ShardException why) implements Answer {}
+
+  /** A command on its way. */
+  private static final class Ask {
+    final byte[] command;
+    final boolean repeatable;
+    final boolean begins;
+    final CancellationCheck wanted;
+    final CommandTrace.Hop hop;
+    final long enqueuedNanos;
+    final CompletableFuture<Reply> caller = new CompletableFuture<>();
+    volatile boolean uncertain;
+
+    Ask(
+        byte[] command,
+        boolean repeatable,
+        boolean uncertain,
+        CancellationCheck wanted,
+        CommandTrace.Hop hop,
+        long enqueuedNanos) {
+      this.command = command;
+      this.repeatable = repeatable;
+      this.begins = PriorityLanes.isBeginning(command);
+      this.wanted = wanted;
+      this.hop = hop;
+      this.uncertain = uncertain;
+      this.enqueuedNanos = enqueuedNanos;
+    }
+  }
+
+  /** Commands under way to one leader. */
+  private record Call(String leader, List<Ask> asks, AtomicBoolean settled) {}
+
+  /**
+   * Makes a forwarder.
+   *
+   * @param leaders says who leads at the moment; null for nobody
+   */
+  public LeaderForwarder(
+      String shard,
+      NodeConfig.Batching bounds,
+      Supplier<@Nullable Leader> leaders,
+      LongSupplier nanoTime) {
+    this.shard = shard;
+    this.bounds = bounds;
+    this.leaders = leaders;
+    this.nanoTime = nanoTime;
+    this.pausedUntilNanos = nanoTime.getAsLong();
+    this.thread = Thread.ofPlatform().name(shard + "-forwarder").daemon().unstarted(this::run);
+  }
+
+  public void start() {
+    thread.start();
+  }
+
+  /**
+   * Has a command carried out by the leader.
+   *
+   * @param repeatable whether it has one effect however often it arrives
+   * @param uncertain whether it may have been carried out already
+   * @param wanted asked before it is sent, unless it is uncertain
+   */
+  public CompletableFuture<Reply> submit(
+      byte[] command,
+      boolean repeatable,
+      boolean uncertain,
+      CommandTrace trace,
+      CancellationCheck wanted) {
+    CommandTrace.Hop hop = trace.forwarded(shard);
+    Ask ask = new Ask(command, repeatable, uncertain, wanted, hop, nanoTime.getAsLong());
+    int commands = unanswered.incrementAndGet();
+    long bytes = unansweredBytes.addAndGet(command.length);
+    int most = ask.begins ? CommandQueue.open(bounds.queueCommands()) : bounds.queueCommands();
+    if (commands > most || bytes > bounds.queueBytes()) {
+      refused.increment();
+      fail(
+          ask,
+          uncertain
+              ? unknown()
+              : new ShardOverloadedException(
+                  "Too many requests are waiting. Try again in a second with the same key.", 1000));
+      return ask.caller;
+    }
+    line(ask);
+    wake();
+    if (!running) {
+      failAll();
+    }
+    return ask.caller;
+  }
+
+  public int unanswered() {
+    return unanswered.get();
+  }
+
+  public long unansweredBytes() {
+    return unansweredBytes.get();
+  }
+
+  /** Commands refused because too many were waiting. */
+  public long refused() {
+    return refused.sum();
+  }
+
+  /** There may be another leader now. */
+  public void wake() {
+    if (idle.compareAndSet(true, false)) {
+      LockSupport.unpark(thread);
+    }
+  }
+
+  private void run() {
+    ledNanos = nanoTime.getAsLong();
+    while (running) {
+      long now = nanoTime.getAsLong();
+      Leader leader = leaders.get();
+      ledNanos = leader == null ? ledNanos : now;
+      giveUpOnLate(now);
+      giveUpOnOtherLeaders(leader);
+      boolean may = leader != null && calls.size() < CALLS_AT_ONCE && now - pausedUntilNanos >= 0;
+      List<Ask> asks = may ? takeBatch() : List.of();
+      if (leader == null || asks.isEmpty()) {
+        nap();
+      } else {
+        send(leader, asks);
+      }
+    }
+    failAll();
+  }
+
+  private List<Ask> takeBatch() {
+    List<Ask> taken = new ArrayList<>();
+    long left = bounds.batchBytes();
+    Ask next;
+    while ((next = takeUpTo(taken.isEmpty() ? Long.MAX_VALUE : left)) != null) {
+      if (next.uncertain || next.wanted.isWanted()) {
+        left -= next.command.length;
+        taken.add(next);
+      } else {
+        fail(next, new LapsedException());
+      }
+    }
+    return taken;
+  }
+
+  private @Nullable Ask takeUpTo(long bytes) {
+    return waiting.takeIf(head -> head.command.length <= bytes);
+  }
+
+  private void line(Ask ask) {
+    waiting.add(ask, ask.begins);
+  }
+
+  private void send(Leader leader, List<Ask> asks) {
+    Call call = new Call(leader.id(), asks, new AtomicBoolean());
+    calls.add(call);
+    List<byte[]> commands = new ArrayList<>(asks.size());
+    List<String> contexts = new ArrayList<>(asks.size());
+    for (Ask ask : asks) {
+      ask.hop.left(leader.id());
+      commands.add(ask.command);
+      contexts.add(ask.hop.context());
+    }
+    var _ =
+        leader
+            .carryOut()
+            .carry(commands, contexts)
+            .whenComplete(
+                (answers, failure) -> {
+                  if (settle(call)) {
+                    if (failure == null && answers.size() == asks.size()) {
+                      finish(asks, answers);
+                    } else {
+                      leaderIsLost(asks, failure);
+                    }
+                    wake();
+                  }
+                });
+  }
+
+  private boolean settle(Call call) {
+    calls.remove(call);
+    return call.settled().compareAndSet(false, true);
+  }
+
+  private void finish(List<Ask> asks, List<Answer> answers) {
+    for (int position = 0; position < asks.size(); position++) {
+      Ask ask = asks.get(position);
+      switch (answers.get(position)) {
+        case Replied replied -> {
+          answered(ask, true);
+          ask.caller.complete(replied.reply());
+        }
+        case NotReplied refused -> refused(ask, refused.why());
+      }
+    }
+  }
+
+  private void refused(Ask ask, ShardException why) {
+    if (why instanceof ShardUnavailableException) {
+      pause();
+      line(ask);
+    } else if (why instanceof OutcomeUnknownException && ask.repeatable) {
+      ask.uncertain = true;
+      pause();
+      line(ask);
+    } else {
+      fail(ask, why instanceof ShardOverloadedException && ask.uncertain ? unknown() : why);
+    }
+  }
+
+  private void leaderIsLost(List<Ask> asks, @Nullable Throwable failure) {
+    pause();
+    Throwable cause =
+        failure instanceof java.util.concurrent.CompletionException ? failure.getCause() : failure;
+    boolean certain =
+        cause instanceof PeerUnreachableException silent ? !silent.wasSent() : cause != null;
+    for (Ask ask : asks) {
+      ask.uncertain |= !certain;
+      if (ask.uncertain && !ask.repeatable) {
+        fail(ask, unknown());
+      } else {
+        line(ask);
+      }
+    }
+  }
+
+  /** What is under way to a leader that leads no more need not be waited for. */
+  private void giveUpOnOtherLeaders(@Nullable Leader leader) {
+    if (leader == null) {
+      return;
+    }
+    for (Call call : calls) {
+      if (!call.leader().equals(leader.id()) && settle(call)) {
+        leaderIsLost(call.asks(), null);
+      }
+    }
+  }
+
+  private void giveUpOnLate(long now) {
+    Ask late;
+    while ((late = waiting.takeIf(head -> isLate(head, now))) != null) {
+      fail(late, late.uncertain ? unknown() : nobodyLeads());
+    }
+  }
+
+  /**
+   * An election takes a second or two, which nobody is to notice. Where nobody has led for longer,
+   * each further command is refused at once: those who wait have places that others need, who want
+   * something of other shards.
+   */
+  private boolean isLate(Ask ask, long now) {
+    if (ask.uncertain) {
+      return now - ask.enqueuedNanos > Duration.ofMillis(bounds.answerMillis()).toNanos();
+    }
+    long patience = Math.min(bounds.answerMillis(), NOBODY_LEADS_MILLIS);
+    long leaderless = Math.max(now - ask.enqueuedNanos, now - ledNanos);
+    return leaderless > Duration.ofMillis(patience).toNanos();
+  }
+
+  private void fail(Ask ask, ShardException why) {
+    answered(ask, false);
+    ask.caller.completeExceptionally(why);
+  }
+
+  private void answered(Ask ask, boolean replied) {
+    ask.hop.ended(replied);
+    unanswered.decrementAndGet();
+    unansweredBytes.addAndGet(-ask.command.length);
+  }
+
+  private void pause() {
+    pausedUntilNanos = nanoTime.getAsLong() + PAUSE_NANOS;
+  }
+
+  private void nap() {
+    idle.set(true);
+    if (running) {
+      LockSupport.parkNanos(
+          this, waiting.isEmpty() && calls.isEmpty() ? 5 * LONGEST_NAP_NANOS : LONGEST_NAP_NANOS);
+    }
+    idle.set(false);
+  }
+
+  private void failAll() {
+    for (Call call : calls) {
+      if (settle(call)) {
+        call.asks().forEach(ask -> fail(ask, unknown()));
+      }
+    }
+    Ask left;
+    while ((left = waiting.takeIf(_ -> true)) != null) {
+      fail(left, left.uncertain ? unknown() : nobodyLeads());
+    }
+  }
+
+  private static ShardUnavailableException nobodyLeads() {
+    return new ShardUnavailableException(
+        "Nobody leads the shard now; nothing was done. Try again in a second with the same key.");
+  }
+
+  private static OutcomeUnknownException unknown() {
+    return new OutcomeUnknownException(
+        "The shard's leader was lost before it answered: the request may have been carried out or"
+            + " not. Ask again with the same key.");
+  }
+
+  /** Answers everyone and ends. */
+  @Override
+  public void close() {
+    running = false;
+    LockSupport.unpark(thread);
+    Threads.join(thread);
+    failAll();
+  }
+}

@@ -1,0 +1,46 @@
+package io.seatkeeper.replication.batch;
+
+import io.seatkeeper.core.codec.CommandCodec;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Two queues with priority: those who begin a purchase wait in one, everybody else in the other,
+ * which goes first. Otherwise people who hold seats would wait behind those who want some until
+ * their time is over, and nothing would be sold. Safe for concurrent use.
+ */
+final class PriorityLanes<T> {
+  private final Queue<T> finishing = new ConcurrentLinkedQueue<>();
+  private final Queue<T> beginning = new ConcurrentLinkedQueue<>();
+  private final List<Queue<T>> inOrder = List.of(finishing, beginning);
+
+  /** Whether an encoded command begins a purchase. */
+  static boolean isBeginning(byte[] command) {
+    return CommandCodec.holds(command);
+  }
+
+  void add(T member, boolean begins) {
+    (begins ? beginning : finishing).add(member);
+  }
+
+  /** Takes whoever is first in one of the lines and passes a test; null when neither does. */
+  @Nullable T takeIf(Predicate<T> test) {
+    for (Queue<T> line : inOrder) {
+      T head = line.peek();
+      while (head != null && test.test(head)) {
+        if (line.remove(head)) {
+          return head;
+        }
+        head = line.peek();
+      }
+    }
+    return null;
+  }
+
+  boolean isEmpty() {
+    return finishing.isEmpty() && beginning.isEmpty();
+  }
+}

@@ -1,0 +1,82 @@
+package io.seatkeeper.replication.batch;
+
+import io.seatkeeper.replication.Threads;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Answers callers who have no executor of their own on a thread of its own, so that what they do
+ * with an answer delays neither the log nor the engine. Bounded by the command queue, which counts
+ * callers until they are answered.
+ */
+final class ReplyThread implements Executor, AutoCloseable {
+  private static final Logger LOGGER = LoggerFactory.getLogger(ReplyThread.class);
+
+  private final BlockingQueue<Runnable> answers = new LinkedBlockingQueue<>();
+  private final Thread thread;
+  private volatile boolean ended;
+
+  /** Behind the last answer. */
+  private enum Last implements Runnable {
+    ANSWER;
+
+    @Override
+    public void run() {
+      // Nobody waits for it.
+    }
+  }
+
+  ReplyThread(String shard) {
+    this.thread = Thread.ofPlatform().name(shard + "-replier").daemon().unstarted(this::run);
+  }
+
+  void start() {
+    thread.start();
+  }
+
+  @Override
+  public void execute(Runnable answer) {
+    answers.add(answer);
+    if (ended) {
+      answerLeft();
+    }
+  }
+
+  private void run() {
+    try {
+      for (Runnable answer = answers.take(); answer != Last.ANSWER; answer = answers.take()) {
+        answer(answer);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private static void answer(Runnable answer) {
+    try {
+      answer.run();
+    } catch (RuntimeException e) {
+      LOGGER.error("A caller failed on its answer", e);
+    }
+  }
+
+  /** Answers whoever came after the end; each answer is taken by one thread. */
+  private void answerLeft() {
+    Runnable left;
+    while ((left = answers.poll()) != null) {
+      answer(left);
+    }
+  }
+
+  /** Answers what is left and ends. */
+  @Override
+  public void close() {
+    answers.add(Last.ANSWER);
+    Threads.join(thread);
+    ended = true;
+    answerLeft();
+  }
+}

@@ -1,0 +1,190 @@
+package io.seatkeeper.replication.cluster;
+
+import io.seatkeeper.replication.cluster.PeerMonitor.Neighbour;
+import io.seatkeeper.replication.peer.PeerChannels;
+import io.seatkeeper.replication.peer.PeerMethod;
+import io.seatkeeper.replication.peer.PeerReader;
+import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerService;
+import io.seatkeeper.replication.peer.PeerWriter;
+import io.seatkeeper.replication.time.TimeSource;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets an operator inspect and change a cluster through one of its running nodes. Safe for
+ * concurrent use.
+ */
+public final class ClusterAdminClient {
+  private static final int MOST_REPORT_BYTES = 1 << 20;
+
+  private final String cluster;
+  private final PeerChannels peers;
+  private final PeerService service;
+  private final PeerMonitor peerMonitor;
+  private final Supplier<PeerStatus> own;
+  private final Supplier<Collection<PeerStatus.Peer>> members;
+  private final OperatorCommandRouter router;
+  private volatile @Nullable Reporter reporter;
+
+  /**
+   * A node as this one sees it.
+   *
+   * @param hello what it said of itself last
+   * @param self whether it is this node
+   * @param answers whether it said that just now
+   * @param silentMillis how long ago it said it
+   */
+  public record Seen(PeerStatus hello, boolean self, boolean answers, long silentMillis) {}
+
+  /** Says something of this node in words that the layers above know. */
+  @FunctionalInterface
+  public interface Reporter {
+    /**
+     * A report, at most a megabyte.
+     *
+     * @param subject what it is to be about
+     * @param amount how much of that
+     */
+    byte[] report(String subject, int amount);
+  }
+
+  /**
+   * @param own what this node says of itself
+   * @param members the members of this node's logs, as it knows them
+   */
+  ClusterAdminClient(
+      String cluster,
+      PeerChannels peers,
+      PeerService service,
+      PeerMonitor peerMonitor,
+      Supplier<PeerStatus> own,
+      Supplier<Collection<PeerStatus.Peer>> members,
+      TimeSource time) {
+    this.cluster = cluster;
+    this.peers = peers;
+    this.service = service;
+    this.peerMonitor = peerMonitor;
+    this.own = own;
+    this.members = members;
+    this.router = new OperatorCommandRouter(this::ask, time);
+    service.handle(PeerMethod.REPORT, this::report);
+  }
+
+  /** Has reports of this node made, for the others and for itself. */
+  public void onReport(Reporter makesReports) {
+    reporter = makesReports;
+  }
+
+  /** This node, and every other that is a member or answers, by what was heard of it last. */
+  public List<Seen> nodes() {
+    List<Seen> seen = new ArrayList<>();
+    seen.add(new Seen(own.get(), true, true, 0));
+    List<String> known = members.get().stream().map(PeerStatus.Peer::id).toList();
+
+    for (Neighbour neighbour : peerMonitor.all()) {
+      PeerStatus hello = neighbour.hello();
+      boolean ours = hello.cluster().equals(cluster);
+      if (ours && (neighbour.isFresh() || known.contains(hello.node()))) {
+        long silentMillis = neighbour.fresh().ageNanos() / 1_000_000;
+        seen.add(new Seen(hello, false, neighbour.isFresh(), silentMillis));
+      }
+    }
+    return seen;
+  }
+
+  /** Members that this process has never heard of. */
+  public List<PeerStatus.Peer> unheard() {
+    List<String> heard = nodes().stream().map(seen -> seen.hello().node()).toList();
+    Map<String, PeerStatus.Peer> unheard = new HashMap<>();
+    for (PeerStatus.Peer member : members.get()) {
+      if (!heard.contains(member.id())) {
+        unheard.put(member.id(), member);
+      }
+    }
+    return List.copyOf(unheard.values());
+  }
+
+  /**
+   * Asks all other nodes that answer for a report, all at one time.
+   *
+   * @param deadlineMillis for so long, at most
+   * @return the reports by their nodes' ids; a node that does not answer, or is of a build that
+   *     makes no reports, is left out
+   */
+  public Map<String, byte[]> reports(String subject, int amount, long deadlineMillis) {
+    byte[] request = new PeerWriter().text(subject).number(amount).toBytes();
+    Map<String, CompletableFuture<byte[]>> asked = new HashMap<>();
+    for (Seen node : nodes()) {
+      if (!node.self() && node.answers()) {
+        asked.put(
+            node.hello().node(),
+            peers.call(node.hello().address(), PeerMethod.REPORT, request, deadlineMillis));
+      }
+    }
+    Map<String, byte[]> reports = new HashMap<>();
+    asked.forEach(
+        (node, answer) -> {
+          try {
+            byte[] report = answer.join();
+            if (report.length <= MOST_REPORT_BYTES) {
+              reports.put(node, report);
+            }
+          } catch (CompletionException _) {
+            // Whoever does not answer is seen by what is missing.
+          }
+        });
+    return reports;
+  }
+
+  /**
+   * Hands the leadership of a shard to a node and returns when it was accepted.
+   *
+   * @throws PeerRefusedException when that is not possible, saying why
+   * @throws io.seatkeeper.replication.peer.PeerUnreachableException when the leader does not answer
+   */
+  public void transfer(String shard, String node) {
+    router.transfer(answering(), shard, node);
+  }
+
+  /**
+   * Has a node hand its leaderships over and be ready for nothing new, or take work again.
+   *
+   * @throws PeerRefusedException when no such node answers
+   * @throws io.seatkeeper.replication.peer.PeerUnreachableException when it does not any more
+   */
+  public void drain(String node, boolean draining) {
+    router.drain(answering(), node, draining);
+  }
+
+  private List<PeerStatus> answering() {
+    return nodes().stream().filter(Seen::answers).map(Seen::hello).toList();
+  }
+
+  /** This node is not asked over the network: its own address may not lead back to it. */
+  private CompletableFuture<byte[]> ask(
+      PeerStatus node, PeerMethod method, byte[] request, long deadlineMillis) {
+    return node.node().equals(own.get().node())
+        ? service.ask(method, request)
+        : peers.call(node.address(), method, request, deadlineMillis);
+  }
+
+  private CompletableFuture<byte[]> report(byte[] request) {
+    Reporter makesReports = reporter;
+    if (makesReports == null) {
+      throw new PeerRefusedException("The node is starting. Ask again in a second.");
+    }
+    PeerReader wanted = new PeerReader(request);
+    String subject = wanted.text();
+    int amount = Math.clamp(wanted.number(), 0, Integer.MAX_VALUE);
+    return CompletableFuture.supplyAsync(
+        () -> makesReports.report(subject, amount), Thread::startVirtualThread);
+  }
+}

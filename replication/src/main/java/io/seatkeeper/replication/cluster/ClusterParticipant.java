@@ -1,0 +1,390 @@
+package io.seatkeeper.replication.cluster;
+
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.Build;
+import io.seatkeeper.replication.ClusterConfig;
+import io.seatkeeper.replication.NodeConfig;
+import io.seatkeeper.replication.QuorumStatus;
+import io.seatkeeper.replication.cluster.PeerMonitor.Neighbour;
+import io.seatkeeper.replication.entry.VoterClocks;
+import io.seatkeeper.replication.peer.PeerChannels;
+import io.seatkeeper.replication.peer.PeerMethod;
+import io.seatkeeper.replication.peer.PeerReader;
+import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerService;
+import io.seatkeeper.replication.raft.MemberCalls;
+import io.seatkeeper.replication.raft.RaftNode;
+import io.seatkeeper.replication.state.AppliedShard;
+import io.seatkeeper.replication.storage.NodeIdentity;
+import io.seatkeeper.replication.time.Lease;
+import io.seatkeeper.replication.time.TimeSource;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftServer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A node's part in its cluster: what it answers the others, and what it knows of them. */
+public final class ClusterParticipant implements AutoCloseable {
+  private static final Logger LOGGER = LoggerFactory.getLogger(ClusterParticipant.class);
+  private static final long CLOCK_AGREES_MILLIS = 1_000;
+
+  private final NodeIdentity identity;
+  private final ClusterConfig cluster;
+  private final TimeSource time;
+  private final List<Replica> replicas;
+  private final PeerChannels peers;
+  private final PeerMonitor peerMonitor;
+  private final MembershipController controller;
+  private final NodeRemoval removal;
+  private final HungDiskDetector disk;
+  private final MemberCalls calls;
+  private final MembershipTask admission;
+  private final DiskRollbackDetector ages;
+  private final Map<String, String> callers = new ConcurrentHashMap<>();
+  private final ClusterAdminClient clusterAdminClient;
+  private final QuorumTracker votes;
+  private volatile boolean draining;
+  private volatile @Nullable Mover mover;
+  private volatile @Nullable Long openedNanos;
+
+  public ClusterParticipant(
+      NodeIdentity identity,
+      NodeConfig config,
+      RaftNode raft,
+      List<Replica> replicas,
+      PeerChannels peers,
+      PeerService service,
+      DiskRollbackDetector ages,
+      MembershipStep.Listener steps) {
+    this.identity = identity;
+    this.cluster = Objects.requireNonNull(config.cluster());
+    this.time = config.time();
+    this.replicas = List.copyOf(replicas);
+    this.peers = peers;
+    this.ages = ages;
+    PeerStatusRequest self =
+        new PeerStatusRequest(
+            identity.cluster().toString(), identity.node().toString(), cluster.address());
+    this.peerMonitor = new PeerMonitor(peers, self, this::others, config.scheduler(), this::heard);
+    this.votes = new QuorumTracker(identity, cluster, replicas, peerMonitor, ages::nameOf);
+    this.calls = raft.members();
+    this.admission =
+        new MembershipTask(identity, cluster, replicas, peers, peerMonitor, this::others, time);
+    List<GroupMember> groups = replicas.stream().map(Replica::member).toList();
+    this.controller =
+        new MembershipController(
+            raft, cluster, groups, peerMonitor, ages::nameOf, config.scheduler(), steps);
+    this.removal =
+        new NodeRemoval(replicas.getFirst(), controller, peerMonitor, this::nameOf, peers);
+    this.disk = new HungDiskDetector(groups, peerMonitor, config.patience().hungDiskMillis(), time);
+    this.clusterAdminClient =
+        new ClusterAdminClient(
+            identity.cluster().toString(),
+            peers,
+            service,
+            peerMonitor,
+            this::hello,
+            this::members,
+            time);
+    service.handle(PeerMethod.HELLO, this::answerHello);
+    service.handleAside(PeerMethod.DRAIN, request -> drain(new PeerReader(request)));
+    service.handleAside(PeerMethod.MOVE, request -> move(new PeerReader(request)));
+    new LogRpcHandler(
+            identity, replicas, controller, removal, new FeatureVersionSwitch(peers, this::hello))
+        .answerAt(service);
+  }
+
+  public void start() {
+    followClocks();
+    peerMonitor.start();
+    controller.start();
+    disk.start();
+  }
+
+  /** What an operator sees and does through this node. */
+  public ClusterAdminClient operator() {
+    return clusterAdminClient;
+  }
+
+  private Collection<PeerStatus.Peer> members() {
+    return replicas.stream().flatMap(replica -> replica.member().peers().stream()).toList();
+  }
+
+  /** How many nodes are in the catalogue's log, with or without a vote. */
+  public int size() {
+    return replicas.getFirst().member().peers().size();
+  }
+
+  /** Hands over every log that this node leads; for a node that is about to stop. */
+  public void handOverAll() {
+    // Others that stop, too, are not to hand theirs to this node.
+    openedNanos = null;
+    controller.handOverAll();
+  }
+
+  public PeerStatus hello() {
+    return hello(PeerStatus.Ages.UNSAID);
+  }
+
+  private PeerStatus hello(PeerStatus.Ages said) {
+    List<PeerStatus.Log> logs = new ArrayList<>();
+    for (Replica replica : replicas) {
+      if (!replica.isBegun()) {
+        continue;
+      }
+      try {
+        RaftServer.Division division = replica.member().division();
+        DivisionInfo info = division.getInfo();
+        AppliedShard.Reached reached = replica.applied().reached();
+        logs.add(
+            new PeerStatus.Log(
+                replica.group(),
+                role(info),
+                info.getCurrentTerm(),
+                reached.index(),
+                reached.stateHash(),
+                replica.shard().logMillis(),
+                info.getLeaderId() == null ? "" : info.getLeaderId().toString(),
+                replica.member().peers(),
+                replica.applied().read(ShardView::behaviourVersion)));
+      } catch (IOException e) {
+        LOGGER.debug("{} is not open yet", replica.group(), e);
+      }
+    }
+    return new PeerStatus(
+        identity.node().toString(),
+        identity.cluster().toString(),
+        identity.incarnation(),
+        identity.shards(),
+        cluster.name(),
+        cluster.region(),
+        cluster.address(),
+        cluster.votes(),
+        draining,
+        time.millis(),
+        clocks(),
+        logs,
+        Build.own(),
+        disk.isTrusted(),
+        said,
+        openMillis());
+  }
+
+  /** The node is open for requests from now on. */
+  public void opened() {
+    openedNanos = time.nanos();
+  }
+
+  private long openMillis() {
+    Long opened = openedNanos;
+    return opened == null ? 0 : 1 + (time.nanos() - opened) / 1_000_000;
+  }
+
+  /** A leader is one once it has applied what was there before it: the others go by it. */
+  static String role(DivisionInfo info) {
+    RaftPeerRole role =
+        info.isLeader() && !info.isLeaderReady() ? RaftPeerRole.CANDIDATE : info.getCurrentRole();
+    return role.name().toLowerCase(Locale.ROOT);
+  }
+
+  private List<PeerStatus.Clock> clocks() {
+    return peerMonitor.all().stream()
+        .filter(Neighbour::isFresh)
+        .map(
+            other ->
+                new PeerStatus.Clock(
+                    other.hello().name(),
+                    other.clockOffsetMillis(),
+                    (other.roundTripMillis() + 1) / 2))
+        .toList();
+  }
+
+  /**
+   * How far each other node's wall clock is ahead of this one's, by the node's name, milliseconds:
+   * as much of it as is sure. Nodes that do not answer are left out.
+   */
+  public Map<String, Long> clockOffsets() {
+    Map<String, Long> offsets = new TreeMap<>();
+    for (PeerStatus.Clock clock : clocks()) {
+      long sure = Math.max(0, Math.abs(clock.offsetMillis()) - clock.errorMillis());
+      offsets.put(clock.node(), clock.offsetMillis() < 0 ? -sure : sure);
+    }
+    return offsets;
+  }
+
+  /** The name of a node by its id; the id itself where nothing was ever heard of it. */
+  public String nameOf(String node) {
+    String own = identity.node().toString();
+    String name = node.equals(own) ? cluster.name() : ages.nameOf(node);
+    return name.isEmpty() ? node : name;
+  }
+
+  /** Who votes in each log, whom it misses, and whether this node should have a vote. */
+  public List<QuorumStatus> votes() {
+    return votes.all();
+  }
+
+  /** Whether this node's wall clock agrees, within a second, with those of a majority. */
+  public boolean isClockTrusted() {
+    List<PeerStatus.Clock> clocks = clocks();
+    long agreeing =
+        clocks.stream()
+            .filter(
+                clock ->
+                    Math.abs(clock.offsetMillis()) <= CLOCK_AGREES_MILLIS + clock.errorMillis())
+            .count();
+    return 2 * (agreeing + 1) > replicas.getFirst().member().peers().size();
+  }
+
+  private CompletableFuture<byte[]> answerHello(byte[] question) {
+    PeerStatusRequest caller = PeerStatusRequest.of(question);
+    if (caller != null
+        && caller.cluster().equals(identity.cluster().toString())
+        && members().stream().anyMatch(member -> member.id().equals(caller.node()))) {
+      callers.put(caller.node(), caller.address());
+    }
+    return CompletableFuture.completedFuture(
+        hello(ages.toldTo(caller == null ? "" : caller.node())).toBytes());
+  }
+
+  /** Where the others are by any account; who has moved is found at one of these. */
+  private Collection<String> others() {
+    Set<String> addresses = new LinkedHashSet<>(cluster.seeds());
+    addresses.addAll(callers.values());
+    replicas.forEach(
+        replica -> replica.member().peers().forEach(peer -> addresses.add(peer.address())));
+    for (Neighbour known : peerMonitor.all()) {
+      addresses.add(known.hello().address());
+      known
+          .hello()
+          .groups()
+          .forEach(log -> log.peers().forEach(peer -> addresses.add(peer.address())));
+    }
+    addresses.remove(cluster.address());
+    addresses.remove("nowhere:0");
+    return addresses;
+  }
+
+  private void heard(PeerStatus status, long askedNanos, Lease sinceAsked, boolean again) {
+    if (!isOwn(status)) {
+      // Another cluster stands where one of this one's nodes stood: its log times say nothing here.
+      return;
+    }
+    ages.heard(status);
+    calls.reach(RaftNode.peer(status.node(), status.address()), again);
+    admission.ask();
+    followClocks();
+    for (PeerStatus.Log log : status.groups()) {
+      if (log.leads()) {
+        for (Replica replica : replicas) {
+          if (replica.group().equals(log.group())) {
+            replica
+                .shard()
+                .time()
+                .heard(log.logMillis(), log.appliedIndex(), askedNanos, sinceAsked);
+          }
+        }
+      }
+    }
+  }
+
+  private void followClocks() {
+    replicas.forEach(replica -> replica.batcher().follow(voterClocks(replica)));
+  }
+
+  private VoterClocks voterClocks(Replica replica) {
+    List<VoterClocks.Heard> heard = new ArrayList<>();
+    int unheard = 0;
+    for (PeerStatus.Peer peer : replica.member().peers()) {
+      if (peer.voter() && !peer.id().equals(identity.node().toString())) {
+        Neighbour voter = peerMonitor.byId(peer.id());
+        if (voter == null) {
+          unheard++;
+        } else {
+          heard.add(voter.clock());
+        }
+      }
+    }
+    return new VoterClocks(heard, unheard);
+  }
+
+  private boolean isOwn(PeerStatus status) {
+    return status.cluster().equals(identity.cluster().toString());
+  }
+
+  /** Whether every log has this node as a member, at its address. */
+  public boolean isMember() {
+    return admission.isMember();
+  }
+
+  public void askForAdmission() {
+    admission.ask();
+  }
+
+  public String whatIsMissing() {
+    return admission.whatIsMissing();
+  }
+
+  /** Whether this node was told to hand its work over. */
+  public boolean isDraining() {
+    return draining;
+  }
+
+  private byte[] drain(PeerReader request) {
+    draining = request.yes();
+    if (draining) {
+      LOGGER.info("Draining: this node hands its leaderships over and is ready for nothing new");
+      controller.handOverAll();
+    } else {
+      LOGGER.info("Draining has ended");
+    }
+    return new byte[0];
+  }
+
+  /** Carries out an operator's order to move a placement group. */
+  @FunctionalInterface
+  public interface Mover {
+    /**
+     * Moves a group and returns once it is active there.
+     *
+     * @throws PeerRefusedException when that is not possible, saying why
+     */
+    void move(String group, String toShard) throws InterruptedException;
+  }
+
+  /** Has orders to move groups carried out. */
+  public void onMove(Mover carriesOut) {
+    mover = carriesOut;
+  }
+
+  private byte[] move(PeerReader request) throws InterruptedException {
+    Mover carriesOut = mover;
+    if (carriesOut == null) {
+      throw new PeerRefusedException("The node is starting. Ask again in a second.");
+    }
+    carriesOut.move(request.text(), request.text());
+    return new byte[0];
+  }
+
+  @Override
+  public void close() {
+    disk.close();
+    controller.close();
+    peerMonitor.close();
+    peers.close();
+  }
+}

@@ -1,0 +1,35 @@
+package io.seatkeeper.replication.cluster;
+
+import java.time.Duration;
+
+/**
+ * Decides when a node may lead again after its disk made it give up its leaderships: once it has
+ * worked steadily for a while, for twice as long after each further time.
+ */
+final class DiskProbation {
+  /** A disk that stands still for longer does not work steadily. */
+  static final long STEADY_MILLIS = 500;
+
+  private static final long FIRST_NANOS = Duration.ofSeconds(10).toNanos();
+  private static final long LONGEST_NANOS = Duration.ofMinutes(5).toNanos();
+
+  private long trialNanos;
+  private long steadySinceNanos;
+
+  /** The disk stood still at a moment. */
+  synchronized void stoodStill(long nowNanos) {
+    steadySinceNanos = nowNanos;
+  }
+
+  /** The node gives leaderships up for it; those of several logs at one time count once. */
+  synchronized void failed(long nowNanos) {
+    if (isGiven(nowNanos)) {
+      trialNanos = trialNanos == 0 ? FIRST_NANOS : Math.min(2 * trialNanos, LONGEST_NANOS);
+    }
+    steadySinceNanos = nowNanos;
+  }
+
+  synchronized boolean isGiven(long nowNanos) {
+    return trialNanos == 0 || nowNanos - steadySinceNanos >= trialNanos;
+  }
+}

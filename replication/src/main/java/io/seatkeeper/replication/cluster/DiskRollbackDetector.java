@@ -1,0 +1,166 @@
+package io.seatkeeper.replication.cluster;
+
+import io.seatkeeper.replication.NodeHealth;
+import io.seatkeeper.replication.raft.VoteSteps;
+import io.seatkeeper.replication.storage.DataDirectory;
+import io.seatkeeper.replication.storage.PeerAgesFile;
+import io.seatkeeper.replication.storage.StopReason;
+import io.seatkeeper.replication.time.TimeSource;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Notices that this node's disk was put back to an earlier state as a whole, by a snapshot of its
+ * volume or its virtual machine. Nothing on the disk shows that. The other nodes remember how old
+ * the data directory was, and tell with each answer; a node that is younger than that ends itself,
+ * and joins as a new one.
+ *
+ * <p>Until it has heard enough of them to be a majority with it, it gives no vote and acknowledges
+ * no entry.
+ */
+public final class DiskRollbackDetector implements VoteSteps.Step {
+  private static final Logger LOGGER = LoggerFactory.getLogger(DiskRollbackDetector.class);
+  private static final long KEEP_NANOS = Duration.ofSeconds(10).toNanos();
+
+  /** The others are asked twice a second, and have a second to answer. */
+  private static final long HEAR_NANOS = Duration.ofSeconds(2).toNanos();
+
+  private final DataDirectory directory;
+  private final NodeHealth health;
+  private final Function<RaftGroupId, List<String>> voters;
+  private final PeerAgesFile known;
+  private final Set<String> heard = new HashSet<>();
+  private final long ageAtStart;
+  private final TimeSource time;
+  private long keptNanos;
+
+  /**
+   * @param voters the ids of those who vote in a log
+   */
+  DiskRollbackDetector(
+      DataDirectory directory,
+      NodeHealth health,
+      Function<RaftGroupId, List<String>> voters,
+      TimeSource time) {
+    this.directory = directory;
+    this.health = health;
+    this.voters = voters;
+    this.known = directory.knownAges();
+    this.ageAtStart = directory.age();
+    this.time = time;
+    this.keptNanos = time.nanos() - KEEP_NANOS;
+  }
+
+  /** The check of a node with its part in every log. */
+  public static DiskRollbackDetector of(
+      DataDirectory directory, List<Replica> replicas, NodeHealth health, TimeSource time) {
+    return new DiskRollbackDetector(
+        directory,
+        health,
+        log ->
+            replicas.stream()
+                .filter(
+                    replica -> directory.identity().groupId(replica.group()).equals(log.getUuid()))
+                .flatMap(replica -> replica.member().peers().stream())
+                .filter(PeerStatus.Peer::voter)
+                .map(PeerStatus.Peer::id)
+                .toList(),
+        time);
+  }
+
+  /** What this node says of ages to a node that asks. */
+  PeerStatus.Ages toldTo(String node) {
+    return new PeerStatus.Ages(ageFor(node), known.of(node));
+  }
+
+  /**
+   * The age that another node may know at most. The directory grows older with the start itself,
+   * and would catch up with the later state that it has lost. So only a node that was heard since
+   * the start is told more than the age it began with.
+   */
+  private long ageFor(String node) {
+    synchronized (heard) {
+      return heard.contains(node) ? directory.age() : ageAtStart;
+    }
+  }
+
+  /** What a node was called when it was heard last, also by an earlier process; empty if never. */
+  String nameOf(String node) {
+    return known.nameOf(node);
+  }
+
+  /** Another node has answered. */
+  void heard(PeerStatus status) {
+    known.heard(status.node(), status.ages().own());
+    known.called(status.node(), status.name());
+    if (status.ages().askers() > ageFor(status.node())) {
+      endOldLife(status.name());
+    }
+    synchronized (heard) {
+      heard.add(status.node());
+      heard.notifyAll();
+    }
+  }
+
+  private synchronized void endOldLife(String witness) {
+    if (health.isBroken()) {
+      return;
+    }
+    try {
+      directory.disown();
+    } catch (IOException e) {
+      LOGGER.warn("The data directory cannot be given up yet: the next start finds out again", e);
+    }
+    health.breaks(
+        StopReason.LOG,
+        "The disk of this node was put back to an earlier state: "
+            + witness
+            + " knows a later one. What this node has acknowledged since then is not on it. Start"
+            + " the node again: it joins its cluster as a new one.",
+        null);
+  }
+
+  @Override
+  public void beforeVote(RaftGroupId log) throws IOException {
+    List<String> all = voters.apply(log);
+    long deadline = time.nanos() + HEAR_NANOS;
+    synchronized (heard) {
+      while (all.stream().filter(heard::contains).count() < all.size() / 2) {
+        long left = Duration.ofNanos(deadline - time.nanos()).toMillis();
+        if (left <= 0) {
+          throw new IOException("too few other nodes have said how they know this one");
+        }
+        try {
+          heard.wait(left);
+        } catch (InterruptedException e) {
+          Thread.currentThread().interrupt();
+          throw new IOException("interrupted", e);
+        }
+      }
+    }
+    if (health.isBroken()) {
+      throw new IOException("the node ends");
+    }
+  }
+
+  /** Keeps what is known of the others for the next start: names at once, ages now and then. */
+  public void keep() {
+    long now = time.nanos();
+    if (now - keptNanos < KEEP_NANOS && !known.hasNewNames()) {
+      return;
+    }
+    keptNanos = now;
+    try {
+      known.write();
+    } catch (IOException e) {
+      LOGGER.warn("What is known of the other nodes is not kept: {}", NodeHealth.rootMessage(e));
+    }
+  }
+}

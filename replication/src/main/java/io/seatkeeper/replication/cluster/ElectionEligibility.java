@@ -1,0 +1,134 @@
+package io.seatkeeper.replication.cluster;
+
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps this node from asking to be elected in logs whose members have taken its vote, and, while
+ * its disk is not trusted, in those that somebody else can lead.
+ *
+ * <p>The Raft library does not see that its vote is gone while it runs: it would ask when the
+ * leader is lost, find itself without a vote, and close the log.
+ */
+public final class ElectionEligibility implements AutoCloseable {
+  private static final Logger LOGGER = LoggerFactory.getLogger(ElectionEligibility.class);
+
+  /** Far below what a follower waits for a word of its leader, which each such turn is. */
+  private static final Duration INTERVAL = Duration.ofMillis(50);
+
+  /** Who could lead better does so within that time, or cannot. */
+  private static final long NOBODY_LEADS_NANOS = Duration.ofSeconds(3).toNanos();
+
+  private final Map<GroupMember, Standing> groups = new HashMap<>();
+  private final TimeSource time;
+  private final ScheduledTask task;
+
+  /** Why a node does not ask to be elected. */
+  private enum Reason {
+    /** Others have its vote. */
+    VOTE("others have this node's vote; it follows", "this node has its vote again"),
+    /** Its disk is not trusted, and somebody leads. */
+    DISK("this node leaves the lead to others", "this node may lead again");
+
+    private final String begins;
+    private final String ends;
+
+    Reason(String begins, String ends) {
+      this.begins = begins;
+      this.ends = ends;
+    }
+  }
+
+  /** How a node stands in one log. */
+  private static final class Standing {
+    private final Map<Reason, Boolean> against = new EnumMap<>(Reason.class);
+    private long ledNanos;
+
+    /** As the library was told last. It takes no orders while this node joins the log. */
+    private boolean stands = true;
+
+    private Standing(long nowNanos) {
+      this.ledNanos = nowNanos;
+    }
+
+    private boolean isAgainst(Reason reason) {
+      return against.getOrDefault(reason, false);
+    }
+
+    private boolean mayStand() {
+      return !against.containsValue(true);
+    }
+  }
+
+  public ElectionEligibility(List<GroupMember> groups, Scheduler scheduler) {
+    this.time = scheduler.time();
+    groups.forEach(group -> this.groups.put(group, new Standing(time.nanos())));
+    this.task =
+        scheduler.unstarted(() -> INTERVAL, "candidacy", () -> this.groups.forEach(this::attend));
+  }
+
+  public void start() {
+    task.start();
+  }
+
+  private void attend(GroupMember group, Standing standing) {
+    try {
+      long now = time.nanos();
+      if (group.leader() != null) {
+        standing.ledNanos = now;
+      }
+      // Looked at so often that no vote goes and comes back unseen.
+      var _ = group.votesForGood();
+      boolean led = now - standing.ledNanos < NOBODY_LEADS_NANOS;
+      note(
+          group,
+          standing,
+          Reason.VOTE,
+          standing.isAgainst(Reason.VOTE) ? !group.votes() : group.standsWithoutVote());
+      note(group, standing, Reason.DISK, led && group.letsOthersLead());
+      boolean may = standing.mayStand();
+      if (standing.stands != may) {
+        group.mayBeElected(may);
+        standing.stands = may;
+        if (may) {
+          // It may wait for the disk.
+          Thread.startVirtualThread(() -> missLeaderAgain(group));
+        }
+      }
+    } catch (IOException e) {
+      LOGGER.debug("{} is not open", group.group(), e);
+    }
+  }
+
+  private static void note(GroupMember group, Standing standing, Reason reason, boolean against) {
+    if (standing.isAgainst(reason) != against) {
+      standing.against.put(reason, against);
+      LOGGER
+          .atInfo()
+          .addKeyValue("shard", group.group())
+          .log("{}: {}", group.group(), against ? reason.begins : reason.ends);
+    }
+  }
+
+  private static void missLeaderAgain(GroupMember group) {
+    try {
+      group.missLeaderAgain();
+    } catch (IOException e) {
+      LOGGER.warn("{} has no leader, and this node cannot stand for it", group.group(), e);
+    }
+  }
+
+  @Override
+  public void close() {
+    task.stop();
+  }
+}

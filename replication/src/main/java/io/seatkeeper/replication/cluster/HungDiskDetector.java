@@ -1,0 +1,144 @@
+package io.seatkeeper.replication.cluster;
+
+import io.seatkeeper.replication.NodeHealth;
+import io.seatkeeper.replication.cluster.PeerMonitor.Neighbour;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Hands a log over whose leader's own disk hangs.
+ *
+ * <p>The Raft library acknowledges nothing that is not on the leader's disk, though a majority may
+ * have it: one disk would stop all sales. Where the others' disks hang too, nobody is better.
+ */
+final class HungDiskDetector implements AutoCloseable {
+  private static final Logger LOGGER = LoggerFactory.getLogger(HungDiskDetector.class);
+  private static final Duration INTERVAL = Duration.ofMillis(50);
+  private static final long PAUSED_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+  private static final long TRANSFER_MILLIS = 1_000;
+
+  /** A disk works no faster when the node's time is advanced. */
+  private static final TimeSource DISK_TIME = TimeSource.SYSTEM;
+
+  private final Map<GroupMember, FlushStallTimer> paces;
+  private final PeerMonitor peerMonitor;
+  private final DiskProbation probation = new DiskProbation();
+  private final Set<GroupMember> handingOver = ConcurrentHashMap.newKeySet();
+  private final long hungMillis;
+  private final TimeSource time;
+  private final ScheduledTask task;
+  private long lookedNanos;
+
+  HungDiskDetector(
+      List<GroupMember> groups, PeerMonitor peerMonitor, long hungMillis, TimeSource time) {
+    this.paces =
+        groups.stream().collect(Collectors.toMap(group -> group, _ -> new FlushStallTimer()));
+    this.peerMonitor = peerMonitor;
+    this.hungMillis = hungMillis;
+    this.time = time;
+    this.task = new Scheduler(DISK_TIME).unstarted(() -> INTERVAL, "disk-watch", this::lookAtAll);
+  }
+
+  void start() {
+    lookedNanos = DISK_TIME.nanos();
+    task.start();
+  }
+
+  /** Whether the disk may carry sales. */
+  boolean isTrusted() {
+    return probation.isGiven(time.nanos());
+  }
+
+  private void lookAtAll() {
+    if (DISK_TIME.nanos() - lookedNanos > PAUSED_NANOS) {
+      // This process stood still, and knows nothing of its disk.
+      paces.replaceAll((_, _) -> new FlushStallTimer());
+    }
+    paces.forEach(this::look);
+    boolean trusted = isTrusted();
+    paces.keySet().forEach(group -> group.letOthersLead(!trusted));
+    lookedNanos = DISK_TIME.nanos();
+  }
+
+  private void look(GroupMember group, FlushStallTimer timer) {
+    try {
+      RaftServer.Division division = group.division();
+      long flushed = division.getRaftLog().getFlushIndex();
+      TermIndex last = division.getRaftLog().getLastEntryTermIndex();
+      long now = time.nanos();
+      long stillMillis =
+          timer.stillMillis(flushed, last == null ? flushed : last.getIndex(), DISK_TIME.nanos());
+      if (stillMillis >= DiskProbation.STEADY_MILLIS) {
+        probation.stoodStill(now);
+      }
+      if (stillMillis >= hungMillis && last != null && division.getInfo().isLeader()) {
+        List<RaftPeer> ready = group.votersWith(last.getIndex());
+        if (2 * ready.size() > group.members().getCurrentPeers().size() && handingOver.add(group)) {
+          probation.failed(now);
+          group.letOthersLead(true);
+          // The library may wait for the disk itself.
+          Thread.startVirtualThread(() -> handOver(group, ready));
+        }
+      }
+    } catch (IOException | IllegalStateException e) {
+      LOGGER.debug("{} is not open", group.group(), e);
+    }
+  }
+
+  private void handOver(GroupMember group, List<RaftPeer> ready) {
+    try {
+      RaftPeerId next = best(ready).getId();
+      LOGGER
+          .atWarn()
+          .addKeyValue("shard", group.group())
+          .log(
+              "This node's disk has taken nothing of {} for a second, and the others' have: {} is"
+                  + " to lead it. Check the disk.",
+              group.group(),
+              next);
+      group.transfer(next, TRANSFER_MILLIS).get(2 * TRANSFER_MILLIS, TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (Exception e) {
+      LOGGER
+          .atWarn()
+          .addKeyValue("shard", group.group())
+          .log("{} is not handed over yet: {}", group.group(), NodeHealth.rootMessage(e));
+    } finally {
+      handingOver.remove(group);
+    }
+  }
+
+  /** Rather one whose disk is trusted and that goes on running. */
+  private RaftPeer best(List<RaftPeer> ready) {
+    return ready.stream().filter(this::isFit).findFirst().orElse(ready.getFirst());
+  }
+
+  private boolean isFit(RaftPeer peer) {
+    Neighbour neighbour = peerMonitor.byId(peer.getId().toString());
+    return neighbour != null
+        && neighbour.isFresh()
+        && neighbour.hello().diskTrusted()
+        && !neighbour.hello().draining();
+  }
+
+  @Override
+  public void close() {
+    task.stop();
+  }
+}

@@ -1,0 +1,172 @@
+package io.seatkeeper.replication.cluster;
+
+import io.seatkeeper.replication.CancellationCheck;
+import io.seatkeeper.replication.CommandTrace;
+import io.seatkeeper.replication.OutcomeUnknownException;
+import io.seatkeeper.replication.ShardException;
+import io.seatkeeper.replication.ShardOverloadedException;
+import io.seatkeeper.replication.ShardUnavailableException;
+import io.seatkeeper.replication.batch.CommandBatcher;
+import io.seatkeeper.replication.batch.ForwardMessage;
+import io.seatkeeper.replication.batch.LeaderForwarder;
+import io.seatkeeper.replication.peer.PeerChannels;
+import io.seatkeeper.replication.peer.PeerMethod;
+import io.seatkeeper.replication.peer.PeerReader;
+import io.seatkeeper.replication.peer.PeerWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.apache.ratis.protocol.RaftPeer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Handles the calls of a shard's nodes to its leader: to carry out commands, and how far the log is
+ * acknowledged. The node that leads answers here.
+ */
+final class LeaderRpcHandler {
+  private static final long FORWARD_MILLIS = 3_000;
+  private static final long READ_MILLIS = 2_000;
+
+  private final String group;
+  private final CommandBatcher batcher;
+  private final @Nullable PeerChannels peers;
+  private final CommandTrace.Source traces;
+  private final Supplier<GroupMember> member;
+  private final Supplier<byte[]> tick;
+  private final CoalescedCall<Long> confirmation = new CoalescedCall<>(this::confirm);
+
+  /**
+   * Makes the calls of one shard.
+   *
+   * @param peers connections to the other nodes; null for a node that is alone for good
+   * @param traces who is told of commands that other nodes send
+   * @param tick makes a command that changes nothing
+   */
+  LeaderRpcHandler(
+      String group,
+      CommandBatcher batcher,
+      @Nullable PeerChannels peers,
+      CommandTrace.Source traces,
+      Supplier<GroupMember> member,
+      Supplier<byte[]> tick) {
+    this.group = group;
+    this.batcher = batcher;
+    this.peers = peers;
+    this.traces = traces;
+    this.member = member;
+    this.tick = tick;
+  }
+
+  /** Who takes this shard's commands now. */
+  LeaderForwarder.@Nullable Leader leader() {
+    RaftPeer leader = member.get().leader();
+    if (leader == null) {
+      return null;
+    }
+    String id = leader.getId().toString();
+    return member.get().isSelf(leader)
+        ? batcher.isLeading() ? new LeaderForwarder.Leader(id, this::carryOut) : null
+        : new LeaderForwarder.Leader(
+            id, (commands, contexts) -> send(leader.getAddress(), commands, contexts));
+  }
+
+  private CompletableFuture<List<LeaderForwarder.Answer>> send(
+      String address, List<byte[]> commands, List<String> contexts) {
+    return peers()
+        .call(
+            address,
+            PeerMethod.FORWARD,
+            new ForwardMessage.Ask(group, commands, contexts).toBytes(),
+            FORWARD_MILLIS)
+        .thenApply(answer -> ForwardMessage.answers(answer, commands.size()));
+  }
+
+  /** Has commands of another node carried out, where this one leads. */
+  CompletableFuture<List<LeaderForwarder.Answer>> carryOut(
+      List<byte[]> commands, List<String> contexts) {
+    List<CompletableFuture<LeaderForwarder.Answer>> answers = new ArrayList<>(commands.size());
+    for (int position = 0; position < commands.size(); position++) {
+      String context = contexts.get(position);
+      CommandTrace trace = context.isEmpty() ? CommandTrace.NONE : traces.continued(context);
+      answers.add(
+          batcher
+              .submit(commands.get(position), trace, CancellationCheck.ALWAYS, null)
+              .handle(
+                  (reply, failure) ->
+                      failure == null
+                          ? new LeaderForwarder.Replied(reply)
+                          : new LeaderForwarder.NotReplied(worded(failure))));
+    }
+    return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
+        .thenApply(_ -> answers.stream().map(CompletableFuture::join).toList());
+  }
+
+  private static ShardException worded(Throwable failure) {
+    return failure instanceof ShardException known
+        ? known
+        : new OutcomeUnknownException(
+            "The leader failed on the request: " + failure + ". Ask again with the same key.");
+  }
+
+  /** How far the log is acknowledged by word of its leader, who makes sure to be it. */
+  CompletableFuture<Long> acknowledgedIndex() {
+    RaftPeer leader = member.get().leader();
+    if (leader == null) {
+      return CompletableFuture.failedFuture(
+          new ShardUnavailableException("Nobody leads the shard now. Try again in a second."));
+    }
+    return member.get().isSelf(leader)
+        ? confirmedIndex()
+        : peers()
+            .call(
+                leader.getAddress(),
+                PeerMethod.READ_INDEX,
+                new PeerWriter().text(group).toBytes(),
+                READ_MILLIS)
+            .handle(
+                (answer, failure) -> {
+                  if (failure != null) {
+                    throw new ShardUnavailableException(
+                        "The shard's leader does not answer. Try again in a second.");
+                  }
+                  return new PeerReader(answer).number();
+                });
+  }
+
+  /** How far the log is acknowledged by word of this node, after the call. */
+  CompletableFuture<Long> confirmedIndex() {
+    return confirmation.ask();
+  }
+
+  /**
+   * Has a majority take an entry. What was acknowledged before it was asked for lies before that
+   * entry, and so far followers know the log to be committed as soon as they have it.
+   *
+   * <p>The Raft library would confirm a leadership without an entry. But it takes one for confirmed
+   * that was so at the same index before: a leader that stood still for a while, and was replaced
+   * meanwhile, would show what was.
+   */
+  private CompletableFuture<Long> confirm() {
+    return batcher
+        .submit(tick.get())
+        .orTimeout(READ_MILLIS, TimeUnit.MILLISECONDS)
+        .handle(
+            (reply, failure) -> {
+              if (failure instanceof ShardOverloadedException full) {
+                throw full;
+              }
+              if (failure != null) {
+                throw new ShardUnavailableException(
+                    "The shard's leader cannot reach a majority. Try again in a second.");
+              }
+              return reply.index() - 1;
+            });
+  }
+
+  private PeerChannels peers() {
+    return Objects.requireNonNull(peers);
+  }
+}

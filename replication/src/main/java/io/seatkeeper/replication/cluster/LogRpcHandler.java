@@ -1,0 +1,119 @@
+package io.seatkeeper.replication.cluster;
+
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.batch.ForwardMessage;
+import io.seatkeeper.replication.peer.PeerMethod;
+import io.seatkeeper.replication.peer.PeerReader;
+import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerService;
+import io.seatkeeper.replication.peer.PeerWriter;
+import io.seatkeeper.replication.raft.RaftNode;
+import io.seatkeeper.replication.storage.NodeIdentity;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.protocol.RaftPeer;
+
+/** Handles peers' calls to this node's logs: their leaders for the most part. */
+record LogRpcHandler(
+    NodeIdentity identity,
+    List<Replica> replicas,
+    MembershipController membership,
+    NodeRemoval removal,
+    FeatureVersionSwitch behaviours) {
+  LogRpcHandler {
+    replicas = List.copyOf(replicas);
+  }
+
+  void answerAt(PeerService service) {
+    service.handleAside(PeerMethod.ADMIT, request -> admit(new PeerReader(request)));
+    service.handleAside(PeerMethod.REMOVE, request -> remove(new PeerReader(request)));
+    service.handleAside(PeerMethod.TRANSFER, request -> transfer(new PeerReader(request)));
+    service.handleAside(PeerMethod.BEHAVIOUR, request -> switchBehaviour(new PeerReader(request)));
+    service.handleAside(PeerMethod.GROUPS, _ -> groups());
+    service.handle(PeerMethod.FORWARD, this::forward);
+    service.handle(PeerMethod.READ_INDEX, this::readIndex);
+    service.handleAside(PeerMethod.SNAPSHOT, this::writeSnapshot);
+    service.handleAside(PeerMethod.LIST_SNAPSHOT, request -> replicaOf(request).courier().list());
+    service.handleAside(PeerMethod.FETCH, request -> replicaOf(request).courier().piece(request));
+  }
+
+  private byte[] admit(PeerReader request) {
+    String group = request.text();
+    if (!request.text().equals(identity.cluster().toString())) {
+      throw new PeerRefusedException(
+          "The node belongs to another cluster. Give it an empty data directory and join it.");
+    }
+    RaftPeer peer = RaftNode.peer(request.text(), request.text());
+    removal.refuse(group, peer);
+    boolean mayVote = request.yes();
+    int knows = request.hasMore() ? (int) request.number() : Integer.MAX_VALUE;
+    membership.alone(
+        () -> {
+          int needed = replica(group).applied().read(ShardView::behaviourVersion);
+          if (knows < needed) {
+            throw new PeerRefusedException(
+                "%s is at behaviour version %d, and the node's build knows none above %d: start the"
+                        .formatted(group, needed, knows)
+                    + " node with a newer one.");
+          }
+          membership.admit(group, peer, mayVote);
+        });
+    return new byte[0];
+  }
+
+  private byte[] remove(PeerReader request) {
+    return removal.carryOut(replica(request.text()).member(), request);
+  }
+
+  private byte[] switchBehaviour(PeerReader request) throws IOException {
+    Replica replica = replica(request.text());
+    int version = (int) request.number();
+    replica.member().requireLeading();
+    membership.alone(() -> behaviours.switchTo(replica, replica.member().peers(), version));
+    return new byte[0];
+  }
+
+  private byte[] writeSnapshot(byte[] request) throws Exception {
+    replicaOf(request).snapshotNow();
+    return new byte[0];
+  }
+
+  private byte[] groups() {
+    return PlacementsMessage.toBytes(replicas.getFirst().shard().read(ShardView::placements));
+  }
+
+  private byte[] transfer(PeerReader request) {
+    membership.transfer(request.text(), request.text());
+    return new byte[0];
+  }
+
+  private CompletableFuture<byte[]> forward(byte[] request) {
+    ForwardMessage.Ask ask = ForwardMessage.Ask.of(request);
+    return replica(ask.group())
+        .leaderCalls()
+        .carryOut(ask.commands(), ask.contexts())
+        .thenApply(ForwardMessage::answers);
+  }
+
+  private CompletableFuture<byte[]> readIndex(byte[] request) {
+    return replicaOf(request)
+        .leaderCalls()
+        .confirmedIndex()
+        .thenApply(index -> new PeerWriter().number(index).toBytes());
+  }
+
+  /** The replica that a message is about which begins with a group's name. */
+  private Replica replicaOf(byte[] request) {
+    return replica(new PeerReader(request).text());
+  }
+
+  private Replica replica(String group) {
+    for (Replica replica : replicas) {
+      if (replica.group().equals(group)) {
+        return replica;
+      }
+    }
+    throw new PeerRefusedException("There is no log " + group + " here.");
+  }
+}

@@ -1,0 +1,335 @@
+package io.seatkeeper.replication.cluster;
+
+import io.seatkeeper.replication.ClusterConfig;
+import io.seatkeeper.replication.NodeHealth;
+import io.seatkeeper.replication.cluster.PeerMonitor.Neighbour;
+import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.raft.RaftNode;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.UnaryOperator;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Changes the members of the logs that this node leads: takes nodes in, gives a caught-up one the
+ * vote where one is missing, and has the leaders spread. One change at a time, each valid only for
+ * the members it was decided for.
+ */
+final class MembershipController implements AutoCloseable {
+  private static final Logger LOGGER = LoggerFactory.getLogger(MembershipController.class);
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
+  private static final long CHANGE_SECONDS = 30;
+
+  private final RaftNode node;
+  private final ClusterConfig cluster;
+  private final List<GroupMember> groups;
+  private final PeerMonitor peerMonitor;
+  private final UnaryOperator<String> names;
+  private final LeadershipBalancer leadershipBalancer;
+  private final MembershipStep.Listener steps;
+  private final TimeSource time;
+  private final long startedNanos;
+  private final ScheduledTask task;
+
+  /**
+   * @param names what a node with an id was called when it was heard last; empty if never
+   */
+  MembershipController(
+      RaftNode node,
+      ClusterConfig cluster,
+      List<GroupMember> groups,
+      PeerMonitor peerMonitor,
+      UnaryOperator<String> names,
+      Scheduler scheduler,
+      MembershipStep.Listener steps) {
+    this.node = node;
+    this.cluster = cluster;
+    this.groups = List.copyOf(groups);
+    this.peerMonitor = peerMonitor;
+    this.names = names;
+    this.time = scheduler.time();
+    this.leadershipBalancer =
+        new LeadershipBalancer(node, cluster, groups, peerMonitor, names, time);
+    this.steps = steps;
+    this.startedNanos = time.nanos();
+    this.task =
+        scheduler.unstarted(() -> INTERVAL, "membership", () -> this.groups.forEach(this::attend));
+  }
+
+  void start() {
+    task.start();
+  }
+
+  /**
+   * Takes a node into a log that this node leads, or learns its new address. It votes at once when
+   * fewer vote than may, otherwise it follows.
+   *
+   * @throws PeerRefusedException when this node does not lead the log, or the change did not happen
+   */
+  synchronized void admit(String group, RaftPeer peer, boolean votes) {
+    if (!task.isAlive()) {
+      throw new PeerRefusedException("This node is starting. Ask it again in a second.");
+    }
+    GroupMember member = member(group);
+    try {
+      member.requireLeading();
+      // Whoever is taken in fetches a snapshot from where the members say that this node is.
+      locate(member);
+      RaftMembers members = RaftMembers.of(member.members());
+      if (members.find(peer.getId()) == null) {
+        boolean votesNow = votes && members.voters().size() < cluster.voters();
+        (votesNow ? members.voters() : members.listeners()).add(peer);
+        change(member, members, "takes in " + peer.getId() + " at " + peer.getAddress());
+      } else if (members.locate(peer)) {
+        move(member, members);
+      }
+    } catch (IOException e) {
+      throw new PeerRefusedException("The log " + group + " is not open here: " + e.getMessage());
+    }
+  }
+
+  /** Does something that is decided for the members as they are: none is taken in meanwhile. */
+  synchronized void alone(Runnable work) {
+    work.run();
+  }
+
+  /**
+   * Hands the leadership of a log over.
+   *
+   * @throws PeerRefusedException when this node does not lead it, or it could not be handed over
+   */
+  void transfer(String group, String target) {
+    leadershipBalancer.transfer(member(group), target);
+  }
+
+  /** Hands every leadership to a caught-up voter; used before a node stops. */
+  void handOverAll() {
+    leadershipBalancer.handOverAll();
+  }
+
+  private GroupMember member(String group) {
+    for (GroupMember member : groups) {
+      if (member.group().equals(group)) {
+        return member;
+      }
+    }
+    throw new PeerRefusedException("There is no log " + group + ". See admin shards.");
+  }
+
+  /**
+   * Has the members know where the others are now; whether that was to be done. Who has moved keeps
+   * its vote meanwhile.
+   */
+  private synchronized boolean locate(GroupMember member) throws IOException {
+    RaftMembers members = RaftMembers.of(member.members());
+    boolean moved = members.locate(node.self());
+    for (RaftPeer peer : members.all()) {
+      Neighbour neighbour = peerMonitor.byId(peer.getId().toString());
+      if (neighbour != null && neighbour.isFresh()) {
+        moved |=
+            members.locate(RaftNode.peer(peer.getId().toString(), neighbour.hello().address()));
+      }
+    }
+    if (moved) {
+      move(member, members);
+    } else if (members.isHalfMoved()) {
+      change(member, members, "has its members where they are");
+    }
+    return moved;
+  }
+
+  private void move(GroupMember member, RaftMembers members) throws IOException {
+    change(member, members, members.isHalfMoved() ? 0 : 1, "learns where its members are now");
+    RaftMembers moved = RaftMembers.of(member.members());
+    if (moved.isHalfMoved()) {
+      change(member, moved, "has its members where they are");
+    }
+  }
+
+  /** Gives a log other members than those it was decided for. */
+  void change(GroupMember member, RaftMembers members, String what) throws IOException {
+    change(member, members, 0, what);
+  }
+
+  private synchronized void change(
+      GroupMember member, RaftMembers decided, int priority, String what) throws IOException {
+    decided.locate(node.self());
+    RaftMembers members = decided.ranked(priority);
+    LOGGER.atInfo().addKeyValue("shard", member.group()).log("{} {}", member.group(), what);
+    steps.done(member.group(), MembershipStep.DECIDED);
+    Throwable failure;
+    try {
+      CompletableFuture<RaftClientReply> changing =
+          member.change(members.decidedFor(), members.voters(), members.listeners());
+      steps.done(member.group(), MembershipStep.ASKED);
+      RaftClientReply reply = changing.get(CHANGE_SECONDS, TimeUnit.SECONDS);
+      if (reply.isSuccess()) {
+        steps.done(member.group(), MembershipStep.CHANGED);
+        return;
+      }
+      failure = reply.getException();
+    } catch (ExecutionException | TimeoutException e) {
+      failure = e;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new PeerRefusedException("This node is stopping.");
+    }
+    if (failure != null && NodeHealth.root(failure) instanceof IllegalStateException) {
+      // Elected in the middle of a change, the library keeps a sender for whom that change let
+      // go, and then cannot take it in again. A leader that was elected afterwards can.
+      leadershipBalancer.handOver(member);
+    }
+    throw new PeerRefusedException(
+        "The members of "
+            + member.group()
+            + " were not changed: "
+            + (failure == null ? "no reason given" : NodeHealth.rootMessage(failure)));
+  }
+
+  private void attend(GroupMember member) {
+    try {
+      if (!member.isOpen() || !member.division().getInfo().isLeaderReady()) {
+        leadershipBalancer.follows(member);
+      } else if (!locate(member) && !repair(member)) {
+        leadershipBalancer.leads(member);
+      }
+    } catch (IOException | PeerRefusedException e) {
+      LOGGER
+          .atWarn()
+          .addKeyValue("shard", member.group())
+          .log("{}: {}", member.group(), e.getMessage());
+    }
+  }
+
+  /**
+   * Gives a follower the vote where one is missing; whether anything was changed. Whoever stands in
+   * a lost voter's place gets that one's vote at once: until then the next loss may be one too
+   * many.
+   */
+  private boolean repair(GroupMember member) throws IOException {
+    RaftMembers members = RaftMembers.of(member.members());
+    List<RaftPeer> ready = new ArrayList<>();
+    for (RaftPeer follower : members.listeners()) {
+      if (mayVote(follower) && leadershipBalancer.isCaughtUp(member, follower)) {
+        ready.add(follower);
+      }
+    }
+    if (ready.isEmpty()) {
+      return false;
+    }
+    List<SilentVoter> others = otherVoters(member, members);
+    for (RaftPeer follower : ready) {
+      RaftPeer replaced =
+          SilentVoter.succeededBy(others, follower, names.apply(follower.getId().toString()))
+              .orElse(null);
+      if (replaced != null) {
+        promote(member, follower, replaced, "whose place it has taken");
+        return true;
+      }
+    }
+    RaftPeer lost = SilentVoter.lost(others, cluster.repairAfterMillis()).orElse(null);
+    boolean room = members.voters().size() < cluster.voters();
+    if (lost != null || room) {
+      promote(member, ready.getFirst(), lost, "which has been gone for too long");
+    }
+    return lost != null || room;
+  }
+
+  private boolean mayVote(RaftPeer peer) {
+    Neighbour neighbour = peerMonitor.byId(peer.getId().toString());
+    return neighbour != null && neighbour.hello().votes();
+  }
+
+  /**
+   * Gives a follower the vote, in two changes.
+   *
+   * <p>While a change is under way the Raft library makes nobody leader who finds a member among
+   * the voters of one list and the listeners of the other: a leader lost in the middle of such a
+   * change would be the last. So the follower is let go before it is given the vote, and a lost
+   * voter is let go instead of being made a follower. Who finds itself let go asks to be taken in.
+   */
+  private synchronized void promote(
+      GroupMember member, RaftPeer follower, @Nullable RaftPeer lost, String why)
+      throws IOException {
+    RaftMembers without = RaftMembers.of(member.members());
+    without.remove(follower.getId());
+    change(member, without, "lets " + follower.getId() + " go, to give it a vote");
+    RaftMembers with = RaftMembers.of(member.members());
+    with.remove(follower.getId());
+    with.voters().add(follower);
+    String what = "gives " + follower.getId() + " the vote";
+    if (lost != null) {
+      with.remove(lost.getId());
+      what += " of " + lost.getId() + ", " + why;
+    }
+    change(member, with, what);
+  }
+
+  /**
+   * Lets a member go for good, and gives its vote to a follower that has caught up.
+   *
+   * @param heir who must get the vote; null for anybody, or nobody where there is none
+   */
+  synchronized void letGo(GroupMember member, RaftPeer leaving, @Nullable RaftPeer heir)
+      throws IOException {
+    RaftMembers members = RaftMembers.of(member.members());
+    if (members.votes(leaving.getId())) {
+      for (RaftPeer follower : members.listeners()) {
+        if ((heir == null || follower.getId().equals(heir.getId()))
+            && mayVote(follower)
+            && leadershipBalancer.isCaughtUp(member, follower)) {
+          promote(member, follower, leaving, "which leaves");
+          return;
+        }
+      }
+    }
+    if (heir != null && !members.votes(heir.getId())) {
+      throw new PeerRefusedException(
+          "The new node has not caught up with " + member.group() + " yet. Try again in a while.");
+    }
+    members.remove(leaving.getId());
+    change(member, members, "lets " + leaving.getId() + " go for good");
+  }
+
+  /** How long each voter but this node has been silent. */
+  private List<SilentVoter> otherVoters(GroupMember member, RaftMembers members)
+      throws IOException {
+    Map<RaftPeerId, Long> logMillis = member.silentMillis();
+    long now = time.nanos();
+    List<SilentVoter> others = new ArrayList<>();
+    for (RaftPeer voter : members.voters()) {
+      if (!member.isSelf(voter)) {
+        String id = voter.getId().toString();
+        Neighbour neighbour = peerMonitor.byId(id);
+        long heardNanos = neighbour == null ? startedNanos : neighbour.heardNanos();
+        others.add(
+            new SilentVoter(
+                voter,
+                names.apply(id),
+                TimeUnit.NANOSECONDS.toMillis(now - heardNanos),
+                logMillis.getOrDefault(voter.getId(), 0L)));
+      }
+    }
+    return others;
+  }
+
+  @Override
+  public void close() {
+    task.stop();
+  }
+}

@@ -1,0 +1,190 @@
+package io.seatkeeper.replication.cluster;
+
+import io.seatkeeper.replication.Build;
+import io.seatkeeper.replication.ClusterConfig;
+import io.seatkeeper.replication.NodeHealth;
+import io.seatkeeper.replication.cluster.PeerMonitor.Neighbour;
+import io.seatkeeper.replication.peer.PeerChannels;
+import io.seatkeeper.replication.peer.PeerMethod;
+import io.seatkeeper.replication.peer.PeerWriter;
+import io.seatkeeper.replication.storage.NodeIdentity;
+import io.seatkeeper.replication.time.TimeSource;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Sees to it that this node is a member of every log, at the address where it is now. */
+final class MembershipTask {
+  private static final Logger LOGGER = LoggerFactory.getLogger(MembershipTask.class);
+  private static final long ADMIT_MILLIS = 35_000;
+  private static final long ASK_AGAIN_NANOS = 300_000_000;
+
+  private final NodeIdentity identity;
+  private final ClusterConfig cluster;
+  private final List<Replica> replicas;
+  private final PeerChannels peers;
+  private final PeerMonitor peerMonitor;
+  private final Supplier<Collection<String>> others;
+  private final TimeSource time;
+  private long nextAskNanos;
+  private CompletableFuture<Void> asked = CompletableFuture.completedFuture(null);
+
+  /**
+   * @param others the addresses at which other nodes are looked for
+   */
+  MembershipTask(
+      NodeIdentity identity,
+      ClusterConfig cluster,
+      List<Replica> replicas,
+      PeerChannels peers,
+      PeerMonitor peerMonitor,
+      Supplier<Collection<String>> others,
+      TimeSource time) {
+    this.identity = identity;
+    this.cluster = cluster;
+    this.replicas = List.copyOf(replicas);
+    this.peers = peers;
+    this.peerMonitor = peerMonitor;
+    this.others = others;
+    this.time = time;
+    this.nextAskNanos = time.nanos();
+  }
+
+  /** Whether every log that sells has this node as a member, at its address. */
+  boolean isMember() {
+    return replicas.stream().filter(Replica::sells).allMatch(this::isMemberOf);
+  }
+
+  /** By this node's own log and, as that may be behind, by its leader's. */
+  private boolean isMemberOf(Replica replica) {
+    List<PeerStatus.Peer> members = replica.member().peers();
+    boolean alone = identity.founder() && members.size() == 1;
+    return alone || (isAmong(members) && !isDenied(replica.group()));
+  }
+
+  private boolean isAmong(List<PeerStatus.Peer> members) {
+    return members.stream()
+        .anyMatch(
+            peer ->
+                peer.id().equals(identity.node().toString())
+                    && peer.address().equals(cluster.address()));
+  }
+
+  /** Whether somebody who leads a log does not have this node among its members. */
+  private boolean isDenied(String group) {
+    for (Neighbour neighbour : peerMonitor.all()) {
+      for (PeerStatus.Log log : neighbour.hello().groups()) {
+        if (leads(neighbour, log, group)) {
+          return !isAmong(log.peers());
+        }
+      }
+    }
+    return false;
+  }
+
+  private @Nullable String leaderOf(String group) {
+    for (Neighbour neighbour : peerMonitor.all()) {
+      for (PeerStatus.Log log : neighbour.hello().groups()) {
+        if (leads(neighbour, log, group)) {
+          return neighbour.hello().address();
+        }
+      }
+    }
+    return null;
+  }
+
+  private boolean leads(Neighbour neighbour, PeerStatus.Log log, String group) {
+    return neighbour.isFresh()
+        && log.group().equals(group)
+        && log.leads()
+        && neighbour.hello().cluster().equals(identity.cluster().toString());
+  }
+
+  /**
+   * Asks the leaders of the logs that this node is no member of, one after the other. Also while it
+   * runs: a repair lets go of whom it does not hear.
+   */
+  synchronized void ask() {
+    if (!asked.isDone() || time.nanos() - nextAskNanos < 0) {
+      return;
+    }
+    nextAskNanos = time.nanos() + ASK_AGAIN_NANOS;
+    for (Replica replica : replicas) {
+      String leader = !replica.isBegun() || isMemberOf(replica) ? null : leaderOf(replica.group());
+      if (leader != null) {
+        asked = ask(leader, replica.group());
+        return;
+      }
+    }
+  }
+
+  private CompletableFuture<Void> ask(String leader, String group) {
+    return peers
+        .call(
+            leader,
+            PeerMethod.ADMIT,
+            new PeerWriter()
+                .text(group)
+                .text(identity.cluster().toString())
+                .text(identity.node().toString())
+                .text(cluster.address())
+                .yes(cluster.votes())
+                .number(Build.own().behaviour())
+                .toBytes(),
+            ADMIT_MILLIS)
+        .handle(
+            (_, failure) -> {
+              if (failure != null) {
+                LOGGER
+                    .atInfo()
+                    .addKeyValue("shard", group)
+                    .log(
+                        "{} does not take this node in yet: {}",
+                        group,
+                        NodeHealth.rootMessage(failure));
+              }
+              return null;
+            });
+  }
+
+  /** What a start waits for. */
+  String whatIsMissing() {
+    List<String> missing = new ArrayList<>();
+    for (Replica replica : replicas) {
+      if (!replica.sells()) {
+        continue;
+      }
+      if (!isMemberOf(replica)) {
+        missing.add(replica.group() + " to take this node in");
+      } else if (!replica.shard().status().ready()) {
+        missing.add(replica.group() + " to have a leader and to catch up");
+      }
+    }
+    List<PeerStatus> heard =
+        peerMonitor.all().stream().filter(Neighbour::isFresh).map(Neighbour::hello).toList();
+    return String.join(", ", missing)
+        + "; "
+        + (heard.isEmpty()
+            ? "no other node is heard. "
+                + others.get().stream()
+                    .map(peerMonitor::whySilent)
+                    .collect(Collectors.joining("; "))
+                + ". If they have other addresses now, name one of them in cluster.seeds"
+            : whoAnswers(identity, heard));
+  }
+
+  /** Nodes of another cluster never help: after a restore an old directory waits for them. */
+  static String whoAnswers(NodeIdentity identity, List<PeerStatus> heard) {
+    long own = heard.stream().filter(hello -> hello.isOf(identity)).count();
+    return own > 0
+        ? own + " other nodes answer"
+        : "the nodes that answer belong to another cluster. To sell with them, this node must start"
+            + " with an empty data directory, after 'seatkeeper admin join'";
+  }
+}

@@ -1,0 +1,217 @@
+package io.seatkeeper.replication.cluster;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.VersionedFeature;
+import io.seatkeeper.core.outcome.Outcome.PaperStored;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.WorkspaceView;
+import io.seatkeeper.replication.NodeHealth;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.cluster.PeerMonitor.Neighbour;
+import io.seatkeeper.replication.peer.PeerChannels;
+import io.seatkeeper.replication.peer.PeerMethod;
+import io.seatkeeper.replication.peer.PeerReader;
+import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerWriter;
+import io.seatkeeper.replication.storage.DataDirectory;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.UnaryOperator;
+import org.apache.ratis.protocol.RaftPeer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets a node go for good from the logs that this node leads, by an operator's word. The catalogue
+ * keeps who was removed: such a node is not taken in again, whoever leads by then.
+ */
+final class NodeRemoval {
+  private static final String REMOVED = "log/removed.";
+  private static final long ANSWER_SECONDS = 10;
+  private static final long LEAVE_MILLIS = 3_000;
+
+  private final Replica catalogue;
+  private final MembershipController controller;
+  private final PeerMonitor peerMonitor;
+  private final UnaryOperator<String> names;
+  private final PeerChannels peers;
+
+  /**
+   * @param names what a node with an id is called, or was when it was heard last; this one too
+   */
+  NodeRemoval(
+      Replica catalogue,
+      MembershipController controller,
+      PeerMonitor peerMonitor,
+      UnaryOperator<String> names,
+      PeerChannels peers) {
+    this.catalogue = catalogue;
+    this.controller = controller;
+    this.peerMonitor = peerMonitor;
+    this.names = names;
+    this.peers = peers;
+  }
+
+  /**
+   * Carries out an order, or only says whether that is possible.
+   *
+   * @return the id of the node; empty where the log has no such member
+   * @throws PeerRefusedException when the log's other voters would be no living majority, or this
+   *     node does not lead it
+   */
+  byte[] carryOut(GroupMember member, PeerReader order) {
+    String node = order.text();
+    String heir = order.text();
+    boolean onlyAsks = order.yes();
+    String[] found = {""};
+    controller.alone(
+        () -> {
+          try {
+            member.requireLeading();
+            RaftMembers members = RaftMembers.of(member.members());
+            RaftPeer leaving = named(members.all(), node);
+            if (leaving != null) {
+              found[0] = leaving.getId().toString();
+              remove(member, members, leaving, heir, onlyAsks);
+            }
+          } catch (IOException e) {
+            throw new PeerRefusedException(
+                "The log " + member.group() + " is not open here: " + e.getMessage());
+          }
+        });
+    return new PeerWriter().text(found[0]).toBytes();
+  }
+
+  private void remove(
+      GroupMember member, RaftMembers members, RaftPeer leaving, String heir, boolean onlyAsks)
+      throws IOException {
+    RaftPeer next = heir.isEmpty() ? null : named(members.all(), heir);
+    if (!heir.isEmpty() && next == null) {
+      throw new PeerRefusedException(
+          heir + " is no member of " + member.group() + " yet. Join it, start it, and try again.");
+    }
+    requireMajority(member, members, leaving);
+    if (!VersionedFeature.PAPERS.isIn(catalogue.shard().read(ShardView::behaviourVersion))) {
+      throw new PeerRefusedException(
+          "The cluster's behaviour is too old to keep who was removed. See admin behaviour.");
+    }
+    if (!onlyAsks) {
+      if (member.isSelf(leaving)) {
+        throw new PeerRefusedException(
+            "Nobody else can lead " + member.group() + " now. Try again in a while.");
+      }
+      note(leaving);
+      controller.letGo(member, leaving, next);
+    }
+  }
+
+  /** The others must be able to go on without the node, and without anybody who is away now. */
+  private void requireMajority(GroupMember member, RaftMembers members, RaftPeer leaving) {
+    List<RaftPeer> others =
+        members.voters().stream().filter(voter -> !voter.getId().equals(leaving.getId())).toList();
+    long living = others.stream().filter(voter -> member.isSelf(voter) || isHeard(voter)).count();
+    if (2 * living <= others.size()) {
+      throw new PeerRefusedException(
+          "Without this node only %d of %d voters of %s would answer, which is no majority. Start"
+                  .formatted(living, others.size(), member.group())
+              + " the others first.");
+    }
+  }
+
+  private boolean isHeard(RaftPeer peer) {
+    Neighbour neighbour = peerMonitor.byId(peer.getId().toString());
+    return neighbour != null && neighbour.isFresh();
+  }
+
+  /** Finds a member by its id or its name, which a lost node and its successor may share. */
+  private @Nullable RaftPeer named(List<RaftPeer> members, String node) {
+    for (RaftPeer member : members) {
+      if (member.getId().toString().equals(node)) {
+        return member;
+      }
+    }
+    List<RaftPeer> called =
+        members.stream()
+            .filter(member -> names.apply(member.getId().toString()).equals(node))
+            .toList();
+    if (called.size() > 1) {
+      throw new PeerRefusedException(
+          "Several members are called %s. Name the one that you mean by its id: %s."
+              .formatted(node, String.join(", ", called.stream().map(NodeRemoval::text).toList())));
+    }
+    return called.isEmpty() ? null : called.getFirst();
+  }
+
+  private static String text(RaftPeer peer) {
+    return peer.getId() + " at " + peer.getAddress();
+  }
+
+  private void note(RaftPeer leaving) {
+    List<WorkspaceView> workspaces = catalogue.shard().read(ShardView::workspaces);
+    if (workspaces.isEmpty()) {
+      throw new PeerRefusedException("The cluster has no workspace yet. Start a node first.");
+    }
+    Bytes where = Bytes.copyOf(leaving.getAddress().getBytes(UTF_8));
+    StorePaper paper =
+        new StorePaper(
+            workspaces.getFirst().workspace(),
+            REMOVED + leaving.getId(),
+            PaperCommand.ANY_REVISION,
+            where);
+    try {
+      Reply reply =
+          catalogue.shard().submit(Request.unkeyed(paper)).get(ANSWER_SECONDS, TimeUnit.SECONDS);
+      if (!(reply.outcome() instanceof PaperStored)) {
+        throw new PeerRefusedException("The catalogue does not note it: " + reply.outcome() + ".");
+      }
+      catalogue
+          .shard()
+          .await(reply.token(), Duration.ofSeconds(ANSWER_SECONDS))
+          .get(ANSWER_SECONDS, TimeUnit.SECONDS);
+    } catch (ExecutionException | TimeoutException e) {
+      throw new PeerRefusedException(
+          "The catalogue does not answer: "
+              + NodeHealth.rootMessage(e)
+              + ". The same order may be given again.");
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new PeerRefusedException("This node is stopping.");
+    }
+  }
+
+  /**
+   * Keeps a removed node from being taken in again. Once it is out of every log it is told to end.
+   *
+   * @throws PeerRefusedException when it was removed
+   */
+  void refuse(String group, RaftPeer peer) {
+    String id = peer.getId().toString();
+    boolean removed =
+        catalogue
+            .shard()
+            .read(
+                view ->
+                    view.workspaces().stream()
+                        .anyMatch(each -> view.paper(each.workspace(), REMOVED + id) != null));
+    if (removed) {
+      if (group.equals(DataDirectory.MAIN)) {
+        var _ =
+            peers.call(
+                peer.getAddress(),
+                PeerMethod.LEAVE,
+                new PeerWriter().text(id).toBytes(),
+                LEAVE_MILLIS);
+      }
+      throw new PeerRefusedException(
+          "The node was removed from the cluster. Join it with an empty data directory.");
+    }
+  }
+}

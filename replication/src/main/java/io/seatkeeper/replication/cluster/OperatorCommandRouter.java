@@ -1,0 +1,148 @@
+package io.seatkeeper.replication.cluster;
+
+import io.seatkeeper.replication.peer.PeerMethod;
+import io.seatkeeper.replication.peer.PeerReader;
+import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerUnreachableException;
+import io.seatkeeper.replication.peer.PeerWriter;
+import io.seatkeeper.replication.time.TimeSource;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+
+/**
+ * Sends each of an operator's commands to the node that it is for.
+ *
+ * @param way how a node is asked
+ */
+record OperatorCommandRouter(Way way, TimeSource time) {
+  private static final long TRANSFER_MILLIS = 10_000;
+  private static final long DRAIN_MILLIS = 30_000;
+  private static final long REMOVE_MILLIS = 90_000;
+  private static final long LEADER_NANOS = 10_000_000_000L;
+  private static final long PAUSE_NANOS = 200_000_000;
+
+  /** Asks a node. */
+  @FunctionalInterface
+  interface Way {
+    CompletableFuture<byte[]> ask(
+        PeerStatus node, PeerMethod method, byte[] request, long deadlineMillis);
+  }
+
+  /**
+   * Hands the leadership of a shard to a node.
+   *
+   * @param nodes who answers
+   * @param name the node's name
+   * @throws PeerRefusedException when that is not possible, saying why
+   */
+  void transfer(List<PeerStatus> nodes, String shard, String name) {
+    PeerStatus target = named(nodes, name);
+    for (PeerStatus node : nodes) {
+      for (PeerStatus.Log log : node.groups()) {
+        if (log.group().equals(shard) && log.leads()) {
+          byte[] request = new PeerWriter().text(shard).text(target.node()).toBytes();
+          answer(way.ask(node, PeerMethod.TRANSFER, request, TRANSFER_MILLIS));
+          return;
+        }
+      }
+    }
+    throw new PeerRefusedException(
+        "Nobody leads a shard " + shard + " now. See admin shards, and try again.");
+  }
+
+  /**
+   * Has a node hand its leaderships over and be ready for nothing new, or take work again.
+   *
+   * @throws PeerRefusedException when no such node answers
+   */
+  void drain(List<PeerStatus> nodes, String name, boolean draining) {
+    byte[] request = new PeerWriter().yes(draining).toBytes();
+    answer(way.ask(named(nodes, name), PeerMethod.DRAIN, request, DRAIN_MILLIS));
+  }
+
+  /**
+   * Removes a node for good: from every log, the catalogue last.
+   *
+   * @param look says who answers now
+   * @param name the node's name or id
+   * @param heir the name of the node that must get its votes; empty for any that has caught up
+   * @throws PeerRefusedException when that is not possible, saying why
+   */
+  void remove(Supplier<List<PeerStatus>> look, String name, String heir) {
+    List<PeerStatus> nodes = look.get();
+    List<String> logs =
+        nodes.stream()
+            .flatMap(node -> node.groups().stream())
+            .map(PeerStatus.Log::group)
+            .distinct()
+            .toList();
+    boolean answers = nodes.stream().anyMatch(node -> node.name().equals(name));
+    String id = "";
+    for (String log : logs) {
+      String found = remove(look, log, name, heir, true);
+      id = found.isEmpty() ? id : found;
+    }
+    if (id.isEmpty()) {
+      throw new PeerRefusedException(
+          "No member is called " + name + ". See admin members, or name its id.");
+    }
+    if (answers) {
+      drain(nodes, name, true);
+    }
+    try {
+      for (String log : logs.reversed()) {
+        remove(look, log, id, heir, false);
+      }
+    } catch (PeerRefusedException e) {
+      if (answers) {
+        drain(nodes, name, false);
+      }
+      throw e;
+    }
+  }
+
+  private String remove(
+      Supplier<List<PeerStatus>> look, String log, String node, String heir, boolean onlyAsks) {
+    byte[] request = new PeerWriter().text(log).text(node).text(heir).yes(onlyAsks).toBytes();
+    return new PeerReader(
+            answer(way.ask(leader(look, log), PeerMethod.REMOVE, request, REMOVE_MILLIS)))
+        .text();
+  }
+
+  /** Who leads a log; waits for that, as a leadership may just be handed over. */
+  private PeerStatus leader(Supplier<List<PeerStatus>> look, String log) {
+    long began = time.nanos();
+    while (time.nanos() - began < LEADER_NANOS) {
+      for (PeerStatus node : look.get()) {
+        if (node.groups().stream().anyMatch(its -> its.group().equals(log) && its.leads())) {
+          return node;
+        }
+      }
+      LockSupport.parkNanos(PAUSE_NANOS);
+    }
+    throw new PeerRefusedException("Nobody leads " + log + " now. See admin shards.");
+  }
+
+  private static PeerStatus named(List<PeerStatus> nodes, String name) {
+    for (PeerStatus node : nodes) {
+      if (node.name().equals(name)) {
+        return node;
+      }
+    }
+    throw new PeerRefusedException("No node named " + name + " answers. See admin members.");
+  }
+
+  /** What a node answers, or why it does not. */
+  static byte[] answer(CompletableFuture<byte[]> call) {
+    try {
+      return call.join();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof PeerUnreachableException unreachable
+          ? unreachable
+          : e.getCause() instanceof PeerRefusedException refused ? refused : e;
+    }
+  }
+}

@@ -1,0 +1,180 @@
+package io.seatkeeper.replication.cluster;
+
+import io.seatkeeper.replication.entry.VoterClocks;
+import io.seatkeeper.replication.peer.PeerChannels;
+import io.seatkeeper.replication.peer.PeerMethod;
+import io.seatkeeper.replication.peer.PeerUnreachableException;
+import io.seatkeeper.replication.time.Lease;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Monitors the other nodes: it asks each of them twice a second how it is. */
+final class PeerMonitor implements AutoCloseable {
+  private static final Logger LOGGER = LoggerFactory.getLogger(PeerMonitor.class);
+  private static final Duration INTERVAL = Duration.ofMillis(500);
+  private static final long DEADLINE_MILLIS = 1_000;
+  private static final long NANOS_PER_MILLI = 1_000_000;
+  private static final Duration FRESH = Duration.ofSeconds(3);
+
+  private final PeerChannels peers;
+  private final PeerStatusRequest self;
+  private final Supplier<Collection<String>> addresses;
+  private final Listener heard;
+  private final TimeSource time;
+  private final Map<String, Neighbour> byAddress = new ConcurrentHashMap<>();
+  private final Map<String, String> failures = new ConcurrentHashMap<>();
+  private final ScheduledTask task;
+
+  /**
+   * What was heard of a node last.
+   *
+   * @param hello what it said
+   * @param clockOffsetMillis how far its wall clock is ahead of this node's
+   * @param roundTripMillis how long asking took, which bounds the error of the offset
+   * @param heardNanos when, by this process' monotonic clock
+   * @param fresh began when it was heard
+   */
+  record Neighbour(
+      PeerStatus hello,
+      long clockOffsetMillis,
+      long roundTripMillis,
+      long heardNanos,
+      Lease fresh) {
+    boolean isFresh() {
+      return fresh.isValid();
+    }
+
+    /** Its wall clock: read somewhere between the question and the answer. */
+    VoterClocks.Heard clock() {
+      return new VoterClocks.Heard(
+          hello.wallMillis() + roundTripMillis / 2, heardNanos, (roundTripMillis + 1) / 2);
+    }
+  }
+
+  /** Gets every answer. */
+  @FunctionalInterface
+  interface Listener {
+    /**
+     * A node has answered.
+     *
+     * @param askedNanos when it was asked, by this process' monotonic clock: what it says is not
+     *     older
+     * @param sinceAsked began when it was asked
+     * @param again whether it had been silent until then
+     */
+    void heard(PeerStatus hello, long askedNanos, Lease sinceAsked, boolean again);
+  }
+
+  /**
+   * @param self who asks
+   * @param addresses whom to ask
+   * @param heard gets every answer
+   */
+  PeerMonitor(
+      PeerChannels peers,
+      PeerStatusRequest self,
+      Supplier<Collection<String>> addresses,
+      Scheduler scheduler,
+      Listener heard) {
+    this.peers = peers;
+    this.self = self;
+    this.addresses = addresses;
+    this.heard = heard;
+    this.time = scheduler.time();
+    this.task = scheduler.unstarted(() -> INTERVAL, "neighbours", this::askAll);
+  }
+
+  void start() {
+    task.startNow();
+  }
+
+  /** Everyone ever heard of, by what was heard last. */
+  List<Neighbour> all() {
+    return List.copyOf(byAddress.values());
+  }
+
+  /** What was heard last of a node by its id, wherever it was then. */
+  @Nullable Neighbour byId(String node) {
+    return byAddress.values().stream()
+        .filter(neighbour -> neighbour.hello().node().equals(node))
+        .reduce((one, other) -> one.heardNanos() - other.heardNanos() > 0 ? one : other)
+        .orElse(null);
+  }
+
+  /** Why nothing was heard from an address when it was asked last, in words without a stop. */
+  String whySilent(String address) {
+    return failures.getOrDefault(address, "The node at " + address + " has not answered yet");
+  }
+
+  private void askAll() {
+    for (String address : new ArrayList<>(addresses.get())) {
+      ask(address);
+    }
+  }
+
+  private void ask(String address) {
+    Lease sinceAsked = Lease.startingNow(FRESH);
+    long askedNanos = time.nanos();
+    long askedMillis = time.millis();
+    var _ =
+        peers
+            .call(address, PeerMethod.HELLO, self.toBytes(), DEADLINE_MILLIS)
+            .thenAccept(
+                answer -> note(address, PeerStatus.of(answer), askedNanos, askedMillis, sinceAsked))
+            .exceptionally(
+                failure -> {
+                  Throwable cause = failure.getCause() == null ? failure : failure.getCause();
+                  if (cause instanceof PeerUnreachableException) {
+                    LOGGER.debug("{}", cause.getMessage());
+                    failures.put(address, String.valueOf(cause.getMessage()));
+                  } else {
+                    LOGGER.warn("{} does not get on with this node: {}", address, cause.toString());
+                  }
+                  return null;
+                });
+  }
+
+  private void note(
+      String address, PeerStatus hello, long askedNanos, long askedMillis, Lease sinceAsked) {
+    long now = time.nanos();
+    if (now - askedNanos > sinceAsked.ageNanos()) {
+      // Time was advanced meanwhile: nobody knows on which side of that the peer read its clocks.
+      return;
+    }
+    long roundTripMillis = (now - askedNanos) / NANOS_PER_MILLI;
+    long offset = hello.wallMillis() - (askedMillis + roundTripMillis / 2);
+    failures.remove(address);
+    Neighbour before = byId(hello.node());
+    boolean again = before != null && !before.isFresh();
+    byAddress.put(
+        address, new Neighbour(hello, offset, roundTripMillis, now, Lease.startingNow(FRESH)));
+    forgetWhereItWas(hello);
+    heard.heard(hello, askedNanos, sinceAsked, again);
+  }
+
+  /** A node that has moved is not one more that is silent. */
+  private void forgetWhereItWas(PeerStatus hello) {
+    byAddress
+        .values()
+        .removeIf(
+            known ->
+                known.hello().node().equals(hello.node())
+                    && !known.hello().address().equals(hello.address()));
+  }
+
+  @Override
+  public void close() {
+    task.stop();
+  }
+}

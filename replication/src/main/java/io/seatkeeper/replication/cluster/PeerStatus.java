@@ -1,0 +1,258 @@
+package io.seatkeeper.replication.cluster;
+
+import io.seatkeeper.replication.Build;
+import io.seatkeeper.replication.peer.PeerReader;
+import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerWriter;
+import io.seatkeeper.replication.storage.NodeIdentity;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The status that a node reports to its peers.
+ *
+ * @param node its id
+ * @param cluster its cluster's id
+ * @param incarnation the history its logs tell
+ * @param shards how many shards the cluster has
+ * @param name its name
+ * @param region where it stands
+ * @param address where its peers reach it
+ * @param votes whether it may vote
+ * @param draining whether it hands its work over, to be stopped
+ * @param wallMillis its wall clock now
+ * @param clocks how it measured the others' wall clocks
+ * @param groups how its logs are
+ * @param build what its program is
+ * @param diskTrusted whether its disk may carry sales
+ * @param ages how old data directories are
+ * @param openMillis for how long it has been open for requests; 0 while it is not
+ */
+public record PeerStatus(
+    String node,
+    String cluster,
+    long incarnation,
+    int shards,
+    String name,
+    String region,
+    String address,
+    boolean votes,
+    boolean draining,
+    long wallMillis,
+    List<Clock> clocks,
+    List<Log> groups,
+    Build build,
+    boolean diskTrusted,
+    Ages ages,
+    long openMillis) {
+  /** What stands for the time of a node that does not say it: it is not waited for. */
+  static final long OPEN_UNSAID = Long.MAX_VALUE;
+
+  public PeerStatus {
+    clocks = List.copyOf(clocks);
+    groups = List.copyOf(groups);
+  }
+
+  /** A node that says nothing of its disk, and not since when it is open. */
+  public PeerStatus(
+      String node,
+      String cluster,
+      long incarnation,
+      int shards,
+      String name,
+      String region,
+      String address,
+      boolean votes,
+      boolean draining,
+      long wallMillis,
+      List<Clock> clocks,
+      List<Log> groups,
+      Build build) {
+    this(
+        node,
+        cluster,
+        incarnation,
+        shards,
+        name,
+        region,
+        address,
+        votes,
+        draining,
+        wallMillis,
+        clocks,
+        groups,
+        build,
+        true,
+        Ages.UNSAID,
+        OPEN_UNSAID);
+  }
+
+  /**
+   * How old data directories are, see {@link io.seatkeeper.replication.storage.DataDirectory#age}.
+   *
+   * @param own the node's own
+   * @param askers the asker's when the node heard of it last; 0 for never
+   */
+  public record Ages(long own, long askers) {
+    static final Ages UNSAID = new Ages(0, 0);
+  }
+
+  /**
+   * How one log is on a node.
+   *
+   * @param group its name
+   * @param role leader, follower, candidate or listener, in small letters
+   * @param term the term the node is in
+   * @param appliedIndex the entry applied last
+   * @param stateHash of the state after it: nodes at the same entry have the same
+   * @param logMillis the log's elapsed time as the node has it
+   * @param leader the leader's id as the node knows it; empty for none
+   * @param peers the members as the node knows them
+   * @param behaviour the behaviour version of the state; 0 where the node does not say
+   */
+  public record Log(
+      String group,
+      String role,
+      long term,
+      long appliedIndex,
+      long stateHash,
+      long logMillis,
+      String leader,
+      List<Peer> peers,
+      int behaviour) {
+    public Log {
+      peers = List.copyOf(peers);
+    }
+
+    /** Whether the node leads. */
+    public boolean leads() {
+      return role.equals("leader");
+    }
+
+    private Log withBehaviour(int version) {
+      return new Log(group, role, term, appliedIndex, stateHash, logMillis, leader, peers, version);
+    }
+  }
+
+  /**
+   * Another node's wall clock, measured.
+   *
+   * @param node the other node's name
+   * @param offsetMillis how far its clock is ahead
+   * @param errorMillis how wrong that may be, either way
+   */
+  public record Clock(String node, long offsetMillis, long errorMillis) {}
+
+  /** A member of a log: its id, its address, whether it votes. */
+  public record Peer(String id, String address, boolean voter) {}
+
+  /** Whether the node's logs tell the same history as those of a node with an identity. */
+  boolean isOf(NodeIdentity identity) {
+    return cluster.equals(identity.cluster().toString()) && incarnation == identity.incarnation();
+  }
+
+  byte[] toBytes() {
+    return new PeerWriter()
+        .text(node)
+        .text(cluster)
+        .number(incarnation)
+        .number(shards)
+        .text(name)
+        .text(region)
+        .text(address)
+        .yes(votes)
+        .yes(draining)
+        .number(wallMillis)
+        .list(
+            clocks,
+            (to, clock) ->
+                to.text(clock.node()).number(clock.offsetMillis()).number(clock.errorMillis()))
+        .list(groups, PeerStatus::write)
+        .text(build.version())
+        .number(build.behaviour())
+        .list(groups, (to, log) -> to.number(log.behaviour()))
+        .yes(diskTrusted)
+        .number(ages.own())
+        .number(ages.askers())
+        .number(openMillis)
+        .toBytes();
+  }
+
+  private static void write(PeerWriter writer, Log log) {
+    writer
+        .text(log.group())
+        .text(log.role())
+        .number(log.term())
+        .number(log.appliedIndex())
+        .number(log.stateHash())
+        .number(log.logMillis())
+        .text(log.leader())
+        .list(log.peers(), (to, peer) -> to.text(peer.id()).text(peer.address()).yes(peer.voter()));
+  }
+
+  /**
+   * Reads a message. Builds from before behaviour versions were told end it with the logs; what a
+   * newer build says after what is known here is not read.
+   */
+  public static PeerStatus of(byte[] message) {
+    PeerReader reader = new PeerReader(message);
+    PeerStatus old =
+        new PeerStatus(
+            reader.text(),
+            reader.text(),
+            reader.number(),
+            (int) reader.number(),
+            reader.text(),
+            reader.text(),
+            reader.text(),
+            reader.yes(),
+            reader.yes(),
+            reader.number(),
+            reader.list(from -> new Clock(from.text(), from.number(), from.number())),
+            reader.list(PeerStatus::readLog),
+            Build.UNSAID);
+    return reader.hasMore() ? old.readBuild(reader) : old;
+  }
+
+  private PeerStatus readBuild(PeerReader reader) {
+    Build build = new Build(reader.text(), (int) reader.number());
+    List<Integer> behaviours = reader.list(from -> (int) from.number());
+    if (behaviours.size() != groups.size()) {
+      throw new PeerRefusedException("The message cannot be read: not a behaviour for each log.");
+    }
+    List<Log> logs = new ArrayList<>();
+    for (int at = 0; at < behaviours.size(); at++) {
+      logs.add(groups.get(at).withBehaviour(behaviours.get(at)));
+    }
+    return new PeerStatus(
+        node,
+        cluster,
+        incarnation,
+        shards,
+        name,
+        region,
+        address,
+        votes,
+        draining,
+        wallMillis,
+        clocks,
+        logs,
+        build,
+        !reader.hasMore() || reader.yes(),
+        reader.hasMore() ? new Ages(reader.number(), reader.number()) : Ages.UNSAID,
+        reader.hasMore() ? reader.number() : OPEN_UNSAID);
+  }
+
+  private static Log readLog(PeerReader reader) {
+    return new Log(
+        reader.text(),
+        reader.text(),
+        reader.number(),
+        reader.number(),
+        reader.number(),
+        reader.number(),
+        reader.text(),
+        reader.list(from -> new Peer(from.text(), from.text(), from.yes())),
+        0);
+  }
+}

@@ -1,0 +1,41 @@
+package io.seatkeeper.replication.cluster;
+
+import io.seatkeeper.replication.ClusterConfig;
+import io.seatkeeper.replication.peer.PeerReader;
+import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerWriter;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The sender of a request for a node's status. So a node that has moved is found by those who only
+ * know its old address.
+ *
+ * @param cluster its cluster's id
+ * @param node its id
+ * @param address where its peers reach it
+ */
+public record PeerStatusRequest(String cluster, String node, String address) {
+  public PeerStatusRequest {
+    ClusterConfig.port(address);
+  }
+
+  public byte[] toBytes() {
+    return new PeerWriter().text(cluster).text(node).text(address).toBytes();
+  }
+
+  /**
+   * Reads a question; null where it does not say who asks, as commands and older builds do.
+   *
+   * @throws PeerRefusedException when it says so in a way that cannot be read
+   */
+  static @Nullable PeerStatusRequest of(byte[] question) {
+    PeerReader reader = new PeerReader(question);
+    try {
+      return reader.hasMore()
+          ? new PeerStatusRequest(reader.text(), reader.text(), reader.text())
+          : null;
+    } catch (IllegalArgumentException e) {
+      throw new PeerRefusedException(String.valueOf(e.getMessage()));
+    }
+  }
+}

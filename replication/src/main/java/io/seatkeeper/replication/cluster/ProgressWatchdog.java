@@ -1,0 +1,164 @@
+package io.seatkeeper.replication.cluster;
+
+import io.seatkeeper.replication.NodeConfig.Patience;
+import io.seatkeeper.replication.NodeHealth;
+import io.seatkeeper.replication.storage.StopReason;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Breaks a node whose logs make no progress although there is something to do. */
+public final class ProgressWatchdog implements AutoCloseable {
+  private static final Logger LOGGER = LoggerFactory.getLogger(ProgressWatchdog.class);
+  private static final long MOST_EVERY_MILLIS = 1_000;
+
+  private final List<Watched> all;
+  private final BooleanSupplier member;
+  private final NodeHealth health;
+  private final ScheduledTask task;
+
+  /** A log with its four ways to stand still. */
+  private record Watched(
+      Replica replica,
+      StallCounter applying,
+      StallCounter writing,
+      StallCounter following,
+      StallCounter electing) {}
+
+  /**
+   * How a log is at one look.
+   *
+   * @param applied the index applied last
+   * @param committed the index that may be applied
+   * @param flushed the index written last to this node's disk
+   * @param appended the index handed last to this node's log
+   * @param leaders what the leader said lately it has applied; -1 where this node leads or hears
+   *     none
+   */
+  record Look(long applied, long committed, long flushed, long appended, long leaders) {}
+
+  /**
+   * A watch over some logs.
+   *
+   * @param member whether they are this node's to follow: before it was let in, nobody sends any
+   */
+  public ProgressWatchdog(
+      List<Replica> replicas, BooleanSupplier member, Patience patience, NodeHealth health) {
+    this.member = member;
+    this.health = health;
+    long everyMillis = Math.clamp(patience.stuckMillis() / 5, 1, MOST_EVERY_MILLIS);
+    Duration interval = Duration.ofMillis(everyMillis);
+    long stuckLooks = patience.stuckMillis() / everyMillis;
+    long standstillLooks = patience.standstillMillis() / everyMillis;
+    this.all =
+        replicas.stream()
+            .map(
+                replica ->
+                    new Watched(
+                        replica,
+                        new StallCounter(stuckLooks),
+                        new StallCounter(stuckLooks),
+                        new StallCounter(standstillLooks),
+                        new StallCounter(stuckLooks)))
+            .toList();
+    // Real time: a run for each advance of the node's time would count a short wait as a long one.
+    this.task =
+        new Scheduler(TimeSource.SYSTEM)
+            .unstarted(() -> interval, "progress", () -> all.forEach(this::look));
+  }
+
+  public void start() {
+    task.start();
+  }
+
+  private void look(Watched watched) {
+    Replica replica = watched.replica();
+    try {
+      Look now = look(replica.member().division(), replica.applied()::index, replica);
+      boolean replacing = replica.isReplacing();
+      String log = "The log " + replica.group();
+      if (watched
+          .applying()
+          .isTooLong(now.applied(), !replacing && now.applied() < now.committed())) {
+        health.breaks(
+            StopReason.STUCK,
+            log
+                + " is applied up to entry "
+                + now.applied()
+                + " and no further, though "
+                + now.committed()
+                + " is acknowledged. Start again; report it if it stops there again.",
+            null);
+      } else if (watched.writing().isTooLong(now.flushed(), now.flushed() < now.appended())) {
+        health.breaks(
+            StopReason.DISK,
+            log
+                + " is on the disk up to entry "
+                + now.flushed()
+                + " and no further: the disk does not answer. Check it, then start again.",
+            null);
+      } else if (watched
+          .following()
+          .isTooLong(
+              now.applied(),
+              !replacing
+                  && now.applied() < now.leaders()
+                  && replica.sells()
+                  && member.getAsBoolean())) {
+        health.breaks(
+            StopReason.STUCK,
+            log
+                + " stands at entry "
+                + now.applied()
+                + ", though its leader is heard and has applied "
+                + now.leaders()
+                + ". Start again; check that the leader reaches this node's address.",
+            null);
+      } else if (watched
+          .electing()
+          .isTooLong(
+              replica.member().votesAskedFor(),
+              replica.member().division().getInfo().isCandidate())) {
+        // The library gives up for good where it cannot write a vote down.
+        health.breaks(
+            StopReason.DISK,
+            log
+                + " has no leader, and this node's own vote cannot be written. Make room on the"
+                + " disk or replace it, then start again: everything acknowledged is there.",
+            null);
+      }
+    } catch (IOException | IllegalStateException e) {
+      // It is not open yet, or not any more.
+      LOGGER.debug("{} is not open", replica.group(), e);
+    }
+  }
+
+  private static Look look(RaftServer.Division division, LongSupplier applied, Replica replica) {
+    RaftLog log = division.getRaftLog();
+    // What is applied is read first: it must not seem to be behind what came between.
+    long appliedIndex = applied.getAsLong();
+    long flushed = log.getFlushIndex();
+    TermIndex last = log.getLastEntryTermIndex();
+    return new Look(
+        appliedIndex,
+        log.getLastCommittedIndex(),
+        flushed,
+        last == null ? flushed : last.getIndex(),
+        replica.shard().time().leadersIndex());
+  }
+
+  @Override
+  public void close() {
+    task.stop();
+  }
+}

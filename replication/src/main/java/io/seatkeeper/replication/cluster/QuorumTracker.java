@@ -1,0 +1,129 @@
+package io.seatkeeper.replication.cluster;
+
+import io.seatkeeper.replication.ClusterConfig;
+import io.seatkeeper.replication.QuorumStatus;
+import io.seatkeeper.replication.QuorumStatus.Member;
+import io.seatkeeper.replication.cluster.PeerMonitor.Neighbour;
+import io.seatkeeper.replication.storage.NodeIdentity;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Says of every log who votes in it, from what the nodes tell each other anyway. */
+final class QuorumTracker {
+  private final NodeIdentity identity;
+  private final ClusterConfig cluster;
+  private final List<Replica> replicas;
+  private final PeerMonitor peerMonitor;
+  private final UnaryOperator<String> names;
+
+  /**
+   * @param names what a node with an id was called when it was heard last; empty if never
+   */
+  QuorumTracker(
+      NodeIdentity identity,
+      ClusterConfig cluster,
+      List<Replica> replicas,
+      PeerMonitor peerMonitor,
+      UnaryOperator<String> names) {
+    this.identity = identity;
+    this.cluster = cluster;
+    this.replicas = List.copyOf(replicas);
+    this.peerMonitor = peerMonitor;
+    this.names = names;
+  }
+
+  /** Every log that has begun somewhere, as far as this node has heard. */
+  List<QuorumStatus> all() {
+    List<QuorumStatus> all = new ArrayList<>();
+    for (Replica replica : replicas) {
+      List<PeerStatus.Log> heard = heardOf(replica.group());
+      Optional<PeerStatus.Log> leader = newest(heard.stream().filter(PeerStatus.Log::leads));
+      if (replica.batcher().isLeading()) {
+        all.add(of(replica, true, replica.member().peers()));
+      } else if (leader.isPresent()) {
+        all.add(of(replica, true, leader.get().peers()));
+      } else if (replica.isBegun()) {
+        all.add(of(replica, false, replica.member().peers()));
+      } else {
+        // It has begun elsewhere: this node lacks its vote there, whoever leads.
+        newest(heard.stream()).ifPresent(log -> all.add(of(replica, false, log.peers())));
+      }
+    }
+    return all;
+  }
+
+  private List<PeerStatus.Log> heardOf(String group) {
+    return peerMonitor.all().stream()
+        .filter(Neighbour::isFresh)
+        .map(Neighbour::hello)
+        .filter(hello -> hello.isOf(identity))
+        .flatMap(hello -> hello.groups().stream())
+        .filter(log -> log.group().equals(group))
+        .toList();
+  }
+
+  private static Optional<PeerStatus.Log> newest(Stream<PeerStatus.Log> logs) {
+    return logs.max(Comparator.comparingLong(PeerStatus.Log::term));
+  }
+
+  private QuorumStatus of(Replica replica, boolean led, List<PeerStatus.Peer> peers) {
+    List<Member> voters = new ArrayList<>();
+    List<Member> followers = new ArrayList<>();
+    for (PeerStatus.Peer peer : peers) {
+      (peer.voter() ? voters : followers).add(member(peer));
+    }
+    Comparator<Member> byName = Comparator.comparing(Member::name).thenComparing(Member::id);
+    voters.sort(byName);
+    followers.sort(byName);
+    QuorumStatus status = new QuorumStatus(replica.group(), led, voters, followers, null);
+    return new QuorumStatus(replica.group(), led, voters, followers, awaited(replica, status));
+  }
+
+  private Member member(PeerStatus.Peer peer) {
+    if (isOwn(peer.id())) {
+      return new Member(cluster.name(), peer.id(), cluster.address(), true);
+    }
+    Neighbour neighbour = peerMonitor.byId(peer.id());
+    boolean heard = neighbour != null && neighbour.isFresh();
+    return new Member(names.apply(peer.id()), peer.id(), peer.address(), heard);
+  }
+
+  private boolean isOwn(String node) {
+    return node.equals(identity.node().toString());
+  }
+
+  private @Nullable String awaited(Replica replica, QuorumStatus status) {
+    String log = replica.group();
+    if (cluster.votes() && status.voters().stream().anyMatch(voter -> isOwn(voter.id()))) {
+      return replica.member().votesForGood()
+          ? null
+          : "The vote of this node in " + log + " does not count yet.";
+    }
+    boolean room = status.voters().size() < cluster.voters();
+    if (!cluster.votes() || (!room && status.missing().isEmpty())) {
+      return null;
+    }
+    if (!status.led()) {
+      return "Nobody leads " + log + ", so nobody can give this node a vote in it.";
+    }
+    if (!replica.isBegun() || !replica.shard().status().ready()) {
+      return "This node gets a vote in " + log + " once it has caught up with it.";
+    }
+    return room || status.missing().stream().anyMatch(this::isReplaced)
+        ? "This node gets a vote in " + log + " in a moment."
+        : status.missing().getFirst().called()
+            + ", a voter of "
+            + log
+            + ", does not answer. This node gets its vote if it stays away, or at once by"
+            + " 'seatkeeper admin replace'.";
+  }
+
+  private boolean isReplaced(Member missing) {
+    return missing.name().equals(cluster.name()) || missing.address().equals(cluster.address());
+  }
+}

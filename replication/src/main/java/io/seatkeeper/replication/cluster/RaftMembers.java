@@ -1,0 +1,80 @@
+package io.seatkeeper.replication.cluster;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftConfiguration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The members of a log in their two roles, to be changed as one.
+ *
+ * @param decidedFor the members as they were when this was decided
+ */
+record RaftMembers(RaftConfiguration decidedFor, List<RaftPeer> voters, List<RaftPeer> listeners) {
+  static RaftMembers of(RaftConfiguration now) {
+    return new RaftMembers(
+        now,
+        new ArrayList<>(now.getCurrentPeers()),
+        new ArrayList<>(now.getCurrentPeers(RaftPeerRole.LISTENER)));
+  }
+
+  void remove(RaftPeerId id) {
+    voters.removeIf(peer -> peer.getId().equals(id));
+    listeners.removeIf(peer -> peer.getId().equals(id));
+  }
+
+  @Nullable RaftPeer find(RaftPeerId id) {
+    for (RaftPeer peer : all()) {
+      if (peer.getId().equals(id)) {
+        return peer;
+      }
+    }
+    return null;
+  }
+
+  boolean votes(RaftPeerId id) {
+    return voters.stream().anyMatch(voter -> voter.getId().equals(id));
+  }
+
+  List<RaftPeer> all() {
+    List<RaftPeer> all = new ArrayList<>(voters);
+    all.addAll(listeners);
+    return all;
+  }
+
+  /** Tells the others where a member is; whether they were told otherwise until now. */
+  boolean locate(RaftPeer peer) {
+    RaftPeer known = find(peer.getId());
+    if (known == null || known.getAddress().equals(peer.getAddress())) {
+      return false;
+    }
+    voters.replaceAll(member -> member.getId().equals(peer.getId()) ? peer : member);
+    listeners.replaceAll(member -> member.getId().equals(peer.getId()) ? peer : member);
+    return true;
+  }
+
+  /** Whether the last change of addresses broke off before its second half. */
+  boolean isHalfMoved() {
+    return voters.stream().anyMatch(peer -> peer.getPriority() != 0);
+  }
+
+  /**
+   * The same with one priority for all, so that nobody is preferred.
+   *
+   * <p>The Raft library does not see that an address is another, but that a priority is: addresses
+   * change together with it, and a second change sets it back.
+   */
+  RaftMembers ranked(int priority) {
+    return new RaftMembers(decidedFor, ranked(voters, priority), ranked(listeners, priority));
+  }
+
+  private static List<RaftPeer> ranked(List<RaftPeer> peers, int priority) {
+    return new ArrayList<>(
+        peers.stream()
+            .map(peer -> RaftPeer.newBuilder(peer).setPriority(priority).build())
+            .toList());
+  }
+}

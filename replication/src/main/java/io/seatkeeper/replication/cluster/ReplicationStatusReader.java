@@ -1,0 +1,112 @@
+package io.seatkeeper.replication.cluster;
+
+import io.seatkeeper.replication.ShardReplicationStatus;
+import io.seatkeeper.replication.ShardReplicationStatus.Lag;
+import io.seatkeeper.replication.ShardReplicationStatus.Leadership;
+import io.seatkeeper.replication.raft.RaftSettings;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.function.UnaryOperator;
+import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.jspecify.annotations.Nullable;
+
+/** Reads this node's replication status in each shard; takes no lock of a shard. */
+public final class ReplicationStatusReader {
+  /** A leader has its followers answer a heartbeat several times in that time. */
+  private static final long REACHABLE_MILLIS = 2 * RaftSettings.UNHEARD_MILLIS;
+
+  private final List<Replica> replicas;
+  private final UnaryOperator<String> names;
+
+  /**
+   * @param names the name of a node with an id
+   */
+  public ReplicationStatusReader(List<Replica> replicas, UnaryOperator<String> names) {
+    this.replicas = List.copyOf(replicas);
+    this.names = names;
+  }
+
+  public List<ShardReplicationStatus> all() {
+    return replicas.stream().filter(Replica::isBegun).map(this::of).toList();
+  }
+
+  private ShardReplicationStatus of(Replica replica) {
+    OptionalLong snapshot = replica.snapshotWallMillis();
+    boolean known = false;
+    Leadership leadership = null;
+    try {
+      // The library keeps the name of a leader that is gone where this node has no vote.
+      known =
+          replica.member().leader() != null
+              && (replica.batcher().isLeading() || replica.shard().time().leadersIndex() >= 0);
+      leadership = replica.batcher().isLeading() ? leadership(replica.member()) : null;
+    } catch (IOException e) {
+      // The log is not open: nobody is known, and nothing is led.
+    }
+    return new ShardReplicationStatus(
+        replica.group(), known, replica.shard().leaderChanges(), snapshot, leadership);
+  }
+
+  private @Nullable Leadership leadership(GroupMember member) throws IOException {
+    RaftServer.Division division = member.division();
+    if (!division.getInfo().isLeader()) {
+      return null;
+    }
+    Map<RaftPeerId, Long> silent = member.silentMillis();
+    int voters = 0;
+    int reachable = 0;
+    for (RaftPeer voter : member.members().getCurrentPeers()) {
+      voters++;
+      long silentMillis =
+          member.isSelf(voter) ? 0 : silent.getOrDefault(voter.getId(), Long.MAX_VALUE);
+      reachable += silentMillis <= REACHABLE_MILLIS ? 1 : 0;
+    }
+    return new Leadership(voters, reachable, lags(division, silent));
+  }
+
+  private List<Lag> lags(RaftServer.Division division, Map<RaftPeerId, Long> followers) {
+    Map<RaftPeerId, Long> committed = new HashMap<>();
+    long own = 0;
+    for (CommitInfoProto info : division.getCommitInfos()) {
+      RaftPeerId id = RaftPeerId.valueOf(info.getServer().getId());
+      committed.put(id, info.getCommitIndex());
+      own = id.equals(division.getId()) ? info.getCommitIndex() : own;
+    }
+    List<Lag> lags = new ArrayList<>();
+    for (Map.Entry<String, RaftPeerId> named : named(followers, names).entrySet()) {
+      long lag = Math.max(0, own - committed.getOrDefault(named.getValue(), 0L));
+      lags.add(new Lag(named.getKey(), lag));
+    }
+    return lags;
+  }
+
+  /**
+   * Followers by what they are called. While a lost node is replaced by one of its name, both
+   * follow: who answered last has the name, the other one goes by its id.
+   *
+   * @param silentMillis how long ago each follower answered
+   */
+  static Map<String, RaftPeerId> named(
+      Map<RaftPeerId, Long> silentMillis, UnaryOperator<String> names) {
+    List<RaftPeerId> latestFirst = new ArrayList<>(silentMillis.keySet());
+    latestFirst.sort(
+        Comparator.<RaftPeerId>comparingLong(id -> silentMillis.getOrDefault(id, Long.MAX_VALUE))
+            .thenComparing(RaftPeerId::toString));
+    Map<String, RaftPeerId> named = new LinkedHashMap<>();
+    for (RaftPeerId follower : latestFirst) {
+      if (named.putIfAbsent(names.apply(follower.toString()), follower) != null) {
+        named.put(follower.toString(), follower);
+      }
+    }
+    return named;
+  }
+}

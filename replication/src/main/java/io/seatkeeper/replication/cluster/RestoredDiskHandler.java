@@ -1,0 +1,109 @@
+package io.seatkeeper.replication.cluster;
+
+import io.seatkeeper.replication.NodeConfig;
+import io.seatkeeper.replication.NodeStartException;
+import io.seatkeeper.replication.peer.PeerUnreachableException;
+import io.seatkeeper.replication.raft.VoteSteps;
+import io.seatkeeper.replication.storage.DataDirectory;
+import io.seatkeeper.replication.storage.NodeIdentity;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Handles a node whose data directory was restored from a copy, or whose whole disk was rolled back
+ * ({@link DiskRollbackDetector}).
+ *
+ * <p>Such a node has forgotten what it acknowledged and whom it voted for since then. With its old
+ * vote it could help another forgetful one to sell the same seats again. So it joins its cluster as
+ * a new node, once the others have a majority without it.
+ */
+public final class RestoredDiskHandler {
+  private static final Logger LOGGER = LoggerFactory.getLogger(RestoredDiskHandler.class);
+  private static final long AGAIN_MILLIS = 1_000;
+  private static final long WORD_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  private RestoredDiskHandler() {}
+
+  /** Before a node votes: a copy that was made earlier does not know of it. */
+  public static VoteSteps.Step outdating(DataDirectory directory) {
+    NodeIdentity identity = directory.identity();
+    return log -> {
+      for (String group : identity.logs()) {
+        if (identity.groupId(group).equals(log.getUuid())) {
+          directory.group(group).outdateCopies();
+        }
+      }
+    };
+  }
+
+  /** The directory that the node starts with: the same, or a new node's. */
+  public static DataDirectory settle(NodeConfig config, DataDirectory directory)
+      throws IOException {
+    if (!directory.isCopy()) {
+      return directory;
+    }
+    Path place = config.dataDirectory();
+    if (config.cluster() == null) {
+      LOGGER.warn(
+          "{} was put where it is from a copy. The node goes on from there: what was sold after the"
+              + " copy was made is not in it.",
+          place);
+      return directory;
+    }
+    LOGGER.warn(
+        "{} was put where it is from a copy, or back to an earlier state. What this node has"
+            + " acknowledged since then is not in it, so the node joins its cluster again as a new"
+            + " one. Did nobody copy it? Then its file system ({}) does not keep the numbers of"
+            + " files over a restart: move this node to ext4, XFS or Btrfs before you start another"
+            + " one again.",
+        place,
+        directory.fileSystem());
+    awaitSale(config, directory.identity());
+    DataDirectory anew = directory.beginAnew();
+    LOGGER.warn(
+        "This is node {} now. What was in {} is in its folder set-aside; delete that when nobody"
+            + " needs it.",
+        anew.identity().node(),
+        place);
+    return anew;
+  }
+
+  /** Waits until somebody leads the cluster, which takes a majority of the others. */
+  private static void awaitSale(NodeConfig config, NodeIdentity identity) {
+    long nextWordNanos = config.time().nanos();
+    try (ClusterSetup cluster = new ClusterSetup(config)) {
+      while (!isLed(cluster, identity)) {
+        if (config.time().nanos() - nextWordNanos >= 0) {
+          nextWordNanos = config.time().nanos() + WORD_NANOS;
+          LOGGER.warn(
+              "Waiting for a majority of the other nodes. Its log stays closed until then. Was the"
+                  + " whole cluster stopped in order, and moved? Then stop all nodes and say so on"
+                  + " each of them: seatkeeper admin moved. Were all of its disks put back to"
+                  + " snapshots? Then: seatkeeper admin moved --put-back.");
+        }
+        config.time().sleep(Duration.ofMillis(AGAIN_MILLIS));
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new NodeStartException("The start was interrupted.", e);
+    }
+  }
+
+  static boolean isLed(ClusterSetup cluster, NodeIdentity identity) {
+    List<PeerStatus> nodes;
+    try {
+      nodes = cluster.hellos();
+    } catch (PeerUnreachableException _) {
+      return false;
+    }
+    return nodes.stream()
+        .filter(node -> node.isOf(identity))
+        .flatMap(node -> node.groups().stream())
+        .anyMatch(PeerStatus.Log::leads);
+  }
+}

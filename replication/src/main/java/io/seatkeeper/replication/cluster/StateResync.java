@@ -1,0 +1,110 @@
+package io.seatkeeper.replication.cluster;
+
+import io.seatkeeper.replication.NodeHealth;
+import io.seatkeeper.replication.NodeStartException;
+import io.seatkeeper.replication.peer.PeerChannels;
+import io.seatkeeper.replication.peer.PeerMethod;
+import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerUnreachableException;
+import io.seatkeeper.replication.peer.PeerWriter;
+import io.seatkeeper.replication.snapshot.SnapshotId;
+import io.seatkeeper.replication.snapshot.SnapshotStore;
+import io.seatkeeper.replication.state.ReplicatedState;
+import io.seatkeeper.replication.state.SnapshotContents;
+import io.seatkeeper.replication.state.SnapshotTransfer;
+import io.seatkeeper.replication.storage.DataDirectory;
+import io.seatkeeper.replication.storage.NodeIdentity;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.CompletionException;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Replaces the states in a data directory by the leaders', before anything is loaded from them.
+ *
+ * <p>The logs stay: they have what this node has promised to the others. Only a leader that carries
+ * a command through its log gives its state away, and so only one that a majority agrees with: a
+ * leader whose own state is wrong has lost the others at the same checkpoint.
+ */
+public final class StateResync {
+  private static final Logger LOGGER = LoggerFactory.getLogger(StateResync.class);
+  private static final long SNAPSHOT_MILLIS = 70_000;
+  private static final long AGAIN_MILLIS = 1_000;
+
+  private final DataDirectory directory;
+  private final ClusterSetup cluster;
+  private final Function<String, ReplicatedState.Factory> states;
+
+  /**
+   * @param states how the state of a log is made
+   */
+  public StateResync(
+      DataDirectory directory,
+      ClusterSetup cluster,
+      Function<String, ReplicatedState.Factory> states) {
+    this.directory = directory;
+    this.cluster = cluster;
+    this.states = states;
+  }
+
+  /** Fetches all of them, and waits for leaders that can give them. */
+  public void fetch() {
+    for (String group : directory.begunLogs()) {
+      while (!fetch(group)) {
+        try {
+          cluster.time().sleep(Duration.ofMillis(AGAIN_MILLIS));
+        } catch (InterruptedException e) {
+          Thread.currentThread().interrupt();
+          throw new NodeStartException("The start was interrupted.", e);
+        }
+      }
+    }
+  }
+
+  private boolean fetch(String group) {
+    try {
+      String leader = leaderOf(group);
+      PeerChannels peers = cluster.peers();
+      peers
+          .call(
+              leader, PeerMethod.SNAPSHOT, new PeerWriter().text(group).toBytes(), SNAPSHOT_MILLIS)
+          .join();
+      SnapshotStore store = SnapshotStore.open(directory.group(group).snapshots());
+      SnapshotId fetched =
+          new SnapshotTransfer(directory.group(group), store).fetch(peers, leader, _ -> false);
+      if (fetched == null) {
+        return false;
+      }
+      new SnapshotContents(directory.identity().incarnation(), states.apply(group))
+          .verify(store.incoming(), fetched);
+      store.adopt(fetched, store.incoming());
+      LOGGER.info("{}: the state is {}'s now, as of entry {}", group, leader, fetched.index());
+      return true;
+    } catch (IOException
+        | CompletionException
+        | PeerRefusedException
+        | PeerUnreachableException e) {
+      LOGGER.warn(
+          "{}: waiting for a leader with a majority to copy the state from: {}",
+          group,
+          NodeHealth.rootMessage(e));
+      return false;
+    }
+  }
+
+  private String leaderOf(String group) {
+    NodeIdentity identity = directory.identity();
+    for (PeerStatus node : cluster.hellos()) {
+      for (PeerStatus.Log log : node.groups()) {
+        if (node.isOf(identity) && log.group().equals(group) && log.leads()) {
+          return node.address();
+        }
+      }
+    }
+    throw new PeerRefusedException(
+        "nobody leads it. Where a majority of the voters has stopped for a state hash, a person"
+            + " must decide: compare 'seatkeeper admin shards', see docs/OPERATIONS.md.");
+  }
+}

@@ -1,0 +1,151 @@
+package io.seatkeeper.replication.cluster;
+
+import io.seatkeeper.replication.ClusterConfig;
+import io.seatkeeper.replication.NodeConfig;
+import io.seatkeeper.replication.NodeStartException;
+import io.seatkeeper.replication.peer.PeerChannels;
+import io.seatkeeper.replication.peer.PeerMethod;
+import io.seatkeeper.replication.peer.PeerReader;
+import io.seatkeeper.replication.peer.PeerWriter;
+import io.seatkeeper.replication.storage.NodeIdentity;
+import io.seatkeeper.replication.storage.StopReason;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Detects that a cluster was given up and replaced by another: its nodes would sell the same seats
+ * again if a majority of them came back.
+ */
+public final class SupersededClusterCheck implements AutoCloseable {
+  /** A process that has just begun is slow to ask, and so may others be to answer. */
+  private static final long ANSWER_MILLIS = 3_000;
+
+  private static final long PAUSE_MILLIS = 1_000;
+
+  private final UUID cluster;
+  private final CountDownLatch asked = new CountDownLatch(1);
+  private final CountDownLatch closed = new CountDownLatch(1);
+  private volatile @Nullable String successor;
+
+  private SupersededClusterCheck(UUID cluster) {
+    this.cluster = cluster;
+  }
+
+  /** What a node says of the cluster whose place its own one took. */
+  public static CompletableFuture<byte[]> answer(NodeIdentity identity) {
+    UUID replaces = identity.replaces();
+    return CompletableFuture.completedFuture(
+        new PeerWriter().text(replaces == null ? "" : replaces.toString()).toBytes());
+  }
+
+  /** Asks the nodes at a starting node's seeds, until this is closed. */
+  public static SupersededClusterCheck lookFor(NodeConfig config, NodeIdentity identity) {
+    SupersededClusterCheck clusterCheck = new SupersededClusterCheck(identity.cluster());
+    ClusterConfig itsCluster = config.cluster();
+    if (itsCluster == null) {
+      clusterCheck.asked.countDown();
+    } else {
+      List<String> others =
+          itsCluster.seeds().stream().filter(seed -> !seed.equals(itsCluster.address())).toList();
+      Thread.startVirtualThread(() -> clusterCheck.run(config, others));
+    }
+    return clusterCheck;
+  }
+
+  private void run(NodeConfig config, List<String> others) {
+    try (ClusterSetup setup = new ClusterSetup(config)) {
+      do {
+        Map<String, CompletableFuture<@Nullable UUID>> answers = new HashMap<>();
+        others.forEach(other -> answers.put(other, ask(setup.peers(), other)));
+        answers.forEach(
+            (other, replaced) -> successor = cluster.equals(replaced.join()) ? other : successor);
+        asked.countDown();
+      } while (successor == null && !closed.await(PAUSE_MILLIS, TimeUnit.MILLISECONDS));
+    } catch (NodeStartException _) {
+      // Its certificates are not right, as the start itself says.
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      asked.countDown();
+    }
+  }
+
+  /**
+   * Does nothing while no successor is known.
+   *
+   * @throws NodeStartException when the node's cluster was given up
+   */
+  public void refuse() {
+    String found = successor;
+    if (found != null) {
+      throw NodeStartException.hopeless(
+          StopReason.LOG,
+          "The cluster of this node ("
+              + cluster
+              + ") was given up: another one goes on with its sale, and the node at "
+              + found
+              + " belongs to that. Move this data directory away and keep it: it may have sales"
+              + " that the new cluster lacks. Then let the node join with an empty one.");
+    }
+  }
+
+  /**
+   * Waits until everybody was asked once, which takes some seconds at most.
+   *
+   * @throws NodeStartException as {@link #refuse}
+   */
+  public void refuseAtLast() {
+    try {
+      asked.await();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new NodeStartException("The start was interrupted.", e);
+    }
+    refuse();
+  }
+
+  /** Asks nobody any more. */
+  @Override
+  public void close() {
+    closed.countDown();
+  }
+
+  /** Those of several nodes whose cluster was not given up for that of another one of them. */
+  static List<PeerStatus> without(PeerChannels peers, List<PeerStatus> nodes) {
+    if (nodes.stream().map(PeerStatus::cluster).distinct().count() == 1) {
+      return nodes;
+    }
+    Set<String> givenUp =
+        nodes.stream()
+            .map(node -> replacedBy(peers, node.address()))
+            .filter(Objects::nonNull)
+            .map(UUID::toString)
+            .collect(Collectors.toSet());
+    return nodes.stream().filter(node -> !givenUp.contains(node.cluster())).toList();
+  }
+
+  /** The cluster whose place that of a node took; null for none. */
+  static @Nullable UUID replacedBy(PeerChannels peers, String address) {
+    return ask(peers, address).join();
+  }
+
+  private static CompletableFuture<@Nullable UUID> ask(PeerChannels peers, String address) {
+    return peers
+        .call(address, PeerMethod.REPLACES, new byte[0], ANSWER_MILLIS)
+        .handle(
+            (answer, failure) -> {
+              // Builds that do not know the question replace nobody.
+              String cluster = failure == null ? new PeerReader(answer).text() : "";
+              return cluster.isEmpty() ? null : UUID.fromString(cluster);
+            });
+  }
+}

@@ -1,0 +1,84 @@
+package io.seatkeeper.replication.election;
+
+import io.seatkeeper.replication.cluster.GroupMember;
+import java.io.IOException;
+import java.util.List;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * This node as a voter who follows one leader in one term.
+ *
+ * @param others the voters besides this node and the leader
+ */
+record FollowerTerm(
+    GroupMember member,
+    RaftPeer leader,
+    long term,
+    List<RaftPeer> others,
+    TermIndex last,
+    LeaderLossWitness self) {
+
+  /**
+   * How it is now; null where this node leads, has no vote, knows no leader, or the members change.
+   */
+  static @Nullable FollowerTerm of(GroupMember member) throws IOException {
+    RaftServer.Division division = member.division();
+    // The library's own lock keeps term, leader and members together.
+    synchronized (division) {
+      RaftPeer leader = member.leader();
+      if (leader == null
+          || !division.getInfo().isFollower()
+          || !member.votesForGood()
+          || !member.members().getPreviousPeers().isEmpty()) {
+        return null;
+      }
+      TermIndex last = division.getRaftLog().getLastEntryTermIndex();
+      RaftPeer own = member.members().getPeer(division.getId());
+      if (last == null || own == null || member.members().getPeer(leader.getId()) == null) {
+        return null;
+      }
+      return new FollowerTerm(
+          member,
+          leader,
+          division.getInfo().getCurrentTerm(),
+          member.members().getCurrentPeers().stream()
+              .filter(voter -> !voter.equals(own) && !voter.equals(leader))
+              .toList(),
+          last,
+          new LeaderLossWitness(
+              own.getId().toString(),
+              last.getTerm(),
+              last.getIndex(),
+              own.getPriority(),
+              !member.letsOthersLead()));
+    }
+  }
+
+  int voters() {
+    return others.size() + 2;
+  }
+
+  /**
+   * Asks for votes now, as a node does that a leader hands over to. Does nothing when anything has
+   * changed since.
+   */
+  boolean stand() throws IOException {
+    RaftServer.Division division = member.division();
+    synchronized (division) {
+      return equals(of(member))
+          && division
+              .getRaftServer()
+              .startLeaderElection(
+                  StartLeaderElectionRequestProto.newBuilder()
+                      .setServerRequest(member.toItself(leader.getId()))
+                      .setLeaderLastEntry(last.toProto())
+                      .build())
+              .getServerReply()
+              .getSuccess();
+    }
+  }
+}

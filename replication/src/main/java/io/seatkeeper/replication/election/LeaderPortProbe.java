@@ -1,0 +1,26 @@
+package io.seatkeeper.replication.election;
+
+import io.seatkeeper.replication.peer.PeerChannels;
+import io.seatkeeper.replication.peer.PeerMethod;
+import io.seatkeeper.replication.peer.PeerUnreachableException;
+import java.util.concurrent.CompletionException;
+import org.apache.ratis.protocol.RaftPeer;
+
+/** The result of probing a leader's port. The answer needs no log, no lock and no disk. */
+enum LeaderPortProbe {
+  ANSWERS,
+  REFUSES,
+  UNKNOWN;
+
+  /** Calls, and waits so long at most. */
+  static LeaderPortProbe of(RaftPeer leader, PeerChannels peers, long patienceMillis) {
+    try {
+      peers.call(leader.getAddress(), PeerMethod.ALIVE, new byte[0], patienceMillis).join();
+      return ANSWERS;
+    } catch (CompletionException e) {
+      return e.getCause() instanceof PeerUnreachableException silent && silent.isRefused()
+          ? REFUSES
+          : UNKNOWN;
+    }
+  }
+}

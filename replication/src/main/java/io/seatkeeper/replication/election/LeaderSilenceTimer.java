@@ -1,0 +1,101 @@
+package io.seatkeeper.replication.election;
+
+import io.seatkeeper.replication.cluster.GroupMember;
+import io.seatkeeper.replication.peer.PeerChannels;
+import java.io.IOException;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.server.DivisionInfo;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Counts the election timeout of one log from its leader's last word. The Raft library sleeps for a
+ * whole timeout, and then asks whether all of it was silent: that takes up to twice as long.
+ *
+ * <p>Half way, the leader's port is called. If this process stood still, or all did, the leader
+ * answers, and the silence means nothing.
+ */
+final class LeaderSilenceTimer {
+  private static final Logger LOGGER = LoggerFactory.getLogger(LeaderSilenceTimer.class);
+  private static final long NO_TERM = -1;
+
+  /** The other voters may have heard a later word. */
+  private static final long AGAIN_MILLIS = 25;
+
+  private final GroupMember member;
+  private final PeerChannels peers;
+  private final long timeoutMillis;
+  private volatile long unansweredTerm = NO_TERM;
+
+  /** What is done about a silent leader, again and again while it stays so. */
+  @FunctionalInterface
+  interface Remedy {
+    void attempt(FollowerTerm followerTerm) throws IOException;
+  }
+
+  LeaderSilenceTimer(GroupMember member, PeerChannels peers, long timeoutMillis) {
+    this.member = member;
+    this.peers = peers;
+    this.timeoutMillis = timeoutMillis;
+  }
+
+  /** Whether the leader has said nothing for the whole timeout, and has not answered a call. */
+  boolean isSilent(FollowerTerm followerTerm) throws IOException {
+    return unansweredTerm == followerTerm.term() && silentMillis() >= timeoutMillis;
+  }
+
+  /** Watches on this thread until the end. */
+  void watch(CountDownLatch end, Remedy remedy) {
+    try {
+      long pauseMillis;
+      do {
+        pauseMillis = lookIfOpen(remedy);
+      } while (!end.await(pauseMillis, TimeUnit.MILLISECONDS));
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private long lookIfOpen(Remedy remedy) {
+    try {
+      return look(remedy);
+    } catch (IOException | IllegalStateException e) {
+      LOGGER.debug("{} is not open", member.group(), e);
+      return timeoutMillis / 2;
+    }
+  }
+
+  /** How long nothing is to be done. */
+  private long look(Remedy remedy) throws IOException {
+    long halfMillis = timeoutMillis / 2;
+    long silentMillis = silentMillis();
+    if (silentMillis < halfMillis) {
+      unansweredTerm = NO_TERM;
+      return halfMillis - silentMillis;
+    }
+    FollowerTerm followerTerm = FollowerTerm.of(member);
+    if (followerTerm == null) {
+      return halfMillis;
+    }
+    if (unansweredTerm != followerTerm.term()) {
+      if (LeaderPortProbe.of(followerTerm.leader(), peers, halfMillis) == LeaderPortProbe.ANSWERS) {
+        return halfMillis / 2;
+      }
+      unansweredTerm = followerTerm.term();
+      return 0;
+    }
+    if (isSilent(followerTerm)) {
+      remedy.attempt(followerTerm);
+    }
+    return AGAIN_MILLIS;
+  }
+
+  /** 0 where this node follows nobody. */
+  private long silentMillis() throws IOException {
+    DivisionInfo info = member.division().getInfo();
+    return info.isFollower()
+        ? info.getRoleInfoProto().getFollowerInfo().getLeaderInfo().getLastRpcElapsedTimeMs()
+        : 0;
+  }
+}

@@ -1,0 +1,74 @@
+package io.seatkeeper.replication.node;
+
+import io.seatkeeper.replication.NodeConfig.Upkeep;
+import io.seatkeeper.replication.NodeHealth;
+import io.seatkeeper.replication.NodeStartException;
+import io.seatkeeper.replication.storage.StopReason;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+
+/** Renews the data directory's promises of how far its logs are durable. */
+final class DurableMarkerTask implements AutoCloseable {
+  private final List<Promise> promises;
+  private final NodeHealth health;
+  private final ScheduledTask task;
+
+  /** One log's promise. */
+  @FunctionalInterface
+  interface Promise {
+    /** Promises what is both applied and on this node's disk. */
+    void renew() throws IOException;
+  }
+
+  DurableMarkerTask(List<Promise> promises, Upkeep upkeep, Scheduler scheduler, NodeHealth health) {
+    this.promises = List.copyOf(promises);
+    this.health = health;
+    Duration interval = Duration.ofMillis(upkeep.markerMillis());
+    this.task = scheduler.unstarted(() -> interval, "marker", this::renewOrBreak);
+  }
+
+  /**
+   * Makes the first promise and goes on from there.
+   *
+   * @throws NodeStartException when the marker cannot be written
+   */
+  void start() {
+    try {
+      renew();
+    } catch (IOException | RuntimeException e) {
+      throw new NodeStartException(complaint(e), e);
+    }
+    task.start();
+  }
+
+  /** Renews every promise. */
+  void renew() throws IOException {
+    for (Promise promise : promises) {
+      promise.renew();
+    }
+  }
+
+  private void renewOrBreak() {
+    try {
+      renew();
+    } catch (IOException | RuntimeException e) {
+      task.cancel();
+      health.breaks(StopReason.DISK, complaint(e), e);
+    }
+  }
+
+  private static String complaint(Exception failure) {
+    return "The marker in the data directory cannot be written: "
+        + NodeHealth.rootMessage(failure)
+        + ". Make room on the disk or replace it, then start again: everything acknowledged is"
+        + " there.";
+  }
+
+  @Override
+  public void close() {
+    task.stop();
+  }
+}

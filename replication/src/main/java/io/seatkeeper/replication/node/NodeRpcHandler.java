@@ -1,0 +1,36 @@
+package io.seatkeeper.replication.node;
+
+import io.seatkeeper.replication.NodeHealth;
+import io.seatkeeper.replication.cluster.SupersededClusterCheck;
+import io.seatkeeper.replication.peer.PeerMethod;
+import io.seatkeeper.replication.peer.PeerReader;
+import io.seatkeeper.replication.peer.PeerService;
+import io.seatkeeper.replication.storage.DataDirectory;
+import io.seatkeeper.replication.storage.StopReason;
+import io.seatkeeper.replication.time.TimeSource;
+import java.util.concurrent.CompletableFuture;
+
+/** Handles peers' calls to a node as a whole. */
+record NodeRpcHandler(DataDirectory directory, NodeHealth health, TimeSource time) {
+  private static final byte[] NOTHING = {};
+
+  void answerAt(PeerService service) {
+    service.handle(PeerMethod.BACKED_UP, _ -> directory.backupNote().told(time.millis()));
+    service.handle(PeerMethod.REPLACES, _ -> SupersededClusterCheck.answer(directory.identity()));
+    service.handle(PeerMethod.LEAVE, request -> leave(new PeerReader(request).text()));
+  }
+
+  /** The node was removed: it has nothing to do any more. */
+  private CompletableFuture<byte[]> leave(String node) {
+    if (node.equals(directory.identity().node().toString())) {
+      Thread.startVirtualThread(
+          () ->
+              health.breaks(
+                  StopReason.ORDERLY,
+                  "This node was removed from its cluster. Nobody needs its data directory any"
+                      + " more. To take part again, it must join with an empty one.",
+                  null));
+    }
+    return CompletableFuture.completedFuture(NOTHING);
+  }
+}

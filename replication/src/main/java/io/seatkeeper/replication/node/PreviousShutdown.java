@@ -1,0 +1,59 @@
+package io.seatkeeper.replication.node;
+
+import io.seatkeeper.replication.NodeConfig;
+import io.seatkeeper.replication.NodeStartException;
+import io.seatkeeper.replication.cluster.ClusterSetup;
+import io.seatkeeper.replication.cluster.StateResync;
+import io.seatkeeper.replication.state.ReplicatedState;
+import io.seatkeeper.replication.storage.DataDirectory;
+import io.seatkeeper.replication.storage.Stop;
+import io.seatkeeper.replication.storage.StopFile;
+import io.seatkeeper.replication.storage.StopReason;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The way in which the last process on a data directory ended, and its consequences for the next
+ * one.
+ */
+final class PreviousShutdown {
+  private static final Logger LOGGER = LoggerFactory.getLogger(PreviousShutdown.class);
+
+  private PreviousShutdown() {}
+
+  /**
+   * Finds out how the last process ended, has what it left replaced where that cannot be trusted,
+   * and says that a process runs.
+   */
+  static @Nullable Stop take(
+      NodeConfig config, DataDirectory directory, ReplicatedState.Factory states)
+      throws IOException {
+    StopFile file = directory.stop();
+    Stop last = file.read().orElse(null);
+    if (last != null) {
+      LOGGER.info(
+          "The last process on this directory ended: {}{}",
+          last.reason().word(),
+          last.line().isEmpty() ? "" : ". " + last.line());
+    }
+    if (last != null && last.reason() == StopReason.HASH_MISMATCH) {
+      if (config.cluster() == null) {
+        throw NodeStartException.hopeless(
+            StopReason.HASH_MISMATCH,
+            "The state in "
+                + config.dataDirectory()
+                + " cannot be trusted, and there is no other node to copy it from. Nothing was"
+                + " changed. docs/OPERATIONS.md says what can be done. The last process ended with:"
+                + " "
+                + last.line());
+      }
+      try (ClusterSetup cluster = new ClusterSetup(config)) {
+        new StateResync(directory, cluster, group -> NodeLogs.statesOf(group, states)).fetch();
+      }
+    }
+    file.running();
+    return last;
+  }
+}

@@ -1,0 +1,193 @@
+package io.seatkeeper.replication.node;
+
+import io.seatkeeper.replication.cluster.ClusterSetup;
+import io.seatkeeper.replication.cluster.PeerStatus;
+import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerUnreachableException;
+import io.seatkeeper.replication.state.LogReplay;
+import io.seatkeeper.replication.state.ReplicatedState;
+import io.seatkeeper.replication.state.SeatState;
+import io.seatkeeper.replication.storage.DataDirectory;
+import io.seatkeeper.replication.storage.NodeIdentity;
+import io.seatkeeper.replication.storage.StoppedNode;
+import io.seatkeeper.replication.storage.StorageException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Founds a cluster anew from the data directories that are left of one whose majority is gone for
+ * good. Of each log it takes the copy that knows most, to its last entry.
+ */
+public final class QuorumLossRecovery implements AutoCloseable {
+  private final Path place;
+  private final @Nullable StoppedNode own;
+  private final List<StoppedNode> survivors;
+  private final ReplicatedState.Factory states;
+  private final Map<String, List<Copy>> copies = new LinkedHashMap<>();
+
+  /**
+   * A copy of a log.
+   *
+   * @param directory the data directory that has it
+   * @param extent how far it goes
+   * @param taken whether the new cluster goes on with it
+   */
+  public record Copy(Path directory, LogReplay.Extent extent, boolean taken) {}
+
+  private QuorumLossRecovery(
+      Path place,
+      @Nullable StoppedNode own,
+      List<StoppedNode> survivors,
+      ReplicatedState.Factory states) {
+    this.place = place;
+    this.own = own;
+    this.survivors = survivors;
+    this.states = states;
+  }
+
+  /**
+   * Compares what is left. Changes nothing.
+   *
+   * @param setup of the node that begins the new cluster; what its directory has counts, too
+   * @param others the data directories of other nodes
+   * @throws PeerRefusedException when a node of the lost cluster runs
+   * @throws StorageException when the directories are not of one cluster, or cannot be read
+   */
+  public static QuorumLossRecovery open(ClusterSetup setup, List<Path> others) throws IOException {
+    return open(setup, others, SeatState.FACTORY);
+  }
+
+  public static QuorumLossRecovery open(
+      ClusterSetup setup, List<Path> others, ReplicatedState.Factory states) throws IOException {
+    Path place = setup.dataDirectory();
+    List<StoppedNode> survivors = new ArrayList<>();
+    try {
+      StoppedNode own = null;
+      if (DataDirectory.isNodes(place)) {
+        own = StoppedNode.open(place);
+        survivors.add(own);
+      }
+      for (Path other : others) {
+        survivors.add(StoppedNode.open(other));
+      }
+      if (survivors.isEmpty()) {
+        throw new StorageException(
+            place + " is empty. Name the data directory of a node that is left.");
+      }
+      requireOneCluster(survivors);
+      refuseIfAlive(setup, survivors.getFirst().identity());
+      QuorumLossRecovery recovery = new QuorumLossRecovery(place, own, survivors, states);
+      recovery.compare();
+      return recovery;
+    } catch (IOException | RuntimeException e) {
+      survivors.forEach(StoppedNode::close);
+      throw e;
+    }
+  }
+
+  private static void requireOneCluster(List<StoppedNode> survivors) {
+    StoppedNode first = survivors.getFirst();
+    for (StoppedNode other : survivors) {
+      if (!other.identity().cluster().equals(first.identity().cluster())
+          || other.identity().incarnation() != first.identity().incarnation()) {
+        throw new StorageException(
+            first.root()
+                + " and "
+                + other.root()
+                + " are of different clusters. Name those of one.");
+      }
+    }
+  }
+
+  /** Two clusters with the same seats would sell them twice. */
+  private static void refuseIfAlive(ClusterSetup setup, NodeIdentity lost) {
+    List<PeerStatus> nodes;
+    try {
+      nodes = setup.hellos();
+    } catch (PeerUnreachableException _) {
+      return;
+    }
+    for (PeerStatus node : nodes) {
+      if (node.cluster().equals(lost.cluster().toString())) {
+        boolean sells = node.groups().stream().anyMatch(log -> !log.leader().isEmpty());
+        throw new PeerRefusedException(
+            "Node %s of this cluster runs at %s. ".formatted(node.name(), node.address())
+                + (sells
+                    ? "It has a leader, so nothing is lost: start this node, it gets what it lacks."
+                    : "Stop it, and name its data directory, too: it may know more than this"
+                        + " one."));
+      }
+    }
+  }
+
+  private void compare() throws IOException {
+    for (String log : survivors.getFirst().identity().logs()) {
+      List<LogReplay.Extent> extents = new ArrayList<>();
+      for (StoppedNode survivor : survivors) {
+        extents.add(replay(survivor, log).extent());
+      }
+      int most = 0;
+      for (int at = 1; at < extents.size(); at++) {
+        most = extents.get(at).compareTo(extents.get(most)) > 0 ? at : most;
+      }
+      List<Copy> found = new ArrayList<>();
+      for (int at = 0; at < extents.size(); at++) {
+        found.add(new Copy(survivors.get(at).root(), extents.get(at), at == most));
+      }
+      if (extents.get(most).last().index() >= 0) {
+        copies.put(log, found);
+      }
+    }
+  }
+
+  private LogReplay replay(StoppedNode survivor, String log) {
+    return new LogReplay(
+        survivor.group(log), survivor.identity().incarnation(), NodeLogs.statesOf(log, states));
+  }
+
+  /** The copies of each log that is there, the catalogue's first. */
+  public Map<String, List<Copy>> copies() {
+    return copies;
+  }
+
+  /** The cluster that is lost. */
+  public NodeIdentity lost() {
+    return survivors.getFirst().identity();
+  }
+
+  /**
+   * Makes the data directory the first node's of a new cluster, in another history. What was in it
+   * is put aside.
+   */
+  public NodeIdentity found() {
+    NodeIdentity next = NodeIdentity.recovered(lost());
+    DataDirectory.Filling filling =
+        directory -> {
+          for (Map.Entry<String, List<Copy>> log : copies.entrySet()) {
+            for (int at = 0; at < survivors.size(); at++) {
+              if (log.getValue().get(at).taken()) {
+                replay(survivors.get(at), log.getKey())
+                    .writeTo(directory.group(log.getKey()), next);
+              }
+            }
+          }
+        };
+    if (own == null) {
+      DataDirectory.found(place, next, filling);
+    } else {
+      Objects.requireNonNull(own).replace(next, filling);
+    }
+    return next;
+  }
+
+  @Override
+  public void close() {
+    survivors.forEach(StoppedNode::close);
+  }
+}

@@ -1,0 +1,130 @@
+package io.seatkeeper.replication.peer;
+
+import java.io.IOException;
+import java.net.ProtocolException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import org.apache.ratis.thirdparty.io.netty.buffer.ByteBuf;
+import org.apache.ratis.thirdparty.io.netty.channel.Channel;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
+import org.apache.ratis.thirdparty.io.netty.channel.SimpleChannelInboundHandler;
+import org.apache.ratis.thirdparty.io.netty.handler.codec.ByteToMessageDecoder;
+
+/** The caller's end of a connection that carries frames. */
+final class FrameTransport extends SimpleChannelInboundHandler<PeerFrame> implements PeerTransport {
+  private static final long GREETING_SECONDS = 5;
+
+  private final Channel channel;
+  private final Listener listener;
+
+  private FrameTransport(Channel channel, Listener listener) {
+    this.channel = channel;
+    this.listener = listener;
+  }
+
+  /**
+   * Greets the other end of a new connection.
+   *
+   * @param older what is taken in the place of this connection for an older build
+   */
+  static CompletableFuture<PeerTransport> greet(
+      Channel channel, Listener listener, Supplier<PeerTransport> older) {
+    CompletableFuture<PeerTransport> greeted = new CompletableFuture<>();
+    Future<?> late =
+        channel
+            .eventLoop()
+            .schedule(
+                () -> greeted.completeExceptionally(new TimeoutException()),
+                GREETING_SECONDS,
+                TimeUnit.SECONDS);
+    channel.pipeline().addLast(new Answer(greeted, listener, older));
+    var _ = channel.writeAndFlush(ProtocolHandshake.call());
+    return greeted.whenComplete(
+        (transport, _) -> {
+          late.cancel(false);
+          if (!(transport instanceof FrameTransport)) {
+            var _ = channel.close();
+          }
+        });
+  }
+
+  @Override
+  public void send(int id, PeerMethod method, byte[] request, long deadlineMillis) {
+    new PeerFrame(id, method.number(), request).writeTo(channel);
+  }
+
+  @Override
+  public void close() {
+    var _ = channel.close();
+  }
+
+  @Override
+  protected void channelRead0(ChannelHandlerContext context, PeerFrame answer) {
+    listener.heard(answer);
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext context) {
+    listener.ended(hungUp());
+  }
+
+  @Override
+  public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
+    listener.ended(failure);
+  }
+
+  private static IOException hungUp() {
+    return new IOException("it has closed the connection");
+  }
+
+  /** Reads the answer to the greeting. */
+  private static final class Answer extends ByteToMessageDecoder {
+    private final CompletableFuture<PeerTransport> greeted;
+    private final Listener listener;
+    private final Supplier<PeerTransport> older;
+
+    Answer(
+        CompletableFuture<PeerTransport> greeted,
+        Listener listener,
+        Supplier<PeerTransport> older) {
+      this.greeted = greeted;
+      this.listener = listener;
+      this.older = older;
+    }
+
+    @Override
+    protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
+      if (greeted.isDone()) {
+        in.skipBytes(in.readableBytes());
+        return;
+      }
+      switch (ProtocolHandshake.ofCalled(in)) {
+        case NOT_KNOWN_YET -> {}
+        case FRAMES -> {
+          FrameTransport transport = new FrameTransport(context.channel(), listener);
+          context.pipeline().addLast(new PeerFrame.Reader(), transport).remove(this);
+          greeted.complete(transport);
+        }
+        case GRPC -> greeted.complete(older.get());
+        case OTHER ->
+            greeted.completeExceptionally(
+                new ProtocolException("what listens there is no port for nodes"));
+      }
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) throws Exception {
+      super.channelInactive(context);
+      greeted.completeExceptionally(hungUp());
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
+      greeted.completeExceptionally(failure);
+    }
+  }
+}

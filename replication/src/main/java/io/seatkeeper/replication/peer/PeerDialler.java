@@ -1,0 +1,87 @@
+package io.seatkeeper.replication.peer;
+
+import io.seatkeeper.replication.ClusterConfig;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLParameters;
+import org.apache.ratis.thirdparty.io.netty.bootstrap.Bootstrap;
+import org.apache.ratis.thirdparty.io.netty.channel.Channel;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelFuture;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelInboundHandlerAdapter;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelOption;
+import org.apache.ratis.thirdparty.io.netty.channel.socket.nio.NioSocketChannel;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslHandler;
+import org.jspecify.annotations.Nullable;
+
+/** Makes connections: finds the host, connects, shakes hands and greets. */
+record PeerDialler(PeerThreads threads, @Nullable SslContext tls) {
+  static final int CONNECT_MILLIS = 1_000;
+
+  /**
+   * Connects to an address. To be called on the connections' thread.
+   *
+   * @return completes on that thread, also where the host is not found
+   */
+  CompletableFuture<PeerTransport> dial(String address, PeerTransport.Listener listener) {
+    return CompletableFuture.supplyAsync(() -> find(address), threads.aside())
+        .whenCompleteAsync((_, _) -> {}, threads.loop())
+        .thenCompose(this::connect)
+        .thenCompose(channel -> greet(channel, address, listener));
+  }
+
+  /** Asked anew each time: a node that is started again may have another address under its name. */
+  private static List<InetSocketAddress> find(String address) {
+    int port = ClusterConfig.port(address);
+    try {
+      return Stream.of(InetAddress.getAllByName(ClusterConfig.host(address)))
+          .map(host -> new InetSocketAddress(host, port))
+          .toList();
+    } catch (UnknownHostException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Tries the addresses of a host one after the other. */
+  private CompletableFuture<Channel> connect(List<InetSocketAddress> found) {
+    CompletableFuture<Channel> connected = new CompletableFuture<>();
+    ChannelFuture attempt =
+        new Bootstrap()
+            .group(threads.loop())
+            .channel(NioSocketChannel.class)
+            .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
+            .handler(new ChannelInboundHandlerAdapter())
+            .connect(found.getFirst());
+    var _ =
+        attempt.addListener(
+            done -> {
+              if (done.isSuccess()) {
+                connected.complete(attempt.channel());
+              } else {
+                connected.completeExceptionally(done.cause());
+              }
+            });
+    return found.size() == 1
+        ? connected
+        : connected.exceptionallyCompose(_ -> connect(found.subList(1, found.size())));
+  }
+
+  private CompletableFuture<PeerTransport> greet(
+      Channel channel, String address, PeerTransport.Listener listener) {
+    if (tls != null) {
+      SslHandler handshake =
+          tls.newHandler(channel.alloc(), ClusterConfig.host(address), ClusterConfig.port(address));
+      SSLParameters parameters = handshake.engine().getSSLParameters();
+      parameters.setEndpointIdentificationAlgorithm("HTTPS");
+      handshake.engine().setSSLParameters(parameters);
+      channel.pipeline().addLast(handshake);
+    }
+    return FrameTransport.greet(
+        channel, listener, () -> new GrpcTransport(address, tls, threads.loop(), listener));
+  }
+}

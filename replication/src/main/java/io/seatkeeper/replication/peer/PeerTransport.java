@@ -1,0 +1,16 @@
+package io.seatkeeper.replication.peer;
+
+/** Carries calls to a peer in the protocol that it speaks. */
+interface PeerTransport {
+  /** Hears what comes back, on the connections' thread. */
+  interface Listener {
+    void heard(PeerFrame answer);
+
+    /** Nothing comes any more. */
+    void ended(Throwable why);
+  }
+
+  void send(int id, PeerMethod method, byte[] request, long deadlineMillis);
+
+  void close();
+}

@@ -1,0 +1,82 @@
+package io.seatkeeper.replication.peer;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
+import org.apache.ratis.thirdparty.io.netty.buffer.ByteBuf;
+import org.apache.ratis.thirdparty.io.netty.buffer.Unpooled;
+
+/**
+ * The first bytes of a connection, by which both ends find out what the other speaks.
+ *
+ * <p>Older builds speak gRPC at the same port. So the caller's greeting is the beginning of HTTP/2
+ * with one setting that nobody else has: an older build passes over it, and answers with its own
+ * settings.
+ */
+final class ProtocolHandshake {
+  private static final byte[] HTTP2 = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(US_ASCII);
+
+  /** A frame of settings (RFC 9113, 6.5) with the setting 0xf5ea at 1. */
+  private static final byte[] SETTING = HexFormat.of().parseHex("000006040000000000f5ea00000001");
+
+  private static final byte[] CALL =
+      ByteBuffer.allocate(HTTP2.length + SETTING.length).put(HTTP2).put(SETTING).array();
+
+  private static final byte[] ANSWER = "SEAT".getBytes(US_ASCII);
+  private static final int SETTINGS_TYPE = 4;
+
+  /** What the other end speaks. */
+  enum Speech {
+    /** More bytes must come. */
+    NOT_KNOWN_YET,
+    FRAMES,
+    GRPC,
+    /** It is no node. */
+    OTHER
+  }
+
+  private ProtocolHandshake() {}
+
+  static ByteBuf call() {
+    return Unpooled.wrappedBuffer(CALL);
+  }
+
+  static ByteBuf answer() {
+    return Unpooled.wrappedBuffer(ANSWER);
+  }
+
+  /** What a caller speaks. Takes its greeting away if that is frames. */
+  static Speech ofCaller(ByteBuf in) {
+    int same = sameBytes(in, CALL);
+    if (same == CALL.length) {
+      in.skipBytes(same);
+      return Speech.FRAMES;
+    }
+    if (same == in.readableBytes()) {
+      return Speech.NOT_KNOWN_YET;
+    }
+    return same >= HTTP2.length ? Speech.GRPC : Speech.OTHER;
+  }
+
+  /** What the one speaks who was called. Takes its answer away if that is frames. */
+  static Speech ofCalled(ByteBuf in) {
+    if (in.readableBytes() < ANSWER.length) {
+      return Speech.NOT_KNOWN_YET;
+    }
+    if (sameBytes(in, ANSWER) == ANSWER.length) {
+      in.skipBytes(ANSWER.length);
+      return Speech.FRAMES;
+    }
+    return in.getByte(in.readerIndex() + 3) == SETTINGS_TYPE ? Speech.GRPC : Speech.OTHER;
+  }
+
+  private static int sameBytes(ByteBuf in, byte[] expected) {
+    int most = Math.min(in.readableBytes(), expected.length);
+    int same = 0;
+    while (same < most && in.getByte(in.readerIndex() + same) == expected[same]) {
+      same++;
+    }
+    return same;
+  }
+}

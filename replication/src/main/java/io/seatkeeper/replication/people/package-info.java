@@ -1,5 +1,0 @@
-/** The log of personal data: small records that can be forgotten, on every disk. */
-@NullMarked
-package io.seatkeeper.replication.people;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,175 @@
+package io.seatkeeper.replication.personaldata;
+
+import io.seatkeeper.core.command.GroupState;
+import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.core.state.ChartView;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.GroupView;
+import io.seatkeeper.core.state.MoneyView;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.PlacementView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.StoredDocument;
+import io.seatkeeper.core.state.TokenView;
+import io.seatkeeper.core.state.WorkspaceView;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The view of a state that sells nothing: no events, no orders, no workspaces. */
+abstract class NothingForSale implements ShardView {
+  @Override
+  public long nextDeadlineLogMillis() {
+    return Long.MAX_VALUE;
+  }
+
+  @Override
+  public @Nullable OrderView order(int event, String reference) {
+    return null;
+  }
+
+  @Override
+  public List<OrderView> orders(int event) {
+    return List.of();
+  }
+
+  @Override
+  public List<OrderView> refundsDue(String workspace) {
+    return List.of();
+  }
+
+  @Override
+  public List<OrderView> openOrders(long token) {
+    return List.of();
+  }
+
+  @Override
+  public MoneyView money(int event) {
+    return MoneyView.NONE;
+  }
+
+  @Override
+  public int orderCount() {
+    return 0;
+  }
+
+  @Override
+  public List<WorkspaceView> workspaces() {
+    return List.of();
+  }
+
+  @Override
+  public @Nullable StoredDocument paper(String workspace, String name) {
+    return null;
+  }
+
+  @Override
+  public List<StoredDocument> papers(String workspace, String beginning) {
+    return List.of();
+  }
+
+  @Override
+  public @Nullable ChartView chart(String workspace, String chart) {
+    return null;
+  }
+
+  @Override
+  public @Nullable ChartView chart(String workspace, String chart, int version) {
+    return null;
+  }
+
+  @Override
+  public List<ChartView> chartVersions(String workspace, String chart) {
+    return List.of();
+  }
+
+  @Override
+  public @Nullable PlacementView placement(String group) {
+    return null;
+  }
+
+  @Override
+  public List<PlacementView> placements() {
+    return List.of();
+  }
+
+  @Override
+  public GroupView group(String group) {
+    return new GroupView(group, 1, GroupState.ACTIVE, null);
+  }
+
+  @Override
+  public List<GroupView> groups() {
+    return List.of();
+  }
+
+  @Override
+  public List<ChartView> charts(String workspace) {
+    return List.of();
+  }
+
+  @Override
+  public @Nullable EventView event(int event) {
+    return null;
+  }
+
+  @Override
+  public @Nullable EventView eventByKey(String key) {
+    return null;
+  }
+
+  @Override
+  public List<EventView> events(String workspace) {
+    return List.of();
+  }
+
+  @Override
+  public List<EventView> eventsWithRooms() {
+    return List.of();
+  }
+
+  @Override
+  public int choosing(int event) {
+    return 0;
+  }
+
+  @Override
+  public List<EventView> events() {
+    return List.of();
+  }
+
+  @Override
+  public int eventCount() {
+    return 0;
+  }
+
+  @Override
+  public @Nullable TokenView token(long token) {
+    return null;
+  }
+
+  @Override
+  public @Nullable Outcome outcomeOf(RequestKey key) {
+    return null;
+  }
+
+  @Override
+  public int requestCount() {
+    return 0;
+  }
+
+  @Override
+  public int firmRequestCount() {
+    return 0;
+  }
+
+  @Override
+  public int requestCapacity() {
+    return 1;
+  }
+
+  @Override
+  public long requestWindowMillis() {
+    return 0;
+  }
+}

@@ -1,0 +1,40 @@
+package io.seatkeeper.replication.personaldata;
+
+import io.seatkeeper.core.command.Bytes;
+
+/**
+ * A record to be stored, or to be forgotten where it has no bytes.
+ *
+ * @param revision the revision that must be there; 0 for none, {@link #ANY_REVISION} for whatever
+ *     is
+ * @param endsWallMillis when it goes by itself, in wall time; {@link Long#MAX_VALUE} for never
+ */
+public record PersonalDataChange(
+    String workspace, String kind, String key, long revision, long endsWallMillis, Bytes bytes) {
+  /** Stands for whatever revision is there. */
+  public static final long ANY_REVISION = -1;
+
+  /** Stores a record in place of the one with its key. */
+  public static PersonalDataChange store(
+      String workspace, String kind, String key, long revision, long endsWallMillis, byte[] bytes) {
+    if (bytes.length == 0) {
+      throw new IllegalArgumentException("a record has bytes");
+    }
+    return new PersonalDataChange(
+        workspace, kind, key, revision, endsWallMillis, Bytes.copyOf(bytes));
+  }
+
+  /** Forgets a record; nothing happens where there is none. */
+  public static PersonalDataChange forget(
+      String workspace, String kind, String key, long revision) {
+    return new PersonalDataChange(workspace, kind, key, revision, 0, Bytes.EMPTY);
+  }
+
+  boolean forgets() {
+    return bytes.length() == 0;
+  }
+
+  PersonalDataRecord.Name name() {
+    return new PersonalDataRecord.Name(workspace, kind, key);
+  }
+}

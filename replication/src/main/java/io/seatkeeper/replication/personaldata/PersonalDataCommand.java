@@ -1,0 +1,117 @@
+package io.seatkeeper.replication.personaldata;
+
+import io.seatkeeper.core.codec.UnknownFormatException;
+import io.seatkeeper.core.codec.UnreadableException;
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Request;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A command for the log of personal data. It travels as the content of a paper, so that the log
+ * needs no other way for its commands than those that sell.
+ */
+sealed interface PersonalDataCommand {
+  /** The name of the papers that carry commands. */
+  String CARRIER = "people";
+
+  int FORMAT = 1;
+
+  /** Stores and forgets records, all of them or none. */
+  record Change(List<PersonalDataChange> changes) implements PersonalDataCommand {
+    public Change {
+      changes = List.copyOf(changes);
+    }
+  }
+
+  /**
+   * Fills the log, so that the file is closed which has what is to be forgotten.
+   *
+   * @param first whether it begins anew
+   */
+  record Fill(boolean first, int bytes) implements PersonalDataCommand {}
+
+  /** The log was filled: what was in it before that has to leave every disk. */
+  record Filled() implements PersonalDataCommand {}
+
+  /** The request that carries a command. */
+  default Request request() {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (DataOutputStream to = new DataOutputStream(bytes)) {
+      to.writeByte(FORMAT);
+      switch (this) {
+        case Change(var changes) -> {
+          to.writeByte(1);
+          to.writeInt(changes.size());
+          for (PersonalDataChange change : changes) {
+            to.writeUTF(change.workspace());
+            to.writeUTF(change.kind());
+            to.writeUTF(change.key());
+            to.writeLong(change.revision());
+            to.writeLong(change.endsWallMillis());
+            to.writeInt(change.bytes().length());
+            to.write(change.bytes().toArray());
+          }
+        }
+        case Fill(boolean first, int length) -> {
+          to.writeByte(2);
+          to.writeBoolean(first);
+          to.write(new byte[length]);
+        }
+        case Filled() -> to.writeByte(3);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return Request.unkeyed(
+        new StorePaper("", CARRIER, PaperCommand.ANY_REVISION, Bytes.copyOf(bytes.toByteArray())));
+  }
+
+  /**
+   * The command that a paper carries.
+   *
+   * @throws UnknownFormatException when a newer build wrote it
+   * @throws UnreadableException when it is none
+   */
+  static PersonalDataCommand of(StorePaper paper) {
+    byte[] bytes = paper.bytes().toArray();
+    try (DataInputStream from = new DataInputStream(new ByteArrayInputStream(bytes))) {
+      int format = from.readUnsignedByte();
+      int type = from.readUnsignedByte();
+      if (format != FORMAT || type < 1 || type > 3) {
+        throw new UnknownFormatException("a command about people of format " + format + "." + type);
+      }
+      return switch (type) {
+        case 1 -> new Change(changes(from));
+        case 2 -> new Fill(from.readBoolean(), from.available());
+        default -> new Filled();
+      };
+    } catch (IOException e) {
+      throw new UnreadableException("a command about people that ends too early", e);
+    }
+  }
+
+  private static List<PersonalDataChange> changes(DataInputStream from) throws IOException {
+    int count = from.readInt();
+    List<PersonalDataChange> changes = new ArrayList<>();
+    for (int change = 0; change < count; change++) {
+      changes.add(
+          new PersonalDataChange(
+              from.readUTF(),
+              from.readUTF(),
+              from.readUTF(),
+              from.readLong(),
+              from.readLong(),
+              Bytes.copyOf(from.readNBytes(from.readInt()))));
+    }
+    return changes;
+  }
+}

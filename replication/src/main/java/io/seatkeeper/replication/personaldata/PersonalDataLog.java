@@ -1,0 +1,221 @@
+package io.seatkeeper.replication.personaldata;
+
+import io.seatkeeper.core.command.Command.Tick;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.replication.NodeHealth;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardUnavailableException;
+import io.seatkeeper.replication.cluster.Replica;
+import io.seatkeeper.replication.personaldata.PersonalDataCommand.Change;
+import io.seatkeeper.replication.personaldata.PersonalDataCommand.Fill;
+import io.seatkeeper.replication.personaldata.PersonalDataCommand.Filled;
+import io.seatkeeper.replication.raft.RaftSettings;
+import io.seatkeeper.replication.time.Lease;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * This node's replica of the log of personal data, and its erasure.
+ *
+ * <p>What was changed or has ended is in the log and in older snapshots for a while. Every few
+ * hours the node that leads fills the log until its file is closed; then each node takes two
+ * snapshots, and what is older than they are is deleted. A node answers nothing about people until
+ * its own disk has come so far.
+ */
+public final class PersonalDataLog implements AutoCloseable {
+  private static final Logger LOGGER = LoggerFactory.getLogger(PersonalDataLog.class);
+
+  private static final long MOST_EVERY_MILLIS = 1_000;
+  private static final long SOON_MILLIS = 100;
+  private static final Duration LATEST = Duration.ofSeconds(10);
+
+  /** For so long a node answers that has not heard what it has to forget. */
+  private static final Duration TRUSTED = Duration.ofMinutes(10);
+
+  private static final long LOOK_AGAIN_NANOS = Duration.ofMinutes(2).toNanos();
+
+  /** A disk that is not clean after so many snapshots needs the log to be filled once more. */
+  private static final int MOST_STEPS = 20;
+
+  private static final long CALM_MILLIS = 60_000;
+  private static final int FILL_BYTES = 512 * 1024;
+  private static final long FILL_PAUSE_MILLIS = 50;
+
+  private final Replica replica;
+  private final PersonalDataBootstrap bootstrap;
+  private final NodeHealth health;
+  private final long forgetMillis;
+  private final int fillBytes;
+  private final TimeSource time;
+  private final ScheduledTask task;
+  private long cleanNanos;
+  private boolean cleaning;
+  private int steps;
+  private volatile Lease lease = Lease.EXPIRED;
+  private volatile boolean trusted;
+
+  /**
+   * @param forgetMillis how long something may stay on a disk that is to be forgotten
+   * @param entryBytes how large an entry of the log may be
+   */
+  public PersonalDataLog(
+      Replica replica,
+      PersonalDataBootstrap bootstrap,
+      long forgetMillis,
+      int entryBytes,
+      Scheduler scheduler,
+      NodeHealth health) {
+    this.replica = replica;
+    this.bootstrap = bootstrap;
+    this.forgetMillis = forgetMillis;
+    this.fillBytes = Math.min(FILL_BYTES, entryBytes / 2);
+    this.health = health;
+    this.time = scheduler.time();
+    this.task = scheduler.unstarted(() -> Duration.ofMillis(pauseMillis()), "people", this::run);
+  }
+
+  public void start() {
+    task.start();
+  }
+
+  /** Whether this node answers about people now. */
+  public boolean isOpen() {
+    return trusted && lease.isValid() && replica.shard().status().ready();
+  }
+
+  /** Whether this node leads the log. */
+  public boolean isLeader() {
+    return isOpen() && replica.shard().status().leader();
+  }
+
+  /**
+   * Stores and forgets records, all of them or none.
+   *
+   * @return as {@link Shard#submit}; refused with {@code PAPER_CHANGED} when a revision is not the
+   *     one that was named
+   */
+  public CompletableFuture<Reply> change(List<PersonalDataChange> changes) {
+    return isOpen()
+        ? replica.shard().submit(new Change(changes).request())
+        : CompletableFuture.failedFuture(notOpen());
+  }
+
+  /**
+   * Reads what is kept, between two entries of the log. No view may be kept past the call.
+   *
+   * @throws ShardUnavailableException while this node does not answer about people
+   */
+  public <T> T read(Function<? super PersonalDataView, ? extends T> reader) {
+    if (!isOpen()) {
+      throw notOpen();
+    }
+    return replica.shard().read(view -> reader.apply(PersonalDataView.of(view)));
+  }
+
+  /** Waits until {@link #read} shows what a reply told of. */
+  public CompletableFuture<Void> await(Reply reply, Duration bound) {
+    return replica.shard().await(reply.token(), bound);
+  }
+
+  private static ShardUnavailableException notOpen() {
+    return new ShardUnavailableException(
+        "This node does not answer about people yet; nothing was done. Try again in a few seconds."
+            + " After an upgrade the operator switches the cluster's behaviour version first.");
+  }
+
+  private void run() throws InterruptedException {
+    if (health.isBroken()) {
+      task.cancel();
+      return;
+    }
+    try {
+      look();
+    } catch (ExecutionException | IOException | RuntimeException e) {
+      LOGGER.debug("The log of personal data is looked at again soon", e);
+    }
+  }
+
+  private long pauseMillis() {
+    if (steps > MOST_STEPS) {
+      return CALM_MILLIS;
+    }
+    return cleaning || trusted ? Math.clamp(forgetMillis / 4, 10, MOST_EVERY_MILLIS) : SOON_MILLIS;
+  }
+
+  private void look() throws InterruptedException, ExecutionException, IOException {
+    if (!replica.isBegun()) {
+      bootstrap.tryToBegin();
+      return;
+    }
+    if (!replica.shard().status().ready()) {
+      return;
+    }
+    if (replica.shard().status().leader()) {
+      fillWhenDue();
+    }
+    long now = time.nanos();
+    long cleanFrom = replica.shard().read(view -> PersonalDataView.of(view).cleanFrom());
+    if (!trusted || now - cleanNanos > LOOK_AGAIN_NANOS || !replica.isCleanFrom(cleanFrom)) {
+      Lease sinceAsked = Lease.startingNow(TRUSTED);
+      replica.shard().awaitLatest(LATEST).get();
+      clean(now, sinceAsked);
+    }
+  }
+
+  /** Takes a step towards a disk without what is to be forgotten, if there is one to take. */
+  private void clean(long askedNanos, Lease sinceAsked)
+      throws InterruptedException, ExecutionException, IOException {
+    long cleanFrom = replica.shard().read(view -> PersonalDataView.of(view).cleanFrom());
+    cleaning = !replica.isCleanFrom(cleanFrom);
+    if (!cleaning) {
+      if (!replica.dropUnfinishedSnapshot()) {
+        return;
+      }
+      cleanNanos = askedNanos;
+      lease = sinceAsked;
+      trusted = true;
+      steps = 0;
+    } else {
+      steps++;
+      replica.requestSnapshot();
+      replica.shard().submit(Request.unkeyed(new Tick())).get();
+    }
+  }
+
+  private void fillWhenDue() throws InterruptedException, ExecutionException {
+    long usedSince = replica.shard().read(view -> PersonalDataView.of(view).usedSinceWallMillis());
+    boolean due =
+        usedSince != 0 && replica.shard().status().wallMillis() - usedSince >= forgetMillis;
+    if (!due && steps <= MOST_STEPS) {
+      return;
+    }
+    steps = 0;
+    long left = RaftSettings.SEGMENT_BYTES + fillBytes;
+    for (boolean first = true; left > 0; first = false) {
+      replica.shard().submit(new Fill(first, fillBytes).request()).get();
+      left -= fillBytes;
+      // A sale may need the same disk meanwhile.
+      time.sleep(Duration.ofMillis(FILL_PAUSE_MILLIS));
+      if (task.isCancelled()) {
+        return;
+      }
+    }
+    replica.shard().submit(new Filled().request()).get();
+  }
+
+  /** What it waits for is answered when the log closes. */
+  @Override
+  public void close() {
+    task.cancel();
+  }
+}

@@ -1,0 +1,44 @@
+package io.seatkeeper.replication.personaldata;
+
+import io.seatkeeper.core.command.Bytes;
+
+/**
+ * A stored record about a person.
+ *
+ * @param kind what sort of record it is, such as {@code order}
+ * @param key its name among those of its kind; never something that says who the person is
+ * @param revision the position of the command that stored it: never used again for the same key
+ * @param endsWallMillis when it goes by itself, in wall time; {@link Long#MAX_VALUE} for never
+ */
+public record PersonalDataRecord(
+    String workspace, String kind, String key, long revision, long endsWallMillis, Bytes bytes) {
+
+  /** What a record is found by, in the order of workspaces, kinds, keys. */
+  record Name(String workspace, String kind, String key) implements Comparable<Name> {
+    @Override
+    public int compareTo(Name other) {
+      int order = workspace.compareTo(other.workspace);
+      order = order == 0 ? kind.compareTo(other.kind) : order;
+      return order == 0 ? key.compareTo(other.key) : order;
+    }
+  }
+
+  Name name() {
+    return new Name(workspace, kind, key);
+  }
+
+  /** The record's part of the state hash. */
+  long term() {
+    long term = mixed(mixed(revision, endsWallMillis), workspace.hashCode());
+    term = mixed(mixed(term, kind.hashCode()), key.hashCode());
+    for (byte each : bytes.toArray()) {
+      term = term * 0x100000001B3L ^ each;
+    }
+    return mixed(term, bytes.length());
+  }
+
+  static long mixed(long one, long other) {
+    long mixed = (one ^ Long.rotateLeft(other, 29)) * 0x9E3779B97F4A7C15L;
+    return mixed ^ mixed >>> 32;
+  }
+}

@@ -1,0 +1,123 @@
+package io.seatkeeper.replication.personaldata;
+
+import io.seatkeeper.core.codec.UnknownFormatException;
+import io.seatkeeper.core.codec.UnreadableException;
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.engine.SeatEngine;
+import io.seatkeeper.replication.personaldata.PersonalDataState.Progress;
+import io.seatkeeper.replication.snapshot.FrameWriter;
+import io.seatkeeper.replication.state.ReplicatedState;
+import io.seatkeeper.replication.state.ReplicatedState.Frames;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.util.List;
+
+/** The snapshot of personal data: a frame with the log's progress, then the records. */
+final class PersonalDataSnapshot {
+  private static final int FORMAT = 1;
+
+  private PersonalDataSnapshot() {}
+
+  /** An image of the state as it is now, written later. */
+  static FrameWriter of(PersonalDataTable table, Progress progress) {
+    byte[] head = head(progress, table.size());
+    List<PersonalDataRecord> records = List.copyOf(table.all());
+    return sink -> {
+      sink.frame(head);
+      for (PersonalDataRecord record : records) {
+        sink.frame(frame(record));
+      }
+    };
+  }
+
+  private static byte[] head(Progress progress, int records) {
+    return bytes(
+        to -> {
+          to.writeInt(FORMAT);
+          to.writeInt(progress.behaviour);
+          to.writeLong(progress.index);
+          to.writeLong(progress.position);
+          to.writeLong(progress.logMillis);
+          to.writeLong(progress.wallMillis);
+          to.writeLong(progress.fillsFrom);
+          to.writeLong(progress.cleanFrom);
+          to.writeLong(progress.usedSinceWallMillis);
+          to.writeLong(progress.usedSinceFillWallMillis);
+          to.writeInt(records);
+        });
+  }
+
+  private static byte[] frame(PersonalDataRecord record) {
+    return bytes(
+        to -> {
+          to.writeUTF(record.workspace());
+          to.writeUTF(record.kind());
+          to.writeUTF(record.key());
+          to.writeLong(record.revision());
+          to.writeLong(record.endsWallMillis());
+          to.write(record.bytes().toArray());
+        });
+  }
+
+  /** Writes the fields of a frame. */
+  @FunctionalInterface
+  private interface Fields {
+    void writeTo(DataOutputStream to) throws IOException;
+  }
+
+  private static byte[] bytes(Fields fields) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (DataOutputStream to = new DataOutputStream(bytes)) {
+      fields.writeTo(to);
+    } catch (IOException e) {
+      throw new IllegalStateException("a text is too long for a record", e);
+    }
+    return bytes.toByteArray();
+  }
+
+  static ReplicatedState read(Frames frames) throws IOException {
+    Progress progress = new Progress();
+    DataInputStream head = next(frames);
+    int format = head.readInt();
+    if (format != FORMAT) {
+      throw new UnknownFormatException("personal data of format " + format);
+    }
+    progress.behaviour = head.readInt();
+    if (progress.behaviour > SeatEngine.NEWEST_BEHAVIOUR) {
+      throw new UnknownFormatException("personal data of behaviour version " + progress.behaviour);
+    }
+    progress.index = head.readLong();
+    progress.position = head.readLong();
+    progress.logMillis = head.readLong();
+    progress.wallMillis = head.readLong();
+    progress.fillsFrom = head.readLong();
+    progress.cleanFrom = head.readLong();
+    progress.usedSinceWallMillis = head.readLong();
+    progress.usedSinceFillWallMillis = head.readLong();
+    int records = head.readInt();
+    PersonalDataTable table = new PersonalDataTable();
+    for (int record = 0; record < records; record++) {
+      DataInputStream from = next(frames);
+      table.put(
+          new PersonalDataRecord(
+              from.readUTF(),
+              from.readUTF(),
+              from.readUTF(),
+              from.readLong(),
+              from.readLong(),
+              Bytes.copyOf(from.readAllBytes())));
+    }
+    return new PersonalDataState(table, progress);
+  }
+
+  private static DataInputStream next(Frames frames) throws IOException {
+    byte[] frame = frames.next();
+    if (frame == null) {
+      throw new UnreadableException("the personal data ends too early");
+    }
+    return new DataInputStream(new ByteArrayInputStream(frame));
+  }
+}

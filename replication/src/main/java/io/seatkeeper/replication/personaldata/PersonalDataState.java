@@ -1,0 +1,244 @@
+package io.seatkeeper.replication.personaldata;
+
+import io.seatkeeper.core.codec.CommandCodec;
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.Checkpoint;
+import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.Tick;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.VersionedFeature;
+import io.seatkeeper.core.engine.SeatEngine;
+import io.seatkeeper.core.engine.StateDivergedException;
+import io.seatkeeper.core.engine.UpgradeNeededException;
+import io.seatkeeper.core.outcome.ApplyResult;
+import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.core.outcome.Outcome.BehaviourSwitched;
+import io.seatkeeper.core.outcome.Outcome.CheckpointPassed;
+import io.seatkeeper.core.outcome.Outcome.PaperStored;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Ticked;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.personaldata.PersonalDataCommand.Change;
+import io.seatkeeper.replication.personaldata.PersonalDataCommand.Fill;
+import io.seatkeeper.replication.personaldata.PersonalDataCommand.Filled;
+import io.seatkeeper.replication.snapshot.FrameWriter;
+import io.seatkeeper.replication.state.ReplicatedState;
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state machine of personal data. It changes nothing that anybody else hears of: no change goes
+ * to audit trails or to listeners.
+ */
+public final class PersonalDataState implements ReplicatedState {
+  /** How large a record may be. */
+  public static final int RECORD_BYTES = 256 * 1024;
+
+  /** How much all of them may have: each node has them in memory, and in each snapshot. */
+  static final long ALL_BYTES = 256L * 1024 * 1024;
+
+  static final int RECORDS = 2_000_000;
+
+  /** How many commands back a checkpoint may look. */
+  private static final int REACH = 1 << 12;
+
+  public static final Factory FACTORY =
+      new Factory() {
+        @Override
+        public byte[] encode(Request request) {
+          return CommandCodec.encode(request);
+        }
+
+        @Override
+        public ReplicatedState empty() {
+          return new PersonalDataState(new PersonalDataTable(), new Progress());
+        }
+
+        @Override
+        public ReplicatedState restore(Frames frames) throws IOException {
+          return PersonalDataSnapshot.read(frames);
+        }
+      };
+
+  private final PersonalDataTable table;
+  private final Progress progress;
+  private final long[] pastHashes = new long[REACH];
+  private long firstPosition;
+
+  /** How far the log is, and what of it has to leave the disks. */
+  static final class Progress {
+    long index;
+    long position;
+    long logMillis;
+    long wallMillis;
+    int behaviour = VersionedFeature.PEOPLE.since();
+
+    /** Where the log begins to be filled; 0 while it is not. */
+    long fillsFrom;
+
+    /** Nothing that is older than this entry may be on a disk. */
+    long cleanFrom;
+
+    /** Since when there is something in the log that is to leave the disks; 0 for nothing. */
+    long usedSinceWallMillis;
+
+    /** The same of what came since the log began to be filled. */
+    long usedSinceFillWallMillis;
+
+    private void used() {
+      usedSinceWallMillis = usedSinceWallMillis == 0 ? wallMillis : usedSinceWallMillis;
+      if (fillsFrom > 0 && usedSinceFillWallMillis == 0) {
+        usedSinceFillWallMillis = wallMillis;
+      }
+    }
+  }
+
+  PersonalDataState(PersonalDataTable table, Progress progress) {
+    this.table = table;
+    this.progress = progress;
+    this.firstPosition = progress.position + 1;
+  }
+
+  @Override
+  public ApplyResult apply(
+      long index, long logMillis, long wallMillis, byte[] bytes, int offset, int length) {
+    Command command = CommandCodec.decode(bytes, offset, length).command();
+    progress.index = index;
+    progress.position++;
+    progress.logMillis = Math.max(progress.logMillis, logMillis);
+    progress.wallMillis = Math.max(progress.wallMillis, wallMillis);
+    if (table.end(progress.wallMillis)) {
+      progress.used();
+    }
+    Outcome outcome = carryOut(command);
+    pastHashes[(int) (progress.position % REACH)] = hash();
+    return new ApplyResult(outcome, false, List.of());
+  }
+
+  private Outcome carryOut(Command command) {
+    return switch (command) {
+      case StorePaper paper -> carryOut(PersonalDataCommand.of(paper));
+      case Tick _ -> new Ticked();
+      case Checkpoint checkpoint -> {
+        check(checkpoint);
+        yield new CheckpointPassed(checkpoint.position());
+      }
+      case SwitchBehaviour(int version) -> {
+        if (version > SeatEngine.NEWEST_BEHAVIOUR) {
+          throw new UpgradeNeededException(
+              "it switches to behaviour version %d, and this build knows none above %d"
+                  .formatted(version, SeatEngine.NEWEST_BEHAVIOUR));
+        }
+        progress.behaviour = Math.max(progress.behaviour, version);
+        yield new BehaviourSwitched(progress.behaviour);
+      }
+      default -> new Refused(Rejection.MALFORMED_COMMAND, command.getClass().getSimpleName());
+    };
+  }
+
+  private Outcome carryOut(PersonalDataCommand command) {
+    return switch (command) {
+      case Change(var changes) -> {
+        // What is refused is in the log, too.
+        progress.used();
+        Refused refused = check(changes);
+        if (refused == null) {
+          changes.forEach(this::carryOut);
+        }
+        yield refused == null
+            ? new PaperStored(PersonalDataCommand.CARRIER, progress.position)
+            : refused;
+      }
+      case Fill fill -> {
+        if (fill.first()) {
+          progress.fillsFrom = progress.index;
+          progress.usedSinceFillWallMillis = 0;
+        }
+        yield new Ticked();
+      }
+      case Filled() -> {
+        if (progress.fillsFrom > 0) {
+          progress.cleanFrom = progress.fillsFrom;
+          progress.usedSinceWallMillis = progress.usedSinceFillWallMillis;
+          progress.fillsFrom = 0;
+          progress.usedSinceFillWallMillis = 0;
+        }
+        yield new Ticked();
+      }
+    };
+  }
+
+  /** The refusal names the kind only: it goes through texts that others keep. */
+  private @Nullable Refused check(List<PersonalDataChange> changes) {
+    long bytes = table.bytes();
+    for (PersonalDataChange change : changes) {
+      PersonalDataRecord there = table.get(change.name());
+      long revision = there == null ? 0 : there.revision();
+      if (change.revision() != PersonalDataChange.ANY_REVISION && change.revision() != revision) {
+        return new Refused(Rejection.PAPER_CHANGED, change.kind());
+      }
+      if (change.bytes().length() > RECORD_BYTES) {
+        return new Refused(Rejection.MALFORMED_COMMAND, change.kind());
+      }
+      bytes += change.bytes().length() - (there == null ? 0 : there.bytes().length());
+    }
+    boolean grows = bytes > table.bytes();
+    return grows && (bytes > ALL_BYTES || table.size() + changes.size() > RECORDS)
+        ? new Refused(Rejection.TOO_MUCH_STATE, "personal data")
+        : null;
+  }
+
+  private void carryOut(PersonalDataChange change) {
+    if (change.forgets() || change.endsWallMillis() <= progress.wallMillis) {
+      table.remove(change.name());
+    } else {
+      table.put(
+          new PersonalDataRecord(
+              change.workspace(),
+              change.kind(),
+              change.key(),
+              progress.position,
+              change.endsWallMillis(),
+              change.bytes()));
+    }
+  }
+
+  private void check(Checkpoint checkpoint) {
+    long position = checkpoint.position();
+    boolean known =
+        position >= firstPosition
+            && position < progress.position
+            && position > progress.position - REACH;
+    if (known && pastHashes[(int) (position % REACH)] != checkpoint.stateHash()) {
+      throw new StateDivergedException(
+          "the personal data here is not what the leader had after command " + position);
+    }
+  }
+
+  long hash() {
+    long hash = PersonalDataRecord.mixed(table.hash(), progress.position);
+    return PersonalDataRecord.mixed(
+        PersonalDataRecord.mixed(hash, progress.cleanFrom), progress.wallMillis);
+  }
+
+  PersonalDataTable table() {
+    return table;
+  }
+
+  Progress progress() {
+    return progress;
+  }
+
+  @Override
+  public ShardView view() {
+    return new PersonalDataView(this);
+  }
+
+  @Override
+  public FrameWriter capture() {
+    return PersonalDataSnapshot.of(table, progress);
+  }
+}

@@ -1,0 +1,106 @@
+package io.seatkeeper.replication.personaldata;
+
+import io.seatkeeper.replication.personaldata.PersonalDataRecord.Name;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** All records, by name and by the time at which they go. */
+final class PersonalDataTable {
+  private final TreeMap<Name, PersonalDataRecord> records = new TreeMap<>();
+  private final TreeSet<PersonalDataRecord> ending =
+      new TreeSet<>(
+          Comparator.comparingLong(PersonalDataRecord::endsWallMillis)
+              .thenComparing(PersonalDataRecord::name));
+  private long bytes;
+  private long hash;
+
+  @Nullable PersonalDataRecord get(Name name) {
+    return records.get(name);
+  }
+
+  void put(PersonalDataRecord record) {
+    remove(record.name());
+    records.put(record.name(), record);
+    if (record.endsWallMillis() != Long.MAX_VALUE) {
+      ending.add(record);
+    }
+    bytes += record.bytes().length();
+    hash += record.term();
+  }
+
+  /** Whether there was one. */
+  boolean remove(Name name) {
+    PersonalDataRecord record = records.remove(name);
+    if (record == null) {
+      return false;
+    }
+    ending.remove(record);
+    bytes -= record.bytes().length();
+    hash -= record.term();
+    return true;
+  }
+
+  /** Forgets what has ended by a time; whether there was anything. */
+  boolean end(long wallMillis) {
+    boolean any = false;
+    while (nextEndWallMillis() <= wallMillis) {
+      any |= remove(ending.first().name());
+    }
+    return any;
+  }
+
+  /** When the next record goes; {@link Long#MAX_VALUE} when none does. */
+  long nextEndWallMillis() {
+    return ending.isEmpty() ? Long.MAX_VALUE : ending.first().endsWallMillis();
+  }
+
+  /** The records of a kind whose keys begin with a text, by key. */
+  List<PersonalDataRecord> beginning(String workspace, String kind, String beginning) {
+    List<PersonalDataRecord> found = new ArrayList<>();
+    for (PersonalDataRecord record :
+        records.tailMap(new Name(workspace, kind, beginning)).values()) {
+      if (!record.workspace().equals(workspace)
+          || !record.kind().equals(kind)
+          || !record.key().startsWith(beginning)) {
+        break;
+      }
+      found.add(record);
+    }
+    return found;
+  }
+
+  /** The records of a workspace, by kind and key. */
+  List<PersonalDataRecord> of(String workspace) {
+    List<PersonalDataRecord> found = new ArrayList<>();
+    for (PersonalDataRecord record : records.tailMap(new Name(workspace, "", "")).values()) {
+      if (!record.workspace().equals(workspace)) {
+        break;
+      }
+      found.add(record);
+    }
+    return found;
+  }
+
+  Collection<PersonalDataRecord> all() {
+    return records.values();
+  }
+
+  int size() {
+    return records.size();
+  }
+
+  /** Bytes of all records. */
+  long bytes() {
+    return bytes;
+  }
+
+  /** The sum of all terms. */
+  long hash() {
+    return hash;
+  }
+}

@@ -1,0 +1,84 @@
+package io.seatkeeper.replication.personaldata;
+
+import io.seatkeeper.core.state.ShardView;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Personal data, for reading between two entries of the log. */
+public final class PersonalDataView extends NothingForSale {
+  private final PersonalDataState state;
+
+  PersonalDataView(PersonalDataState state) {
+    this.state = state;
+  }
+
+  static PersonalDataView of(ShardView view) {
+    return (PersonalDataView) view;
+  }
+
+  /** The record with a key, or null. */
+  public @Nullable PersonalDataRecord record(String workspace, String kind, String key) {
+    return state.table().get(new PersonalDataRecord.Name(workspace, kind, key));
+  }
+
+  /** The records of a kind whose keys begin with a text, by key. */
+  public List<PersonalDataRecord> records(String workspace, String kind, String beginning) {
+    return state.table().beginning(workspace, kind, beginning);
+  }
+
+  /** The records of a workspace, by kind and key. */
+  public List<PersonalDataRecord> records(String workspace) {
+    return state.table().of(workspace);
+  }
+
+  /** Nothing that is older than this entry may be on a disk. */
+  long cleanFrom() {
+    return state.progress().cleanFrom;
+  }
+
+  /** Since when there is something in the log that is to leave the disks; 0 for nothing. */
+  long usedSinceWallMillis() {
+    return state.progress().usedSinceWallMillis;
+  }
+
+  @Override
+  public long index() {
+    return state.progress().index;
+  }
+
+  @Override
+  public long position() {
+    return state.progress().position;
+  }
+
+  @Override
+  public long logMillis() {
+    return state.progress().logMillis;
+  }
+
+  @Override
+  public long wallMillis() {
+    return state.progress().wallMillis;
+  }
+
+  @Override
+  public int behaviourVersion() {
+    return state.progress().behaviour;
+  }
+
+  @Override
+  public long stateHash() {
+    return state.hash();
+  }
+
+  @Override
+  public long contentHash() {
+    return state.table().hash();
+  }
+
+  /** The leader writes an entry at that time, with which the record goes. */
+  @Override
+  public long nextOpeningWallMillis() {
+    return state.table().nextEndWallMillis();
+  }
+}

@@ -1,0 +1,137 @@
+package io.seatkeeper.replication.raft;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+
+/**
+ * Gives a leader's entries to the log one request after the other, each when the one before is on
+ * the disk.
+ *
+ * <p>A lost connection leaves requests behind that meet those of the next one. The Raft library's
+ * own order does not stand that: its log fails for good when two come at the same moment, and an
+ * entry that comes again counts as written while its first copy is still on the way to the disk.
+ */
+final class AppendSequencer {
+  private final RaftServer server;
+  private final Map<RaftGroupId, Log> logs = new ConcurrentHashMap<>();
+
+  /** What is under way to one log. */
+  private static final class Log {
+    private final RaftServer.Division division;
+    private CompletableFuture<Void> latest = CompletableFuture.completedFuture(null);
+    private long end = -1;
+
+    Log(RaftServer.Division division) {
+      this.division = division;
+    }
+  }
+
+  AppendSequencer(RaftServer server) {
+    this.server = server;
+  }
+
+  /** Takes entries or a heartbeat. */
+  CompletableFuture<AppendEntriesReplyProto> take(AppendEntriesRequestProto request) {
+    try {
+      return takeInTurn(request);
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  private CompletableFuture<AppendEntriesReplyProto> takeInTurn(AppendEntriesRequestProto request)
+      throws IOException {
+    List<LogEntryProto> entries = request.getEntriesList();
+    if (entries.isEmpty()) {
+      return server.appendEntriesAsync(request);
+    }
+    Log log = log(RaftGroupId.valueOf(request.getServerRequest().getRaftGroupId().getId()));
+    CompletableFuture<Void> written = new CompletableFuture<>();
+    CompletableFuture<Void> before;
+    boolean comesAgain;
+    synchronized (log) {
+      before = log.latest;
+      comesAgain = !before.isDone() && entries.getFirst().getIndex() <= log.end;
+      if (!comesAgain) {
+        log.latest = written;
+        log.end = entries.getLast().getIndex();
+      }
+    }
+    return comesAgain
+        ? withoutEntries(request)
+        : before
+            .thenCompose(_ -> append(withPrevious(request, log.division)))
+            .thenApply(reply -> agreed(reply, entries.getLast().getIndex(), log.division))
+            .whenComplete((_, _) -> written.complete(null));
+  }
+
+  /**
+   * Entries that come again once they are committed here are what the leader has. The library says
+   * that they do not fit, so where no later ones come, the leader never hears that this node has
+   * them, and hands it no leadership.
+   */
+  private static AppendEntriesReplyProto agreed(
+      AppendEntriesReplyProto reply, long last, RaftServer.Division division) {
+    return reply.getResult() == AppendResult.INCONSISTENCY
+            && last <= division.getRaftLog().getLastCommittedIndex()
+        ? reply.toBuilder()
+            .setResult(AppendResult.SUCCESS)
+            .setMatchIndex(last)
+            .setNextIndex(last + 1)
+            .build()
+        : reply;
+  }
+
+  /**
+   * A leader names no entry before those that follow this node's snapshot. If they come again after
+   * a later snapshot, the library fails on them, each time. Given any entry before, it says that it
+   * has them, and does not look at that one.
+   */
+  private static AppendEntriesRequestProto withPrevious(
+      AppendEntriesRequestProto request, RaftServer.Division division) {
+    long first = request.getEntries(0).getIndex();
+    return request.hasPreviousLog()
+            || first == 0
+            || first > division.getRaftLog().getLastCommittedIndex()
+        ? request
+        : request.toBuilder()
+            .setPreviousLog(TermIndex.valueOf(request.getLeaderTerm(), first - 1).toProto())
+            .build();
+  }
+
+  private Log log(RaftGroupId group) throws IOException {
+    RaftServer.Division division = server.getDivision(group);
+    return logs.compute(
+        group,
+        (_, known) -> known != null && known.division.equals(division) ? known : new Log(division));
+  }
+
+  private CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) {
+    try {
+      return server.appendEntriesAsync(request);
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  /**
+   * What comes again before its first copy is written says only that the leader lives: the leader
+   * sends it once more.
+   */
+  private CompletableFuture<AppendEntriesReplyProto> withoutEntries(
+      AppendEntriesRequestProto request) throws IOException {
+    return server
+        .appendEntriesAsync(request.toBuilder().clearEntries().build())
+        .thenApply(reply -> reply.toBuilder().setIsHearbeat(false).build());
+  }
+}

@@ -1,0 +1,63 @@
+package io.seatkeeper.replication.raft;
+
+import io.seatkeeper.replication.storage.DurableFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.util.SizeInBytes;
+
+/**
+ * The directory of a log that has not begun, with those who vote in it first.
+ *
+ * <p>The library keeps them in memory until a leader writes its first entry. A node that ended
+ * before that had a log without members afterwards, which nobody could ever lead.
+ */
+final class InitialRaftConfiguration {
+  private static final String NEXT = ".next";
+
+  private InitialRaftConfiguration() {}
+
+  /** Makes the directory, as a whole or not at all; leaves one that is there as it is. */
+  static void write(Path raft, RaftGroupId log, List<RaftPeer> members) throws IOException {
+    String name = log.getUuid().toString();
+    Path place = raft.resolve(name);
+    if (Files.exists(place)) {
+      return;
+    }
+    Path next = raft.resolve(name + NEXT);
+    DurableFiles.deleteTree(next);
+    DurableFiles.createDirectories(next);
+    try (RaftStorage storage =
+        RaftStorage.newBuilder()
+            .setDirectory(next.toFile())
+            .setOption(RaftStorage.StartupOption.FORMAT)
+            .setLogCorruptionPolicy(CorruptionPolicy.EXCEPTION)
+            .setStorageFreeSpaceMin(SizeInBytes.ZERO)
+            .build()) {
+      storage.initialize();
+      DurableFiles.replace(
+          storage.getStorageDir().getCurrentDir().toPath().resolve("raft-meta.conf"),
+          entry(members));
+    }
+    DurableFiles.syncDirectories(next);
+    DurableFiles.rename(next, place);
+  }
+
+  /** As the library notes members: the first leader's first entry, 0, names the same. */
+  private static byte[] entry(List<RaftPeer> members) {
+    return LogEntryProto.newBuilder()
+        .setIndex(0)
+        .setConfigurationEntry(
+            RaftConfigurationProto.newBuilder()
+                .addAllPeers(members.stream().map(RaftPeer::getRaftPeerProto).toList()))
+        .build()
+        .toByteArray();
+  }
+}

@@ -1,0 +1,319 @@
+package io.seatkeeper.replication.raft;
+
+import io.seatkeeper.replication.peer.PeerMethod;
+import io.seatkeeper.replication.time.TimeSource;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.rpc.CallId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.leader.LogAppenderBase;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Brings a leader's entries and heartbeats to one follower.
+ *
+ * <p>While the follower keeps up, whoever has news does the work: the thread that appends an entry
+ * sends it, and the thread that reads an answer counts it. The sender's own thread does what may
+ * have to wait, and what is due at a time.
+ */
+final class LogReplicator extends LogAppenderBase {
+  private static final Logger LOGGER = LoggerFactory.getLogger(LogReplicator.class);
+
+  /** Entries this close to the end of the log are in memory. */
+  private static final int NEAR_ENTRIES = 16;
+
+  private final MemberCalls calls;
+  private final VoteSteps steps;
+  private final Set<LogReplicator> running;
+  private final FollowerProgress progress;
+  private final AtomicLong callIds = new AtomicLong();
+  private final Queue<Runnable> answers = new ConcurrentLinkedQueue<>();
+  private final Semaphore wakes = new Semaphore(0);
+
+  /** Guards the progress. Only the own thread waits for it. */
+  private final ReentrantLock turn = new ReentrantLock();
+
+  private volatile boolean begun;
+  private volatile long commitToTell = RaftLog.INVALID_LOG_INDEX;
+  private long commitTold = RaftLog.INVALID_LOG_INDEX;
+
+  /**
+   * @param running has this sender for as long as it runs
+   */
+  LogReplicator(
+      RaftServer.Division division,
+      LeaderState leader,
+      FollowerInfo follower,
+      MemberCalls calls,
+      VoteSteps steps,
+      Set<LogReplicator> running) {
+    super(division, leader, follower);
+    this.calls = calls;
+    this.steps = steps;
+    this.running = running;
+    this.progress = new FollowerProgress(follower, TimeSource.SYSTEM::nanos);
+  }
+
+  /** The only voter leads without asking, and tells its term with the first entries. */
+  @Override
+  public void run() throws InterruptedException, IOException {
+    steps.beforeTerm(getServer().getGroup().getGroupId(), getServer().getInfo().getCurrentTerm());
+    running.add(this);
+    begun = true;
+    try {
+      while (isRunning()) {
+        long napMillis = takeTurn();
+        getLeaderState().checkHealth(getFollower());
+        if (wakes.tryAcquire(napMillis, TimeUnit.MILLISECONDS)) {
+          wakes.drainPermits();
+        }
+      }
+    } finally {
+      running.remove(this);
+    }
+  }
+
+  /** Does all that is to be done now; how long nothing more will be. */
+  private long takeTurn() throws IOException {
+    turn.lock();
+    try {
+      takeAnswers();
+      sendDue(true);
+      return Math.clamp(progress.pauseMillis(), 1, Math.max(1, getHeartbeatWaitTimeMs()));
+    } finally {
+      turn.unlock();
+    }
+  }
+
+  @Override
+  public void notifyLogAppender() {
+    if (!turn.isHeldByCurrentThread() && isRunning() && shouldSendAppendEntries()) {
+      hurry(false);
+    }
+  }
+
+  /** Has the follower hear that the log is committed up to an index, if no entry tells it so. */
+  void tellCommitted(long index) {
+    commitToTell = index;
+    hurry(false);
+  }
+
+  /** Does on this thread what needs no waiting, and wakes the own thread for the rest. */
+  private void hurry(boolean withAnswers) {
+    boolean done = false;
+    if (begun && isRunning() && turn.tryLock()) {
+      try {
+        if (withAnswers) {
+          takeAnswers();
+        }
+        done = sendDue(false);
+      } catch (IOException | RuntimeException e) {
+        // Mostly the leadership has just ended. If not, the own thread meets the same.
+        LOGGER.debug("{} leaves it to its own thread", this, e);
+      } finally {
+        turn.unlock();
+      }
+    }
+    if (!done) {
+      wakes.release();
+    }
+  }
+
+  private void takeAnswers() {
+    for (Runnable answer = answers.poll(); answer != null; answer = answers.poll()) {
+      answer.run();
+    }
+  }
+
+  /** Sends what is due; false when something is left that may have to wait. */
+  private boolean sendDue(boolean mayWait) throws IOException {
+    if (getHeartbeatWaitTimeMs() <= 0) {
+      send(newAppendEntriesRequest(callIds.getAndIncrement(), true));
+    }
+    while (progress.mayGoOn() && isRunning()) {
+      long lacking = getRaftLog().getNextIndex() - getFollower().getNextIndex();
+      boolean needsSnapshot = shouldInstallSnapshot(true);
+      if (!mayWait && (needsSnapshot || lacking > NEAR_ENTRIES)) {
+        return false;
+      }
+      if (needsSnapshot) {
+        offerSnapshot();
+      } else if (lacking > 0) {
+        send(newAppendEntriesRequest(callIds.getAndIncrement(), false));
+      } else {
+        break;
+      }
+    }
+    if (commitToTell > commitTold && progress.isAtRest() && !hasAppendEntries()) {
+      send(newAppendEntriesRequest(callIds.getAndIncrement(), true));
+    }
+    return !progress.isPausedAnew();
+  }
+
+  /**
+   * @param request null where the library could not make one
+   */
+  private void send(@Nullable AppendEntriesRequestProto request) {
+    if (request == null) {
+      progress.pause();
+      return;
+    }
+    boolean heartbeat = request.getEntriesCount() == 0;
+    FollowerProgress.Sent sent = progress.sent(request);
+    commitTold = Math.max(commitTold, request.getLeaderCommit());
+    resetHeartbeatTrigger();
+    getFollower().updateLastRpcSendTime(heartbeat);
+    await(
+        calls.call(
+            heartbeat ? PeerMethod.HEARTBEAT : PeerMethod.ENTRIES,
+            request.getServerRequest(),
+            request,
+            AppendEntriesReplyProto.parser()),
+        reply -> answered(sent, reply),
+        () -> progress.lost(sent));
+  }
+
+  private void answered(FollowerProgress.Sent sent, AppendEntriesReplyProto reply) {
+    switch (reply.getResult()) {
+      case SUCCESS -> {
+        if (progress.taken(sent, reply.getMatchIndex())) {
+          getLeaderState().onFollowerSuccessAppendEntries(getFollower());
+        }
+        getLeaderState().onFollowerCommitIndex(getFollower(), reply.getFollowerCommit());
+      }
+      case INCONSISTENCY ->
+          progress.doesNotFit(
+              sent, getNextIndexForInconsistency(sent.first(), reply.getNextIndex()));
+      default -> {
+        progress.lost(sent);
+        heardOfTerm(reply.getTerm());
+      }
+    }
+  }
+
+  /** The library takes its own lock for this. */
+  private void heardOfTerm(long term) {
+    Thread.startVirtualThread(() -> onFollowerTerm(term));
+  }
+
+  private void offerSnapshot() {
+    TermIndex first = shouldNotifyToInstallSnapshot();
+    if (first == null) {
+      return;
+    }
+    InstallSnapshotRequestProto offer = newInstallSnapshotNotificationRequest(first);
+    progress.offered();
+    getFollower().updateLastRpcSendTime(false);
+    await(
+        calls.call(
+            PeerMethod.SNAPSHOT_OFFER,
+            offer.getServerRequest(),
+            offer,
+            InstallSnapshotReplyProto.parser()),
+        this::offerAnswered,
+        progress::offerNotTaken);
+  }
+
+  private void offerAnswered(InstallSnapshotReplyProto reply) {
+    switch (reply.getResult()) {
+      case ALREADY_INSTALLED, SNAPSHOT_INSTALLED -> {
+        getFollower().setAttemptedToInstallSnapshot();
+        progress.hasSnapshot(reply.getSnapshotIndex());
+        getLeaderState().onFollowerCommitIndex(getFollower(), reply.getSnapshotIndex());
+      }
+      case SUCCESS, SNAPSHOT_UNAVAILABLE -> {
+        getFollower().setAttemptedToInstallSnapshot();
+        progress.offerNotTaken();
+      }
+      case NOT_LEADER -> {
+        progress.offerNotTaken();
+        heardOfTerm(reply.getTerm());
+      }
+      default -> progress.offerNotTaken();
+    }
+  }
+
+  /** Has an answer, or the lack of one, taken in its turn. */
+  private <A> void await(CompletableFuture<A> call, Consumer<A> answered, Runnable lost) {
+    var _ =
+        call.whenComplete(
+            (answer, failure) -> {
+              if (failure == null) {
+                getFollower().updateLastRpcResponseTime();
+                answers.add(() -> answered.accept(answer));
+              } else {
+                LOGGER.debug("{} gets no answer", this, failure);
+                answers.add(lost);
+              }
+              if (turn.isHeldByCurrentThread()) {
+                wakes.release();
+              } else {
+                hurry(true);
+              }
+            });
+  }
+
+  /**
+   * The library would tell a follower for ever to take a snapshot where the follower has one that
+   * ends right before the first entry of this log: the entry before is nowhere, and not needed.
+   */
+  @Override
+  public boolean shouldInstallSnapshot(boolean hasSnapshot) {
+    FollowerInfo follower = getFollower();
+    long next = follower.getNextIndex();
+    boolean isNew =
+        getLeaderState().isFollowerBootstrapping(follower)
+            && !follower.hasAttemptedToInstallSnapshot();
+    return super.shouldInstallSnapshot(hasSnapshot)
+        && (isNew
+            || next != getRaftLog().getStartIndex()
+            || next != follower.getSnapshotIndex() + 1);
+  }
+
+  /** Three in an election timeout at least: with the library's two, one is overdue half way. */
+  @Override
+  public long getHeartbeatWaitTimeMs() {
+    long timeoutMillis = getServer().properties().minRpcTimeoutMs();
+    long everyMillis = Math.min(RaftSettings.HEARTBEAT_MILLIS, timeoutMillis / 3);
+    long dueMillis =
+        Math.max(
+            everyMillis - getFollower().getLastRpcResponseTime().elapsedTimeMs(),
+            everyMillis / 2 - getFollower().getLastHeartbeatSendTime().elapsedTimeMs());
+    return Math.min(dueMillis, super.getHeartbeatWaitTimeMs());
+  }
+
+  /** Heartbeats take another connection, so they name no entry that they might overtake. */
+  @Override
+  public boolean hasPendingDataRequests() {
+    return progress.hasEntriesUnderWay();
+  }
+
+  @Override
+  public long getCallId() {
+    return callIds.get();
+  }
+
+  @Override
+  public Comparator<Long> getCallIdComparator() {
+    return CallId.getComparator();
+  }
+}

@@ -1,0 +1,126 @@
+package io.seatkeeper.replication.raft;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.metrics.MetricRegistries;
+import org.apache.ratis.metrics.MetricRegistryInfo;
+import org.apache.ratis.metrics.RatisMetricRegistry;
+import org.apache.ratis.metrics.impl.RatisMetricRegistryImpl;
+import org.apache.ratis.thirdparty.com.codahale.metrics.Counter;
+import org.apache.ratis.thirdparty.com.codahale.metrics.Gauge;
+import org.apache.ratis.thirdparty.com.codahale.metrics.Metric;
+import org.apache.ratis.thirdparty.com.codahale.metrics.Snapshot;
+import org.apache.ratis.thirdparty.com.codahale.metrics.Timer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the metrics that the Raft library keeps of this node's logs: a fixed choice of them, so
+ * that there are no more of them than shards times names, whoever joins and leaves.
+ *
+ * <p>Left out are those that name peers (the standings have them under the nodes' names), watches
+ * and reads through the library, which nobody here uses, its count of messages, and what {@link
+ * ShardStatus} tells.
+ */
+public final class RaftMetricsReader {
+  private static final double NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  /** A meter that is shown, under a name of ours. */
+  private record Shown(String component, String metric, String name, String meaning) {}
+
+  private static final List<Shown> SHOWN =
+      List.of(
+          log("syncTime", "log_sync_seconds", "One fsync of the log"),
+          log("flushTime", "log_flush_seconds", "A flush of the log, its fsync included"),
+          log("appendEntryLatency", "log_append_seconds", "An entry, from its append to the disk"),
+          log("queueingDelay", "log_queueing_seconds", "How long log work waits for its thread"),
+          log("purgeLog", "log_purge_seconds", "Purging old segments"),
+          log("flushCount", "log_flushes", "Flushes of the log"),
+          log("appendEntryCount", "log_appended_entries", "Entries appended to the log"),
+          log("configLogEntryCount", "log_membership_entries", "Entries with a list of members"),
+          log("cacheHitCount", "log_cache_hits", "Entries read from memory for a follower"),
+          log("cacheMissCount", "log_cache_misses", "Entries read from disk for a follower"),
+          log("dataQueueSize", "log_queue_entries", "Entries waiting to be written"),
+          log("syncBatchSize", "log_sync_entries", "Entries that the last fsync made durable"),
+          log("openSegmentSizeInBytes", "log_open_segment_bytes", "Size of the open segment"),
+          log("closedSegmentsNum", "log_closed_segments", "Closed segments not purged yet"),
+          log("closedSegmentsSizeInBytes", "log_closed_segments_bytes", "Their size"),
+          server(
+              "follower_append_entry_latency",
+              "follower_append_seconds",
+              "Answering a leader's message as its follower"),
+          server("numPendingRequestInQueue", "pending_entries", "Entries not committed yet"),
+          server("retryCacheEntryCount", "retry_cache_entries", "Entries in the library's memory"),
+          server("numInstallSnapshot", "snapshot_installs", "Snapshots taken over from a leader"),
+          server(
+              "numResourceLimitHits", "limit_hits", "Entries refused by the library's own bounds"),
+          election("electionCount", "elections", "Elections this node stood for"),
+          election("timeoutCount", "election_timeouts", "Times this node missed its leader"),
+          election("electionTime", "election_seconds", "An election that this node stood for"));
+
+  private final Map<String, String> shards = new HashMap<>();
+
+  /**
+   * @param shards the shard's name, by the library's name for this node's part in it
+   */
+  public RaftMetricsReader(Map<String, String> shards) {
+    this.shards.putAll(shards);
+  }
+
+  private static Shown log(String metric, String name, String meaning) {
+    return new Shown("log_worker", metric, name, meaning);
+  }
+
+  private static Shown server(String metric, String name, String meaning) {
+    return new Shown("server", metric, name, meaning);
+  }
+
+  private static Shown election(String metric, String name, String meaning) {
+    return new Shown("leader_election", metric, name, meaning);
+  }
+
+  /** What the meters show now; those that the library has not made yet are missing. */
+  public List<RaftMetric> read() {
+    List<RaftMetric> meters = new ArrayList<>();
+    // The library keeps one set for the whole process: others' nodes are in it too.
+    for (RatisMetricRegistry registry : MetricRegistries.global().getMetricRegistries()) {
+      MetricRegistryInfo info = registry.getMetricRegistryInfo();
+      String shard = shards.get(info.getPrefix());
+      if (shard != null && registry instanceof RatisMetricRegistryImpl known) {
+        for (Shown shown : SHOWN) {
+          RaftMetric raftMetric =
+              shown.component().equals(info.getMetricsComponentName())
+                  ? read(shard, shown, known.get(shown.metric()))
+                  : null;
+          if (raftMetric != null) {
+            meters.add(raftMetric);
+          }
+        }
+      }
+    }
+    return meters;
+  }
+
+  private static @Nullable RaftMetric read(String shard, Shown shown, @Nullable Metric metric) {
+    return switch (metric) {
+      case Timer timer -> {
+        Snapshot recent = timer.getSnapshot();
+        yield new RaftMetric.Timing(
+            shard,
+            shown.name(),
+            shown.meaning(),
+            timer.getCount(),
+            recent.getMedian() / NANOS,
+            recent.get99thPercentile() / NANOS);
+      }
+      case Counter counter ->
+          new RaftMetric.Tally(
+              shard, shown.name(), shown.meaning(), Math.max(0, counter.getCount()));
+      case Gauge<?> gauge when gauge.getValue() instanceof Number value ->
+          new RaftMetric.Level(shard, shown.name(), shown.meaning(), value.doubleValue());
+      case null, default -> null;
+    };
+  }
+}

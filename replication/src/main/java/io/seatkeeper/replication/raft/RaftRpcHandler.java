@@ -1,0 +1,166 @@
+package io.seatkeeper.replication.raft;
+
+import io.seatkeeper.replication.NodeHealth;
+import io.seatkeeper.replication.peer.PeerMethod;
+import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerService;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.RaftLog;
+
+/**
+ * Handles the Raft calls of a log's other members: the Raft library does, with a few corrections.
+ * No answer leaves before the {@link VoteSteps} for its vote or its term are done.
+ */
+final class RaftRpcHandler implements AutoCloseable {
+  private final RaftServer server;
+  private final VoteSteps steps;
+  private final AppendSequencer sequencer;
+
+  /** A log may have to wait for its lock: that holds up no other log, and no connection. */
+  private final Map<RaftGroupId, ExecutorService> threads = new HashMap<>();
+
+  /**
+   * @param logs the names of all that this node may have
+   */
+  RaftRpcHandler(RaftServer server, VoteSteps steps, Map<RaftGroupId, String> logs) {
+    this.server = server;
+    this.steps = steps;
+    this.sequencer = new AppendSequencer(server);
+    logs.forEach(
+        (log, name) ->
+            threads.put(
+                log,
+                Executors.newSingleThreadExecutor(
+                    Thread.ofPlatform().name(name + "-intake").daemon().factory())));
+  }
+
+  void answerAt(PeerService service) {
+    service.handle(PeerMethod.ENTRIES, this::take);
+    service.handle(PeerMethod.HEARTBEAT, this::take);
+    service.handleAside(PeerMethod.VOTE, this::vote);
+    service.handleAside(PeerMethod.SNAPSHOT_OFFER, this::takeOffer);
+    service.handleAside(PeerMethod.STAND, this::stand);
+  }
+
+  /**
+   * The log that a message is about, if it is meant for this node.
+   *
+   * <p>Others come here when this node stands where another one stood that has lost its data. The
+   * library answers whatever arrives: the lost voter would look alive, and never be replaced.
+   */
+  private RaftGroupId ownLog(RaftRpcRequestProto head) {
+    RaftGroupId log = RaftGroupId.valueOf(head.getRaftGroupId().getId());
+    if (!head.getReplyId().equals(server.getId().toByteString()) || !threads.containsKey(log)) {
+      throw new PeerRefusedException("Another node stands here now.");
+    }
+    return log;
+  }
+
+  private CompletableFuture<byte[]> take(byte[] bytes) {
+    AppendEntriesRequestProto request = MemberCalls.read(AppendEntriesRequestProto.parser(), bytes);
+    RaftGroupId log = ownLog(request.getServerRequest());
+    return CompletableFuture.completedFuture(request)
+        .thenComposeAsync(sequencer::take, threads.get(log))
+        .thenApply(
+            reply -> {
+              // The library's first answer to a new leader names the term before.
+              vouchForTerm(log, Math.max(request.getLeaderTerm(), reply.getTerm()));
+              return corrected(log, reply).toByteArray();
+            });
+  }
+
+  /**
+   * A leader whose entries do not fit is told where this log goes on. When a snapshot came in the
+   * place of older entries while the node did not run, the library asks for what is before it,
+   * which the leader knows to be there since long: the two would say the same to each other for
+   * ever.
+   */
+  private AppendEntriesReplyProto corrected(RaftGroupId log, AppendEntriesReplyProto reply) {
+    return reply.getResult() == AppendResult.INCONSISTENCY
+        ? reply.toBuilder().setNextIndex(wanted(log, reply.getNextIndex())).build()
+        : reply;
+  }
+
+  /**
+   * Where a log that lacks an entry goes on: after the snapshot that it was opened with, if that
+   * shows the entry. One that was fetched since does not count before the library has put it in the
+   * log's place: its leader would take it to be there, and not tell of it again.
+   */
+  private long wanted(RaftGroupId group, long index) {
+    try {
+      RaftLog log = server.getDivision(group).getRaftLog();
+      long covered = log.getSnapshotIndex();
+      return covered < index || log.getTermIndex(index) != null ? index : covered + 1;
+    } catch (IOException e) {
+      return index;
+    }
+  }
+
+  /**
+   * The library tells whoever has no vote to close its log. Here nobody leaves a log: whose vote
+   * was taken while it was away is to follow, and hears so with the next entries. Until then a
+   * plain no is the right answer.
+   */
+  private byte[] vote(byte[] bytes) throws IOException {
+    RequestVoteRequestProto request = MemberCalls.read(RequestVoteRequestProto.parser(), bytes);
+    RaftGroupId log = ownLog(request.getServerRequest());
+    NewVoter.begin(server, request);
+    RequestVoteReplyProto reply = server.requestVote(request);
+    try {
+      steps.beforeVote(log, reply.getTerm());
+    } catch (IOException e) {
+      throw notVouched(e);
+    }
+    return reply.toBuilder().setShouldShutdown(false).build().toByteArray();
+  }
+
+  private byte[] takeOffer(byte[] bytes) throws IOException {
+    InstallSnapshotRequestProto request =
+        MemberCalls.read(InstallSnapshotRequestProto.parser(), bytes);
+    RaftGroupId log = ownLog(request.getServerRequest());
+    InstallSnapshotReplyProto reply = server.installSnapshot(request);
+    vouchForTerm(log, Math.max(request.getLeaderTerm(), reply.getTerm()));
+    return reply.toByteArray();
+  }
+
+  private byte[] stand(byte[] bytes) throws IOException {
+    StartLeaderElectionRequestProto request =
+        MemberCalls.read(StartLeaderElectionRequestProto.parser(), bytes);
+    ownLog(request.getServerRequest());
+    return server.startLeaderElection(request).toByteArray();
+  }
+
+  private void vouchForTerm(RaftGroupId log, long term) {
+    try {
+      steps.beforeTerm(log, term);
+    } catch (IOException e) {
+      throw notVouched(e);
+    }
+  }
+
+  private static PeerRefusedException notVouched(IOException why) {
+    return new PeerRefusedException(
+        "This node cannot vouch for its vote: " + NodeHealth.rootMessage(why));
+  }
+
+  @Override
+  public void close() {
+    threads.values().forEach(ExecutorService::shutdown);
+  }
+}

@@ -1,0 +1,116 @@
+package io.seatkeeper.replication.state;
+
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.audit.ShardAuditLogs;
+import io.seatkeeper.replication.snapshot.SnapshotId;
+import io.seatkeeper.replication.snapshot.SnapshotStore;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A log's state outside of a node, brought from a snapshot to a later entry. The log has hashes of
+ * the state in it: where the state differs from what the nodes had, an entry cannot be applied.
+ */
+public final class OfflineState implements AutoCloseable {
+  private static final long SYNC_SECONDS = 600;
+
+  private final AppliedShard applied;
+  private final @Nullable ShardAuditLogs logs;
+  private SnapshotId last;
+  private volatile @Nullable IOException broken;
+
+  private OfflineState(SnapshotContents.Restored begin, @Nullable Path trailsRoot)
+      throws IOException {
+    this.applied = new AppliedShard(begin);
+    this.last = begin.after();
+    this.logs =
+        trailsRoot == null
+            ? null
+            : ShardAuditLogs.open(
+                trailsRoot, begin.auditHeads(), last.index(), failure -> broken = failure);
+    if (logs != null) {
+      logs.dropLaterDeletions(event -> applied.read(view -> view.event(event) != null));
+    }
+  }
+
+  /**
+   * Begins with a snapshot.
+   *
+   * @param file the snapshot; null for a log that begins with nothing
+   * @param after the entry it was taken after
+   * @param incarnation the history that the log tells
+   * @param trailsRoot the trails, which may be longer than the snapshot knows; null to look at the
+   *     state only
+   */
+  public static OfflineState from(
+      @Nullable Path file,
+      SnapshotId after,
+      long incarnation,
+      ReplicatedState.Factory states,
+      @Nullable Path trailsRoot)
+      throws IOException {
+    SnapshotContents contents = new SnapshotContents(incarnation, states);
+    return new OfflineState(
+        file == null ? contents.nothing() : contents.read(file, after), trailsRoot);
+  }
+
+  /** Applies the next entry; one without bytes has no commands. */
+  public void apply(SnapshotId entry, byte[] bytes) throws IOException {
+    if (bytes.length == 0) {
+      applied.pass(entry);
+    } else {
+      AppliedShard.Entry done = applied.apply(entry, bytes);
+      ShardAuditLogs writes = logs;
+      if (writes != null) {
+        done.deleted().forEach(writes::keep);
+        writes.append(done.index(), done.logMillis(), done.wallMillis(), done.changes());
+      }
+    }
+    last = entry;
+    IOException failure = broken;
+    if (failure != null) {
+      throw failure;
+    }
+  }
+
+  /** The entry applied last. */
+  public SnapshotId last() {
+    return last;
+  }
+
+  /** Reads the state. */
+  public <T> T read(Function<? super ShardView, ? extends T> reader) {
+    return applied.read(reader);
+  }
+
+  /** Writes the state as the one with which a log of another history begins. */
+  public void writeTo(SnapshotStore store, long incarnation, ReplicatedState.Factory states)
+      throws IOException, InterruptedException {
+    // The new log's terms begin anew, below none of its own.
+    SnapshotId after = new SnapshotId(0, last.index());
+    ShardAuditLogs written = Objects.requireNonNull(logs);
+    try {
+      new SnapshotContents(incarnation, states)
+          .write(
+              store,
+              new AppliedShard.Image(after, applied.capture().content()),
+              written.barrier().get(SYNC_SECONDS, TimeUnit.SECONDS));
+    } catch (ExecutionException | TimeoutException e) {
+      throw new IOException("the trails cannot be written", e);
+    }
+    store.adopt(after, store.file(after));
+  }
+
+  @Override
+  public void close() {
+    if (logs != null) {
+      logs.close();
+    }
+  }
+}

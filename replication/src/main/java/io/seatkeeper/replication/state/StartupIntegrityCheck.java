@@ -1,0 +1,117 @@
+package io.seatkeeper.replication.state;
+
+import io.seatkeeper.core.codec.UnknownFormatException;
+import io.seatkeeper.core.codec.UnreadableException;
+import io.seatkeeper.replication.snapshot.DamagedSnapshotException;
+import io.seatkeeper.replication.snapshot.SnapshotId;
+import io.seatkeeper.replication.snapshot.SnapshotStore;
+import io.seatkeeper.replication.storage.GroupDirectory;
+import io.seatkeeper.replication.storage.LogVerifier;
+import io.seatkeeper.replication.storage.StorageException;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares what a data directory has with what it promised: log, snapshot and marker must fit
+ * together before anything is loaded from them.
+ */
+public final class StartupIntegrityCheck {
+  private StartupIntegrityCheck() {}
+
+  /**
+   * Verifies the log and holds it against the marker and the newest snapshot. A log that was never
+   * promised anything is verified too: a node may die before its first marker.
+   *
+   * @return the first index the log has
+   * @throws StorageException naming what is missing
+   */
+  public static long check(GroupDirectory directory, SnapshotStore store) throws IOException {
+    Path logDirectory = directory.log();
+    SnapshotId newest = store.newest();
+    LogVerifier.VerifiedLog log = LogVerifier.verify(logDirectory);
+    if (newest != null
+        && log.last() < newest.index()
+        && directory.promisedIndex() <= newest.index()
+        && store.isAdopted(newest)) {
+      // The node was behind the leader's log, and its own did not yet go on after the snapshot. The
+      // library would append to what is older, and find a gap.
+      if (log.last() >= log.first()) {
+        LogVerifier.empty(logDirectory);
+      }
+      LogVerifier.makeDurable(logDirectory);
+      return log.first();
+    }
+    if (log.last() < directory.promisedIndex()) {
+      throw StorageException.lost(
+          "The log in "
+              + logDirectory
+              + " is older or shorter than its marker: "
+              + log.end()
+              + ", but entries up to "
+              + directory.promisedIndex()
+              + " were safely written.");
+    }
+    long covered = newest == null ? -1 : newest.index();
+    if (log.first() > covered + 1) {
+      throw StorageException.lost(
+          "The log in "
+              + logDirectory
+              + " begins at index "
+              + log.first()
+              + ", but "
+              + (newest == null ? "there is no snapshot" : "the newest snapshot ends at " + covered)
+              + " in "
+              + directory.snapshots()
+              + ": what lies between is gone.");
+    }
+    if (log.last() < covered) {
+      throw StorageException.lost(
+          "The log in "
+              + logDirectory
+              + " is older than the newest snapshot, which ends at index "
+              + covered
+              + ": "
+              + log.end()
+              + ".");
+    }
+    if (log.tornTail() != null) {
+      log.tornTail().cut();
+    }
+    LogVerifier.makeDurable(logDirectory);
+    return log.first();
+  }
+
+  /**
+   * Loads a snapshot.
+   *
+   * @throws StorageException naming the file, the place, and what the operator can do
+   */
+  public static SnapshotContents.Restored load(
+      SnapshotStore store, SnapshotContents contents, SnapshotId snapshot, long logStart)
+      throws IOException {
+    try {
+      return contents.read(store, snapshot);
+    } catch (DamagedSnapshotException e) {
+      throw unusable(String.valueOf(e.getMessage()), store.remedy(snapshot, logStart), e);
+    } catch (UnknownFormatException e) {
+      throw new StorageException(
+          store.file(snapshot)
+              + " was written by a newer build: "
+              + e.getMessage()
+              + ". Start the build that wrote it.",
+          e);
+    } catch (UnreadableException e) {
+      throw unusable(
+          store.file(snapshot) + " cannot be restored: " + e.getMessage() + ".",
+          store.remedy(snapshot, logStart),
+          e);
+    }
+  }
+
+  private static StorageException unusable(String what, @Nullable String remedy, Throwable cause) {
+    return remedy == null
+        ? StorageException.lost(what, cause)
+        : new StorageException(what + " " + remedy, cause);
+  }
+}

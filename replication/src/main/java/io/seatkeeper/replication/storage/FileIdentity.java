@@ -1,0 +1,104 @@
+package io.seatkeeper.replication.storage;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Identifies a file by its place on the file system. Nobody can choose that: a copy lies elsewhere,
+ * or was born at another time.
+ *
+ * @param inode the file's number; 0 where the system has none
+ * @param birthNanos when it was made, since the epoch; 0 where the file system does not keep that
+ */
+record FileIdentity(long inode, long birthNanos) {
+  /** Numbers files anew whenever it is mounted: gVisor shows a container's volumes as this one. */
+  private static final String NUMBERS_ANEW = "9p";
+
+  private static final FileIdentity UNKNOWN = new FileIdentity(0, 0);
+
+  /** No file lies there. */
+  static final FileIdentity NOWHERE = new FileIdentity(-1, 0);
+
+  private static final FileTime LONG_AGO = FileTime.from(Instant.EPOCH);
+
+  /** The place of a file that was made just now. */
+  static FileIdentity ofNew(Path file) throws IOException {
+    long inode = inode(file);
+    if (inode == 0) {
+      return UNKNOWN;
+    }
+    FileTime modified = Files.getLastModifiedTime(file);
+    Files.setLastModifiedTime(file, LONG_AGO);
+    // Where the birth is not kept, Java tells the last change instead.
+    boolean keepsBirth = birthNanos(file) != LONG_AGO.to(TimeUnit.NANOSECONDS);
+    Files.setLastModifiedTime(file, modified);
+    return new FileIdentity(inode, keepsBirth ? birthNanos(file) : 0);
+  }
+
+  /** Whether a file lies here. */
+  boolean isOf(Path file) throws IOException {
+    return isOf(file, typeOf(file));
+  }
+
+  /** The same on a file system of a type. */
+  boolean isOf(Path file, String type) throws IOException {
+    if (inode == 0) {
+      return true;
+    }
+    return birthNanos == 0
+        ? inode == inode(file)
+        : birthNanos == birthNanos(file) && (inode == inode(file) || type.equals(NUMBERS_ANEW));
+  }
+
+  /** Whether a file that was made just now can be known again after the next start. */
+  boolean lasts(String type) {
+    return inode == 0 || birthNanos != 0 || !type.equals(NUMBERS_ANEW);
+  }
+
+  /**
+   * Refuses a disk that does not say later that a file lies where it was made: a cluster's node
+   * would pass for a copy of itself whenever it starts again.
+   *
+   * @param file one that was made just now
+   */
+  static void refuseForgetfulDisk(Path file) throws IOException {
+    String type = typeOf(file);
+    if (!ofNew(file).lasts(type)) {
+      throw new StorageException(
+          "The file system of "
+              + file.getParent()
+              + " ("
+              + type
+              + ") gives files other numbers at each start and does not keep their time of birth:"
+              + " nobody could tell the data from a copy. Use a volume with ext4, XFS or Btrfs;"
+              + " with gVisor, a runsc that shows times of birth, or another runtime.");
+    }
+  }
+
+  /** The type of the file system that a file is on; empty where nobody can tell. */
+  static String typeOf(Path file) {
+    try {
+      return Files.getFileStore(file).type();
+    } catch (IOException | SecurityException _) {
+      return "";
+    }
+  }
+
+  private static long inode(Path file) throws IOException {
+    try {
+      return Files.getAttribute(file, "unix:ino") instanceof Long inode ? inode : 0;
+    } catch (UnsupportedOperationException | IllegalArgumentException _) {
+      return 0;
+    }
+  }
+
+  private static long birthNanos(Path file) throws IOException {
+    return Files.getAttribute(file, "creationTime") instanceof FileTime birth
+        ? birth.to(TimeUnit.NANOSECONDS)
+        : 0;
+  }
+}

@@ -1,0 +1,53 @@
+package io.seatkeeper.replication.storage;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+
+/** The file in which a node keeps when it was last told that a backup of its cluster is whole. */
+public final class LastBackupFile {
+  private final Path file;
+  private volatile long finishedWallMillis;
+
+  private LastBackupFile(Path file, long finishedWallMillis) {
+    this.file = file;
+    this.finishedWallMillis = finishedWallMillis;
+  }
+
+  /** Reads the file; one that is missing or not to be read tells of no backup. */
+  static LastBackupFile open(Path file) throws IOException {
+    if (!Files.exists(file)) {
+      return new LastBackupFile(file, 0);
+    }
+    try {
+      return new LastBackupFile(
+          file, Math.max(0, Long.parseLong(Files.readString(file, UTF_8).strip())));
+    } catch (NumberFormatException e) {
+      return new LastBackupFile(file, 0);
+    }
+  }
+
+  /** When it was told, milliseconds since the epoch by this machine's clock; 0 for never. */
+  public long finishedWallMillis() {
+    return finishedWallMillis;
+  }
+
+  /** Notes, durably, that a backup is whole. */
+  public synchronized void finished(long wallMillis) throws IOException {
+    DurableFiles.replace(file, (wallMillis + "\n").getBytes(UTF_8));
+    finishedWallMillis = wallMillis;
+  }
+
+  /** Answers a command that tells of a backup. */
+  public CompletableFuture<byte[]> told(long wallMillis) {
+    try {
+      finished(wallMillis);
+      return CompletableFuture.completedFuture(new byte[0]);
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+}

@@ -1,0 +1,127 @@
+package io.seatkeeper.replication.storage;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The file with the last known name and data directory age of each other node, one line for each,
+ * with a checksum.
+ */
+public final class PeerAgesFile {
+  static final String FILE = "neighbours";
+
+  private static final Logger LOGGER = LoggerFactory.getLogger(PeerAgesFile.class);
+  private static final String CHECK = "check ";
+
+  /**
+   * Parts the id from the name, in a line of its own that says no age: builds that know no names
+   * take that for one more node, and keep it.
+   */
+  private static final String CALLED = "/";
+
+  private final Path file;
+  private final Map<String, Long> byNode = new ConcurrentSkipListMap<>();
+  private final Map<String, String> names = new ConcurrentSkipListMap<>();
+  private volatile boolean hasNewNames;
+  private String written;
+
+  private PeerAgesFile(Path file) {
+    this.file = file;
+    this.written = text();
+  }
+
+  /** Reads the file. One that is damaged counts for nothing: all of it is heard again. */
+  static PeerAgesFile open(Path file) {
+    PeerAgesFile peerAgesFile = new PeerAgesFile(file);
+    try {
+      if (Files.exists(file)) {
+        peerAgesFile.read(Files.readString(file, UTF_8));
+      }
+    } catch (IOException | RuntimeException e) {
+      LOGGER.warn("{} cannot be read; it is written anew", file, e);
+    }
+    return peerAgesFile;
+  }
+
+  private void read(String text) {
+    int check = text.lastIndexOf(CHECK);
+    if (check < 0
+        || !text.substring(check)
+            .equals(CHECK + NodeIdentity.checksum(text.substring(0, check)) + "\n")) {
+      throw new IllegalArgumentException("its check sum does not fit");
+    }
+    text.substring(0, check)
+        .lines()
+        .map(line -> line.split(" ", 2))
+        .forEach(words -> read(words[0], Long.parseLong(words[1])));
+    written = text;
+  }
+
+  private void read(String node, long age) {
+    int called = node.indexOf(CALLED);
+    if (called < 0) {
+      byNode.put(node, age);
+    } else {
+      names.put(node.substring(0, called), node.substring(called + CALLED.length()));
+    }
+  }
+
+  /** The age that a node's directory had; 0 for one that was never heard. */
+  public long of(String node) {
+    return byNode.getOrDefault(node, 0L);
+  }
+
+  /** A node's directory has an age now. */
+  public void heard(String node, long age) {
+    if (age > 0) {
+      byNode.merge(node, age, Math::max);
+    }
+  }
+
+  /** What a node was called when it was heard last; empty for one that was never heard. */
+  public String nameOf(String node) {
+    return names.getOrDefault(node, "");
+  }
+
+  /** A node is called so now. */
+  public void called(String node, String name) {
+    if (!name.equals(names.put(node, name))) {
+      hasNewNames = true;
+    }
+  }
+
+  /** Whether a name is not in the file yet. */
+  public boolean hasNewNames() {
+    return hasNewNames;
+  }
+
+  /** Knows no age any more, for good. */
+  public void forget() throws IOException {
+    byNode.clear();
+    write();
+  }
+
+  /** Writes the file if there is something new. */
+  public void write() throws IOException {
+    hasNewNames = false;
+    String text = text();
+    if (!text.equals(written)) {
+      DurableFiles.replace(file, text.getBytes(UTF_8));
+      written = text;
+    }
+  }
+
+  private String text() {
+    StringBuilder lines = new StringBuilder();
+    byNode.forEach((node, age) -> lines.append(node).append(' ').append(age).append('\n'));
+    names.forEach((node, name) -> lines.append(node).append(CALLED).append(name).append(" 0\n"));
+    return lines + CHECK + NodeIdentity.checksum(lines.toString()) + "\n";
+  }
+}

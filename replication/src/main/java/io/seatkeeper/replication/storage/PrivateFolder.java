@@ -1,0 +1,120 @@
+package io.seatkeeper.replication.storage;
+
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Objects;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Folders with buyers' names and with what makes keys. Whatever the umask, other users of the
+ * machine do not get past them, so that the modes of the files in them do not matter.
+ */
+public final class PrivateFolder {
+  private static final Logger LOGGER = LoggerFactory.getLogger(PrivateFolder.class);
+  private static final String MODE = "unix:mode";
+  private static final int BITS = 07777;
+
+  /** Has what is made in a folder belong to the folder's group. */
+  private static final int HANDED_ON = 02000;
+
+  /** Folders such as /tmp, in which each user has files. */
+  private static final int SHARED = 01000;
+
+  private static final int OWNER = 0700;
+  private static final int EVERYBODY = 0007;
+  private static final int READING_GROUP = 0050;
+
+  private PrivateFolder() {}
+
+  /**
+   * Makes a folder for this process' user alone, or closes the one that is there. A group that
+   * somebody let in, but not everybody, keeps its access.
+   */
+  public static void forUserAlone(Path folder) throws IOException {
+    if (hasNoModes(folder)) {
+      DurableFiles.createDirectories(folder);
+      return;
+    }
+    DurableFiles.createDirectories(folder.toAbsolutePath().resolveSibling(""));
+    if (!make(folder, OWNER)) {
+      close(folder, OWNER);
+    }
+  }
+
+  /**
+   * Makes a folder in a place for backups, or closes the one that is there to everybody. A group
+   * may read it if somebody meant that: the place is open to that group, and not to everybody. The
+   * place must be there.
+   */
+  public static void forBackup(Path folder) throws IOException {
+    if (hasNoModes(folder)) {
+      DurableFiles.createDirectories(folder);
+      return;
+    }
+    int above = mode(folder.toAbsolutePath().resolveSibling(""));
+    boolean meant = (above & EVERYBODY) == 0 && (above & READING_GROUP) == READING_GROUP;
+    int wanted = meant ? OWNER | READING_GROUP : OWNER;
+    if (!make(folder, wanted)) {
+      close(folder, wanted);
+    }
+  }
+
+  private static boolean hasNoModes(Path folder) {
+    return !folder.getFileSystem().supportedFileAttributeViews().contains("unix");
+  }
+
+  /** Whether it was not there. */
+  private static boolean make(Path folder, int mode) throws IOException {
+    if (Files.isDirectory(folder)) {
+      return false;
+    }
+    String permissions = mode == OWNER ? "rwx------" : "rwxr-x---";
+    try {
+      Files.createDirectory(
+          folder,
+          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions)));
+    } catch (FileAlreadyExistsException e) {
+      if (Files.isDirectory(folder)) {
+        return false;
+      }
+      throw e;
+    }
+    DurableFiles.syncDirectory(folder.toAbsolutePath().resolveSibling(""));
+    return true;
+  }
+
+  private static int mode(Path folder) throws IOException {
+    return (int) Files.getAttribute(folder, MODE) & BITS;
+  }
+
+  /** Only its owner can change a folder's mode, and some file systems have one mode for all. */
+  private static void close(Path folder, int wanted) throws IOException {
+    int mode = mode(folder);
+    if ((mode & EVERYBODY) == 0) {
+      return;
+    }
+    String why = "users share it";
+    if ((mode & SHARED) == 0) {
+      try {
+        Files.setAttribute(folder, MODE, (mode & HANDED_ON) | wanted);
+        if ((mode(folder) & EVERYBODY) == 0) {
+          return;
+        }
+        why = "its file system keeps no modes";
+      } catch (FileSystemException e) {
+        why = Objects.requireNonNullElse(e.getReason(), "refused");
+      }
+    }
+    LOGGER.warn(
+        "{} cannot be closed to other users of this machine ({}; mode {}): they may read the"
+            + " personal data in it. Only this node's user needs access.",
+        folder,
+        why,
+        Integer.toOctalString(mode));
+  }
+}

@@ -1,0 +1,104 @@
+package io.seatkeeper.replication.storage;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.seatkeeper.replication.time.TimeSource;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The data of a directory's node from before it became another node: it is put aside, whole, in a
+ * folder of the same directory.
+ */
+final class RetiredNodeData {
+  /** The folder in which another node is put together that takes the place of the old one. */
+  static final String HEIR = "heir";
+
+  /** There while things are being put aside; it names the folder. A start goes on with it. */
+  private static final String UNDER_WAY = "set-aside.unfinished";
+
+  private static final String FOLDER = "set-aside";
+
+  private final Path root;
+  private final Path underWay;
+
+  RetiredNodeData(Path root) {
+    this.root = root;
+    this.underWay = root.resolve(UNDER_WAY);
+  }
+
+  /**
+   * Begins to put aside what the directory has; {@link #finish} does it.
+   *
+   * @param heir whether another node is there already that takes its place
+   */
+  void end(boolean heir) throws IOException {
+    String name =
+        TimeSource.SYSTEM.instant().truncatedTo(ChronoUnit.SECONDS).toString().replace(':', '-');
+    DurableFiles.replace(underWay, (name + "\n" + (heir ? HEIR + "\n" : "")).getBytes(UTF_8));
+  }
+
+  /** Whether something is half put aside. */
+  boolean isUnderWay() {
+    return Files.exists(underWay);
+  }
+
+  /** Whether another node is there that takes the place of what is put aside. */
+  boolean hasHeir() throws IOException {
+    return Files.readAllLines(underWay, UTF_8).contains(HEIR);
+  }
+
+  /**
+   * Puts everything aside that is not there yet, but for personal data: nobody would remember to
+   * delete it.
+   *
+   * @return whose it was
+   */
+  NodeIdentity putAside() throws IOException {
+    String name = Files.readAllLines(underWay, UTF_8).getFirst();
+    Path folder = root.resolve(FOLDER).resolve(name);
+    Path identity = folder.resolve(DataDirectory.FORMED);
+    if (!Files.exists(identity)) {
+      DurableFiles.createDirectories(folder);
+      List<String> parts = new ArrayList<>(DataDirectory.PARTS);
+      // The identity comes last: once it is there, all is there.
+      parts.addAll(List.of("dropped", "stop", DataDirectory.FORMED));
+      move(parts, root, folder);
+    }
+    NodeIdentity before = NodeIdentity.read(identity);
+    DurableFiles.deleteTree(folder.resolve("shards").resolve(NodeIdentity.PEOPLE));
+    DurableFiles.deleteTree(
+        folder.resolve("raft").resolve(before.groupId(NodeIdentity.PEOPLE).toString()));
+    return before;
+  }
+
+  /** Puts everything aside, and gives the directory to the heir. */
+  void bequeath() throws IOException {
+    putAside();
+    Path heir = root.resolve(HEIR);
+    List<String> parts = new ArrayList<>(DataDirectory.PARTS);
+    parts.add(DataDirectory.TENTATIVE);
+    move(parts, heir, root);
+    DurableFiles.deleteTree(heir);
+    finish();
+  }
+
+  private static void move(List<String> parts, Path from, Path to) throws IOException {
+    for (String part : parts) {
+      if (Files.exists(from.resolve(part))) {
+        DurableFiles.rename(from.resolve(part), to.resolve(part));
+        DurableFiles.syncDirectory(from);
+      }
+    }
+  }
+
+  /** Everything is aside, and the directory is another node's. */
+  void finish() throws IOException {
+    Files.delete(underWay);
+    DurableFiles.syncDirectory(root);
+  }
+}

@@ -1,0 +1,50 @@
+package io.seatkeeper.replication.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+/** Who shares an answer, and with whom. */
+final class CoalescedCallTest {
+  private final List<CompletableFuture<String>> asked = new ArrayList<>();
+  private final CoalescedCall<String> call =
+      new CoalescedCall<>(
+          () -> {
+            asked.add(new CompletableFuture<>());
+            return asked.getLast();
+          });
+
+  @Test
+  void shouldAskOnceMoreForAllWhoCameMeanwhile() {
+    CompletableFuture<String> first = call.ask();
+    List<CompletableFuture<String>> meanwhile = List.of(call.ask(), call.ask());
+
+    asked.getFirst().complete("old");
+
+    assertThat(first).isCompletedWithValue("old");
+    assertThat(meanwhile).noneMatch(CompletableFuture::isDone);
+    assertThat(asked).hasSize(2);
+
+    asked.getLast().complete("new");
+
+    assertThat(meanwhile).allSatisfy(answer -> assertThat(answer).isCompletedWithValue("new"));
+    assertThat(asked).hasSize(2);
+  }
+
+  @Test
+  void shouldAskAgainAfterAFailure() {
+    CompletableFuture<String> failed = call.ask();
+    CompletableFuture<String> meanwhile = call.ask();
+
+    asked.getFirst().completeExceptionally(new IllegalStateException("nobody leads"));
+    asked.getLast().complete("new");
+
+    assertThat(failed).isCompletedExceptionally();
+    assertThat(meanwhile).isCompletedWithValue("new");
+    assertThat(call.ask()).isNotDone();
+    assertThat(asked).hasSize(3);
+  }
+}

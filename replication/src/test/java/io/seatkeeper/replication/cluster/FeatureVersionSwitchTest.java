@@ -1,0 +1,83 @@
+package io.seatkeeper.replication.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.VersionedFeature;
+import io.seatkeeper.core.engine.SeatEngine;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.Build;
+import io.seatkeeper.replication.Cluster;
+import io.seatkeeper.replication.Nodes;
+import io.seatkeeper.replication.peer.PeerRefusedException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(180)
+@Tag("integration")
+class FeatureVersionSwitchTest {
+  private static final int NEWEST = SeatEngine.NEWEST_BEHAVIOUR;
+  private static final int OLDER = VersionedFeature.MOVING.since();
+
+  @TempDir private Path root;
+
+  @Test
+  void shouldBringAClusterThatAnOlderBuildFoundedToTheNewestVersion() {
+    try (Cluster cluster = Cluster.stableOfSeats(root, 3, 1_000_000);
+        ClusterSetup operator = new ClusterSetup(cluster.config(1))) {
+      Nodes.submit(cluster.node(0), Request.unkeyed(new SwitchBehaviour(OLDER)));
+      assertThat(operator.hellos())
+          .hasSize(3)
+          .allSatisfy(node -> assertThat(node.build()).isEqualTo(Build.own()));
+
+      operator.switchBehaviour("main", NEWEST);
+
+      assertThat(cluster.settled("main", ShardView::behaviourVersion)).isEqualTo(NEWEST);
+      assertThat(operator.hellos())
+          .flatExtracting(PeerStatus::groups)
+          .extracting(PeerStatus.Log::behaviour)
+          .containsOnly(NEWEST);
+      assertThat(cluster.broken()).isEmpty();
+    }
+  }
+
+  @Test
+  void shouldSwitchNothingWhileAMemberIsAway() {
+    try (Cluster cluster = Cluster.stableOfSeats(root, 3, 1_000_000)) {
+      cluster.stop(cluster.aFollowingVoter("main"));
+      int leader = cluster.leader("main");
+      try (ClusterSetup operator = new ClusterSetup(cluster.config(leader))) {
+        assertThatExceptionOfType(PeerRefusedException.class)
+            .isThrownBy(() -> operator.switchBehaviour("main", NEWEST))
+            .withMessageContaining("does not answer")
+            .withMessageContaining("nothing is switched");
+      }
+      assertThat(cluster.settled("main", ShardView::behaviourVersion)).isLessThan(NEWEST);
+    }
+  }
+
+  @Test
+  void shouldSwitchNothingToWhatNobodyKnows() {
+    try (Cluster cluster = Cluster.stableOfSeats(root, 1, 1_000_000);
+        ClusterSetup operator = new ClusterSetup(cluster.config(0))) {
+      assertThatExceptionOfType(PeerRefusedException.class)
+          .isThrownBy(() -> operator.switchBehaviour("main", NEWEST + 1))
+          .withMessageContaining("n1")
+          .withMessageContaining("knows none above " + NEWEST);
+      assertThat(cluster.broken()).isEmpty();
+    }
+  }
+
+  @Test
+  void shouldKnowWhatItsOwnBuildKnows() {
+    assertThat(new Build("0.1.0", OLDER).knows(NEWEST)).isFalse();
+    assertThat(Build.UNSAID.knows(SeatEngine.OLDEST_BEHAVIOUR)).isFalse();
+    assertThat(Build.own().behaviour()).isEqualTo(NEWEST);
+    assertThat(Build.own().version()).isNotEqualTo("unknown").doesNotContain("$");
+  }
+}

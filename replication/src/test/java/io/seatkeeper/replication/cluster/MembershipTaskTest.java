@@ -1,0 +1,43 @@
+package io.seatkeeper.replication.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.replication.Build;
+import io.seatkeeper.replication.storage.NodeIdentity;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class MembershipTaskTest {
+  private final NodeIdentity own = NodeIdentity.founder(1);
+  private final NodeIdentity restored = NodeIdentity.founder(1);
+
+  @Test
+  void shouldCountOnlyNodesOfTheSameCluster() {
+    assertThat(MembershipTask.whoAnswers(own, List.of(from(restored), from(own))))
+        .isEqualTo("1 other nodes answer");
+  }
+
+  @Test
+  void shouldSayThatAllWhoAnswerBelongToAnotherCluster() {
+    assertThat(MembershipTask.whoAnswers(own, List.of(from(restored))))
+        .startsWith("the nodes that answer belong to another cluster")
+        .contains("'seatkeeper admin join'");
+  }
+
+  private static PeerStatus from(NodeIdentity identity) {
+    return new PeerStatus(
+        identity.node().toString(),
+        identity.cluster().toString(),
+        identity.incarnation(),
+        1,
+        "n2",
+        "local",
+        "a:1",
+        true,
+        false,
+        1,
+        List.of(),
+        List.of(),
+        Build.UNSAID);
+  }
+}
