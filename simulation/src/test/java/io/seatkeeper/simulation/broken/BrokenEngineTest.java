@@ -35,7 +35,7 @@ class BrokenEngineTest {
             .compile(
                 BrokenEngine.coreSources(), BrokenEngine.ownClassPath(), folder.resolve("new"));
 
-    assertThat(classes.resolve("io/seatkeeper/core/engine/Expiry.class")).exists();
+    assertThat(classes.resolve("io/seatkeeper/core/engine/DeadlineExpiry.class")).exists();
     assertThat(classes.resolve("io/seatkeeper/core/engine/SeatEngine.class")).doesNotExist();
   }
 
