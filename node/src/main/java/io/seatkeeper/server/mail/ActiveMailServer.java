@@ -1,5 +1,6 @@
 package io.seatkeeper.server.mail;
 
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,7 +10,7 @@ public final class ActiveMailServer {
   private final @Nullable MailSettings configured;
   private volatile @Nullable MailSettings chosen;
   private volatile String chosenPages = "";
-  private volatile @Nullable String liveWorkspace;
+  private volatile Predicate<String> permitted = _ -> true;
 
   /**
    * Before the owner has chosen anything.
@@ -31,15 +32,14 @@ public final class ActiveMailServer {
     chosenPages = pages;
   }
 
-  /** From now on only this workspace uses the mail server: the trial has ended. */
-  public void reserveFor(String workspace) {
-    liveWorkspace = workspace;
+  /** Sets the rule for which workspaces may use the mail server. */
+  public void restrictTo(Predicate<String> workspaces) {
+    permitted = workspaces;
   }
 
-  /** Whether a workspace may use the mail server and see its settings. */
+  /** Whether a workspace may use the mail server and see its settings. Not for event loops. */
   public boolean serves(String workspace) {
-    String live = liveWorkspace;
-    return live == null || live.equals(workspace);
+    return permitted.test(workspace);
   }
 
   /** Whether the configuration says it, so that no choice counts. */

@@ -26,6 +26,7 @@ class EndedTrialTest {
   @AutoClose private static TestServer server;
   private static String trialPass;
   private static String live;
+  private static String connectionsAtOnce;
 
   @BeforeAll
   static void goLive() {
@@ -37,6 +38,7 @@ class EndedTrialTest {
         sound(send("POST", GO_LIVE, server.secretKey(), END_TRIAL, GO_LIVE_KEY))
             .json("secretKey")
             .toString();
+    connectionsAtOnce = sound(server.get("/v1/connections")).body();
   }
 
   private static Response send(
@@ -114,6 +116,11 @@ class EndedTrialTest {
     assertThat(sound(send("GET", "/v1/connections", live, "")).body())
         .contains("tickets@example.org");
     assertThat(sound(server.get("/v1/connections")).body()).doesNotContain("tickets@example.org");
+  }
+
+  @Test
+  void shouldTakeTheMailServerFromTheTrialAtOnce() {
+    assertThat(connectionsAtOnce).doesNotContain("tickets@example.org");
   }
 
   @Test

@@ -52,6 +52,16 @@ final class ConnectionStore implements CertificateRenewer.Store {
     this.cards = context.papers(FOLDER, CardKeys.class, CardKeys.NONE);
     this.address = context.papers(FOLDER, WebAddress.class, WebAddress.NONE);
     this.certificate = context.papers(FOLDER, StoredCertificate.class, StoredCertificate.NONE);
+    context.mail().restrictTo(this::maySendMail);
+  }
+
+  /** Read each time, so that the trial loses the mail server at the moment of going live. */
+  private boolean maySendMail(String workspace) {
+    return workspaces().stream()
+        .filter(each -> each.mode() == Mode.LIVE)
+        .findFirst()
+        .map(live -> live.workspace().equals(workspace))
+        .orElse(true);
   }
 
   List<WorkspaceView> workspaces() {
@@ -72,11 +82,6 @@ final class ConnectionStore implements CertificateRenewer.Store {
   synchronized void refresh() {
     String pages = pages();
     MailAccount account = shared(mail, MAIL).record();
-    // After reading the account and before using it: it may be the live workspace's.
-    workspaces().stream()
-        .filter(workspace -> workspace.mode() == Mode.LIVE)
-        .findFirst()
-        .ifPresent(live -> context.mail().reserveFor(live.workspace()));
     context
         .mail()
         .choose(
