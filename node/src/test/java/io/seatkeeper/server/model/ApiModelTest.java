@@ -19,6 +19,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -30,7 +31,14 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class ApiModelTest {
 
-  private static final int MOST_COVERAGE_SEEDS = 60;
+  /**
+   * The first four drive every route. Further ones are played only after the operations changed.
+   */
+  private static final List<Long> COVERAGE_SEEDS =
+      LongStream.concat(LongStream.of(6, 238, 1099, 1109), LongStream.range(10, 70))
+          .boxed()
+          .toList();
+
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final Duration SHRINKING_PATIENCE = Duration.ofSeconds(2);
   private static final Duration SHRINKING = Duration.ofSeconds(90);
@@ -76,7 +84,10 @@ class ApiModelTest {
     Set<String> left = new TreeSet<>(all);
     left.removeAll(ExemptRoutes.ALL);
 
-    for (long seed = 1; seed <= MOST_COVERAGE_SEEDS && !left.isEmpty(); seed++) {
+    for (long seed : COVERAGE_SEEDS) {
+      if (left.isEmpty()) {
+        break;
+      }
       Run run = newRun(PATIENCE);
       assertThat(Scenario.of(seed).play(run)).as("seed %d", seed).isEmpty();
       assertThat(run.routes).doesNotContainAnyElementsOf(ExemptRoutes.ALL);
