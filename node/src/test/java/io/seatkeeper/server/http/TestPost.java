@@ -1,5 +1,9 @@
 package io.seatkeeper.server.http;
 
+import com.icegreen.greenmail.store.FolderException;
+import com.icegreen.greenmail.store.MailFolder;
+import com.icegreen.greenmail.store.StoredMessage;
+import com.icegreen.greenmail.user.GreenMailUser;
 import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.ServerSetup;
 import io.seatkeeper.server.mail.MailSettings;
@@ -12,6 +16,7 @@ import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -104,9 +109,21 @@ public final class TestPost implements AutoCloseable {
   /** The letters to one address, in the order in which they came. */
   public List<Received> lettersTo(String address) {
     return server
-        .findReceivedMessages(user -> user.getEmail().equals(address), _ -> true)
-        .map(Received::new)
+        .getUserManager()
+        .findUsers(user -> user.getEmail().equals(address))
+        .flatMap(user -> inbox(user).stream())
+        .map(message -> new Received(message.getMimeMessage()))
         .toList();
+  }
+
+  /** A copy: GreenMail's own search reads the list while mails arrive in it. */
+  private List<StoredMessage> inbox(GreenMailUser user) {
+    try {
+      MailFolder inbox = server.getManagers().getImapHostManager().getInbox(user);
+      return inbox == null ? List.of() : new ArrayList<>(inbox.getMessages());
+    } catch (FolderException e) {
+      throw new AssertionError(e);
+    }
   }
 
   /** A letter as its reader has it. */
