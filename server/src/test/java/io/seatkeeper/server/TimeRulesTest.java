@@ -81,7 +81,8 @@ class TimeRulesTest {
     Pattern elsewhere =
         Pattern.compile(
             "(?s)\\Apackage"
-                + " io\\.seatkeeper\\.server\\.(?!exchange;|http;|gateway;).*Loop(?:\\.|::)nanos");
+                + " io\\.seatkeeper\\.server\\.(?!exchange;|http;|gateway;)"
+                + ".*EventLoopMailbox(?:\\.|::)nanos");
 
     assertThat(classesWith(elsewhere)).isEmpty();
   }
