@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Changes that come from stored documents and not from audit logs: scans, the dates of shows, and
- * that they are called off.
+ * cancellations of events.
  */
 final class DocumentChangeSource implements ChangeSource {
   private final EventDirectory events;
