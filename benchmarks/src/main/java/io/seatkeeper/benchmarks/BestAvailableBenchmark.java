@@ -41,15 +41,15 @@ public class BestAvailableBenchmark {
   @Param({"anywhere", "nearest", "everySecond"})
   String sold = "anywhere";
 
-  private final TokenLease lease = new TokenLease(1, BenchmarkHouse.WORKSPACE, 80_000_000, "ann");
+  private final TokenLease lease = new TokenLease(1, BenchmarkEngine.WORKSPACE, 80_000_000, "ann");
 
   @SuppressWarnings("NullAway.Init") // JMH calls the set-up first
-  private BenchmarkHouse house;
+  private BenchmarkEngine engine;
 
   /** Builds the house and sells half of it. */
   @Setup
   public void sellHalf() {
-    house = new BenchmarkHouse(1, SEATS);
+    engine = new BenchmarkEngine(1, SEATS);
     SplittableRandom random = new SplittableRandom(7);
     int[] batch = new int[AT_ONCE];
     int inBatch = 0;
@@ -77,7 +77,7 @@ public class BestAvailableBenchmark {
     Command hold =
         new Command.HoldBestAvailable(
             lease,
-            house.event(0),
+            engine.event(0),
             2,
             List.of(),
             null,
@@ -87,15 +87,15 @@ public class BestAvailableBenchmark {
             true,
             true,
             ChannelAccess.GENERAL);
-    if (house.apply(Request.unkeyed(hold)).outcome() instanceof Outcome.ObjectsHeld held) {
+    if (engine.apply(Request.unkeyed(hold)).outcome() instanceof Outcome.ObjectsHeld held) {
       Command release = new Command.ReleaseObjects(lease.token(), "", held.selections());
-      return house.apply(Request.unkeyed(release)).outcome();
+      return engine.apply(Request.unkeyed(release)).outcome();
     }
     throw new IllegalStateException("nothing held");
   }
 
   private void book(String order, int[] seats) {
-    List<Selection> selections = List.of(Selection.of(house.event(0), seats));
-    house.applyOrFail(new Command.BookObjects(0, order, "", selections, ChannelAccess.GENERAL));
+    List<Selection> selections = List.of(Selection.of(engine.event(0), seats));
+    engine.applyOrFail(new Command.BookObjects(0, order, "", selections, ChannelAccess.GENERAL));
   }
 }

@@ -59,7 +59,7 @@ public class HoldReleaseBenchmark {
   private final TokenLease[] leases = new TokenLease[TOKENS];
 
   @SuppressWarnings("NullAway.Init") // JMH calls the set-up first
-  private BenchmarkHouse house;
+  private BenchmarkEngine engine;
 
   private int perEvent;
   private long applied;
@@ -68,11 +68,11 @@ public class HoldReleaseBenchmark {
   @Setup
   public void build() {
     perEvent = objects / events;
-    house = new BenchmarkHouse(events, perEvent);
-    house.applyOrFail(new Command.ConfigureShard(2_000_000, WINDOW_MILLIS));
+    engine = new BenchmarkEngine(events, perEvent);
+    engine.applyOrFail(new Command.ConfigureShard(2_000_000, WINDOW_MILLIS));
     for (int token = 0; token < TOKENS; token++) {
       leases[token] =
-          new TokenLease(token + 1, BenchmarkHouse.WORKSPACE, 80_000_000, "buyer" + token);
+          new TokenLease(token + 1, BenchmarkEngine.WORKSPACE, 80_000_000, "buyer" + token);
     }
   }
 
@@ -80,7 +80,7 @@ public class HoldReleaseBenchmark {
   @Benchmark
   @OperationsPerInvocation(2)
   public Outcome holdThenRelease() {
-    int event = house.event(events == 1 ? 0 : random.nextInt(events));
+    int event = engine.event(events == 1 ? 0 : random.nextInt(events));
     int first = random.nextInt(perEvent);
     int second = (first + 1 + random.nextInt(perEvent - 1)) % perEvent;
     List<Selection> selections = List.of(Selection.of(event, first, second));
@@ -95,9 +95,9 @@ public class HoldReleaseBenchmark {
   private Outcome apply(Command command) {
     applied++;
     if (applied % COMMANDS_A_MILLISECOND == 0) {
-      house.advanceMillis(1);
+      engine.advanceMillis(1);
     }
-    return house.apply(new Request(command, keyed ? nextKey() : null)).outcome();
+    return engine.apply(new Request(command, keyed ? nextKey() : null)).outcome();
   }
 
   private @Nullable RequestKey nextKey() {

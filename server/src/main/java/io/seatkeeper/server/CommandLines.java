@@ -12,7 +12,7 @@ import io.seatkeeper.testbed.bench.BenchCommand;
 import io.seatkeeper.testbed.cli.ClusterCommand;
 import io.seatkeeper.testbed.cli.DemoCommand;
 import io.seatkeeper.testbed.cli.OnsaleCommand;
-import io.seatkeeper.testbed.cli.PrepareCommand;
+import io.seatkeeper.testbed.cli.AotTrainingCommand;
 import io.seatkeeper.testbed.cli.SimulateCommand;
 import io.seatkeeper.testbed.draw.CheckDrawCommand;
 import io.seatkeeper.testbed.history.CheckCommand;
@@ -89,7 +89,7 @@ public final class CommandLines {
         BenchCommand.class,
         ClusterCommand.class,
         RehearseCommand.class,
-        PrepareCommand.class
+        AotTrainingCommand.class
       })
   private static final class Root implements Runnable {
     @Spec private @Nullable CommandSpec spec;

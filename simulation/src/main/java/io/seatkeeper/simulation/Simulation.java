@@ -1,8 +1,8 @@
 package io.seatkeeper.simulation;
 
-import io.seatkeeper.simulation.trial.Campaign;
-import io.seatkeeper.simulation.trial.Campaign.FailedSeed;
-import io.seatkeeper.simulation.trial.EngineSubject;
+import io.seatkeeper.simulation.modelcheck.ParallelSeedRunner;
+import io.seatkeeper.simulation.modelcheck.ParallelSeedRunner.FailedSeed;
+import io.seatkeeper.simulation.modelcheck.EngineUnderTest;
 import java.util.Locale;
 
 /** Runs seeded worlds from the command line: {@code [first seed [seeds [commands]]]}. */
@@ -23,11 +23,11 @@ public final class Simulation {
       System.exit(2);
       return;
     }
-    Campaign campaign = new Campaign(commands, EngineSubject::new);
-    FailedSeed failed = campaign.run(first, seeds);
+    ParallelSeedRunner parallelSeedRunner = new ParallelSeedRunner(commands, EngineUnderTest::new);
+    FailedSeed failed = parallelSeedRunner.run(first, seeds);
     if (failed != null) {
       System.err.println(
-          campaign.explain(failed, "Simulation " + failed.seed() + " 1 " + commands));
+          parallelSeedRunner.explain(failed, "Simulation " + failed.seed() + " 1 " + commands));
       System.exit(1);
     }
     System.out.printf(

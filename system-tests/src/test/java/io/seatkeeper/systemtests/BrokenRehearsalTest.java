@@ -3,7 +3,7 @@ package io.seatkeeper.systemtests;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.simulation.broken.BrokenEngine;
+import io.seatkeeper.simulation.mutation.EngineMutant;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
@@ -27,7 +27,7 @@ class BrokenRehearsalTest {
 
   @Test
   void shouldFailOnAnEngineThatSellsSeatsTwice() throws Exception {
-    JsonObject report = rehearse(BrokenEngine.named("double-sale"), 20);
+    JsonObject report = rehearse(EngineMutant.named("double-sale"), 20);
 
     assertThat(report.getBoolean("linearizable")).isFalse();
     JsonArray reasons = report.getJsonArray("reasons");
@@ -39,26 +39,26 @@ class BrokenRehearsalTest {
 
   @Test
   void shouldFailOnAnEngineThatFencesTheEventInstead() throws Exception {
-    BrokenEngine both = BrokenEngine.named("double-sale");
-    BrokenEngine guarded =
-        new BrokenEngine("offered-twice", "Held seats are offered.", 1, both.edits().subList(0, 1));
+    EngineMutant both = EngineMutant.named("double-sale");
+    EngineMutant guarded =
+        new EngineMutant("offered-twice", "Held seats are offered.", 1, both.edits().subList(0, 1));
 
     assertThat(rehearse(guarded, 20).getJsonArray("reasons").encode()).contains("fenced");
   }
 
   @Test
   void shouldFailOnAnEngineWhoseHoldsNeverEnd() throws Exception {
-    JsonObject report = rehearse(BrokenEngine.named("no-expiry"), 45);
+    JsonObject report = rehearse(EngineMutant.named("no-expiry"), 45);
 
     assertThat(report.getBoolean("linearizable")).isFalse();
     assertThat(report.getJsonArray("clashes").encode()).contains("booked", "held", "to go");
   }
 
-  private JsonObject rehearse(BrokenEngine engine, int seconds) throws Exception {
+  private JsonObject rehearse(EngineMutant mutant, int seconds) throws Exception {
     Path json = folder.resolve("out.json");
     Path classes =
-        engine.compile(
-            BrokenEngine.coreSources(), BrokenEngine.ownClassPath(), folder.resolve(engine.name()));
+        mutant.compile(
+            EngineMutant.coreSources(), EngineMutant.ownClassPath(), folder.resolve(mutant.name()));
     List<String> arguments =
         List.of(
             "rehearse",

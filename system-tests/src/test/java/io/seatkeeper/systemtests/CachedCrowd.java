@@ -1,7 +1,7 @@
 package io.seatkeeper.systemtests;
 
 import io.seatkeeper.server.json.Base64Url;
-import io.seatkeeper.testbed.night.PagePace;
+import io.seatkeeper.testbed.night.QueuePollingInterval;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -80,8 +80,8 @@ final class CachedCrowd implements AutoCloseable {
 
   private Future<?> look(int person) {
     long millis =
-        (PagePace.SELDOM_MILLIS + random.nextLong(PagePace.SPREAD_MILLIS))
-            * (person % 2 == 0 ? 1 : PagePace.HIDDEN);
+        (QueuePollingInterval.SELDOM_MILLIS + random.nextLong(QueuePollingInterval.SPREAD_MILLIS))
+            * (person % 2 == 0 ? 1 : QueuePollingInterval.HIDDEN);
     return ask(reading, HttpMethod.GET, line, "", looks)
         .onComplete(_ -> vertx.setTimer(millis, _ -> look(person)));
   }

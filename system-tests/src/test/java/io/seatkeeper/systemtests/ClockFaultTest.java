@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.server.http.ApiClient;
 import io.seatkeeper.server.http.TestHouse;
 import io.seatkeeper.systemtests.lab.Labs;
-import io.seatkeeper.testbed.lab.ClockLab;
+import io.seatkeeper.testbed.faults.ClockSkewInjector;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
@@ -38,7 +38,7 @@ class ClockFaultTest {
 
   @Test
   void shouldEndHoldsOnTimeThoughTheWallClockJumpsAndDrifts() throws Exception {
-    try (ClockLab clock = Labs.clock(folder);
+    try (ClockSkewInjector clock = Labs.clock(folder);
         RunningNode node = RunningNode.start(folder.resolve("node"), Labs.by(clock));
         ApiClient client = new ApiClient(node.url(), node.secretKey())) {
       node.createEvent("night", HOUSE);

@@ -7,8 +7,8 @@ import io.seatkeeper.server.http.TestHouse;
 import io.seatkeeper.systemtests.RunningCluster.Place;
 import io.seatkeeper.systemtests.TimedHolds.Held;
 import io.seatkeeper.systemtests.lab.Labs;
-import io.seatkeeper.testbed.lab.ClockLab;
-import io.seatkeeper.testbed.load.SteadyHolds;
+import io.seatkeeper.testbed.faults.ClockSkewInjector;
+import io.seatkeeper.testbed.load.SteadyHoldWorkload;
 import io.seatkeeper.testsupport.Until;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -48,12 +48,12 @@ class ClusterClockTest {
 
   @TempDir private Path folder;
 
-  private final List<ClockLab> clocks = new ArrayList<>();
-  private ClockLab stepped;
-  private ClockLab drifting;
+  private final List<ClockSkewInjector> clocks = new ArrayList<>();
+  private ClockSkewInjector stepped;
+  private ClockSkewInjector drifting;
   private RunningCluster cluster;
   private ClusterClient client;
-  private SteadyHolds traffic;
+  private SteadyHoldWorkload traffic;
   private TimedHolds holds;
 
   /** A change of leaders. */
@@ -65,7 +65,7 @@ class ClusterClockTest {
   void start() throws Exception {
     List<Place> places = new ArrayList<>();
     for (String name : List.of(RIGHT, STEPPED, DRIFTING)) {
-      ClockLab clock = Labs.clock(folder.resolve("clock-" + name));
+      ClockSkewInjector clock = Labs.clock(folder.resolve("clock-" + name));
       clocks.add(clock);
       places.add(new Place(name, "127.0.0.1", Labs.by(clock)));
     }
@@ -76,15 +76,15 @@ class ClusterClockTest {
     cluster.putOnSale("night", new TestHouse(1, 50, 0, 0, 0));
     cluster.putOnSale("traffic", new TestHouse(1, 10, 0, 0, 0));
     traffic =
-        SteadyHolds.start(
-            new SteadyHolds.Options(cluster.urls(), "traffic", cluster.secretKey(), 3, 20));
+        SteadyHoldWorkload.start(
+            new SteadyHoldWorkload.Options(cluster.urls(), "traffic", cluster.secretKey(), 3, 20));
     holds = new TimedHolds(client, cluster.urls(), "night", HOLD_MILLIS);
     outage(() -> cluster.transfer(RIGHT));
   }
 
   @AfterEach
   void end() {
-    clocks.forEach(ClockLab::close);
+    clocks.forEach(ClockSkewInjector::close);
     if (cluster != null) {
       cluster.close();
     }
@@ -196,7 +196,7 @@ class ClusterClockTest {
   }
 
   /** {@code admin members} shows a node's clock as the one with the right clock measured it. */
-  private void assertMembersShow(String node, ClockLab clock) {
+  private void assertMembersShow(String node, ClockSkewInjector clock) {
     long before = clock.offset().toMillis();
     String members = cluster.admin("members", RIGHT);
     long after = clock.offset().toMillis();

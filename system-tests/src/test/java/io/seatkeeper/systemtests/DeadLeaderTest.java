@@ -2,7 +2,7 @@ package io.seatkeeper.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.testbed.lab.PausedProcess;
+import io.seatkeeper.testbed.faults.PausedProcess;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -14,8 +14,8 @@ import io.seatkeeper.server.payment.stripe.StripeKeys;
 import io.seatkeeper.server.payment.stripe.StripeProvider;
 import io.seatkeeper.server.payment.stripe.StripeSettings;
 import io.seatkeeper.systemtests.PageVisitor.Look;
-import io.seatkeeper.testbed.stripe.StandInCard;
-import io.seatkeeper.testbed.stripe.StandInStripe;
+import io.seatkeeper.testbed.stripe.FakeStripeCard;
+import io.seatkeeper.testbed.stripe.FakeStripeServer;
 import io.seatkeeper.testsupport.Chromium;
 import io.seatkeeper.testsupport.Until;
 import java.nio.file.Path;
@@ -43,7 +43,7 @@ class FirstNightTest {
   void shouldSellSendLetInAndRefund() throws Exception {
     int port = FreePort.any();
     String pages = "http://localhost:" + port;
-    try (StandInStripe stripe = new StandInStripe(KEYS.secret());
+    try (FakeStripeServer fakeStripeServer = new FakeStripeServer(KEYS.secret());
         TestPost post = TestPost.open();
         TestServer server =
             TestServer.start(
@@ -52,7 +52,7 @@ class FirstNightTest {
                     .withWorkspace("house", Mode.LIVE)
                     .withMail(post.settings(pages)),
                 StripeProvider.settings(
-                    StripeSettings.of(KEYS).at(stripe.url(), stripe.url() + "/stripe.js"),
+                    StripeSettings.of(KEYS).at(fakeStripeServer.url(), fakeStripeServer.url() + "/stripe.js"),
                     new Scheduler(TimeSource.SYSTEM)));
         Chromium chromium = new Chromium();
         Browser browser = chromium.launch()) {
@@ -60,7 +60,7 @@ class FirstNightTest {
       sound(server.send("PUT", EVENT + "/prices", server.secretKey(), PRICES, Map.of()));
 
       String order = buy(browser, pages);
-      Until.holds("the money is taken", () -> stripe.taken(order) > 0);
+      Until.holds("the money is taken", () -> fakeStripeServer.taken(order) > 0);
       Until.holds("the mail has come", () -> post.letters().size() == 1);
       String ticket = post.letters().getFirst().paper().codes().getFirst();
 
@@ -75,7 +75,7 @@ class FirstNightTest {
         sound(server.post(EVENT + "/orders/" + order + "/cancellation", "{}"));
         sound(server.post(EVENT + "/orders/" + order + "/refund", "{}"));
 
-        assertThat(stripe.taken(order)).isZero();
+        assertThat(fakeStripeServer.taken(order)).isZero();
         phone.awaitExpected(0);
         phone.photograph(ticket, "Cancelled");
       }
@@ -94,7 +94,7 @@ class FirstNightTest {
           .page()
           .frameLocator("iframe[title=Card]")
           .locator("#number")
-          .fill(StandInCard.APPROVED.number());
+          .fill(FakeStripeCard.APPROVED.number());
       buyer.click("#pay");
       buyer.page().frameLocator("iframe[title='Your bank']").locator("#approve").click();
       return buyer.find("a.order").textContent().replaceAll("^\\S+ ", "").strip();

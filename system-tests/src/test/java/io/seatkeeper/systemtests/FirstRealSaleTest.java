@@ -10,8 +10,8 @@ import io.seatkeeper.server.cli.NodeProcess.Surroundings;
 import io.seatkeeper.server.http.TestPost;
 import io.seatkeeper.server.http.TestPost.Received;
 import io.seatkeeper.systemtests.PageVisitor.Look;
-import io.seatkeeper.testbed.stripe.StandInCard;
-import io.seatkeeper.testbed.stripe.StandInStripe;
+import io.seatkeeper.testbed.stripe.FakeStripeCard;
+import io.seatkeeper.testbed.stripe.FakeStripeServer;
 import io.seatkeeper.testsupport.Chromium;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
@@ -45,9 +45,9 @@ class FirstRealSaleTest {
   @Test
   void shouldSellForRealInSixtyClicks() throws Exception {
     try (Pebble authority = new Pebble(folder.resolve("pebble"), Duration.ofDays(90));
-        StandInStripe stripe = new StandInStripe("sk_live_standin");
+        FakeStripeServer fakeStripeServer = new FakeStripeServer("sk_live_standin");
         TestPost post = TestPost.open();
-        RunningNode node = start(authority, stripe);
+        RunningNode node = start(authority, fakeStripeServer);
         Chromium chromium = new Chromium();
         Browser browser =
             chromium.launchWith(
@@ -78,7 +78,7 @@ class FirstRealSaleTest {
 
         Until.holds(
             "only her money is taken",
-            () -> stripe.taken().values().stream().mapToLong(Long::longValue).sum() == 5000);
+            () -> fakeStripeServer.taken().values().stream().mapToLong(Long::longValue).sum() == 5000);
         Until.holds("her tickets have come", () -> post.letters().size() == 2);
         Received mail = post.letters().stream().filter(this::isForAda).findFirst().orElseThrow();
         assertThat(mail.text("text/plain")).contains(site + "/o/", "Harbour Theatre");
@@ -92,10 +92,10 @@ class FirstRealSaleTest {
     return mail.header("To").contains("ada@example.org");
   }
 
-  private RunningNode start(Pebble authority, StandInStripe stripe)
+  private RunningNode start(Pebble authority, FakeStripeServer fakeStripeServer)
       throws IOException, InterruptedException {
     String standIns =
-        authority.settings("127.0.0.1") + "payments: {stripe-stand-in: '" + stripe.url() + "'}\n";
+        authority.settings("127.0.0.1") + "payments: {stripe-stand-in: '" + fakeStripeServer.url() + "'}\n";
     Path config = Files.writeString(folder.resolve("node.yaml"), standIns);
     return RunningNode.start(
         folder.resolve("node"), Surroundings.NONE, "--config", config.toString());
@@ -190,7 +190,7 @@ class FirstRealSaleTest {
 
   private void typeCard(Page page) {
     clicks++;
-    page.frameLocator("iframe[title=Card]").locator("#number").fill(StandInCard.GOOD.number());
+    page.frameLocator("iframe[title=Card]").locator("#number").fill(FakeStripeCard.GOOD.number());
   }
 
   private void follow(Page page, String words) {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.TestHouse;
 import io.seatkeeper.testbed.load.LoadReport;
-import io.seatkeeper.testbed.load.OnSale;
-import io.seatkeeper.testbed.load.SaleCount;
+import io.seatkeeper.testbed.load.OnSaleLoadRun;
+import io.seatkeeper.testbed.load.SaleConsistencyCount;
 import io.seatkeeper.testsupport.Until;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,19 +33,19 @@ class KillRestartTest {
   void shouldSellTheWholeHouseOnceThoughItIsKilledInMidSale() throws Exception {
     try (RunningNode node = RunningNode.start(folder)) {
       node.createEvent("night", HOUSE);
-      try (OnSale sale = OnSale.open(node.sale("night", FANS, PACE_SECONDS))) {
-        CompletableFuture<LoadReport> selling = sale.start();
+      try (OnSaleLoadRun run = OnSaleLoadRun.open(node.sale("night", FANS, PACE_SECONDS))) {
+        CompletableFuture<LoadReport> selling = run.start();
         for (int kill = 1; kill <= KILLS; kill++) {
           long enough = HOUSE.places() * kill / (KILLS + 2);
           Until.holds(
               enough + " are sold",
               Duration.ofSeconds(60),
-              () -> sale.progress().booked() >= enough || selling.isDone());
-          assertThat(sale.progress().free()).as("left in mid-sale").isPositive();
+              () -> run.progress().booked() >= enough || selling.isDone());
+          assertThat(run.progress().free()).as("left in mid-sale").isPositive();
 
           node.killAndRestart();
 
-          SaleCount count = sale.check();
+          SaleConsistencyCount count = run.check();
           assertThat(count.faults()).as("after kill %d", kill).isEmpty();
           assertThat(count.acknowledged()).isPositive();
           assertThat(count.sold()).isGreaterThanOrEqualTo(enough);

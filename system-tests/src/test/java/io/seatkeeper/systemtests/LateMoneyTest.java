@@ -14,8 +14,8 @@ import io.seatkeeper.server.payment.stripe.StripeKeys;
 import io.seatkeeper.server.payment.stripe.StripeProvider;
 import io.seatkeeper.server.payment.stripe.StripeSettings;
 import io.seatkeeper.systemtests.PageVisitor.Look;
-import io.seatkeeper.testbed.stripe.StandInCard;
-import io.seatkeeper.testbed.stripe.StandInStripe;
+import io.seatkeeper.testbed.stripe.FakeStripeCard;
+import io.seatkeeper.testbed.stripe.FakeStripeServer;
 import io.seatkeeper.testsupport.Accessibility;
 import io.seatkeeper.testsupport.Chromium;
 import io.seatkeeper.testsupport.Until;
@@ -54,44 +54,44 @@ class LateMoneyTest {
   @TempDir private static Path folder;
   @AutoClose private static Chromium chromium;
   private static Browser browser;
-  @AutoClose private static StandInStripe stripe;
+  @AutoClose private static FakeStripeServer fakeStripeServer;
   @AutoClose private static RunningHouse house;
 
   @BeforeAll
   static void start() throws IOException {
     chromium = new Chromium();
     browser = chromium.launch();
-    stripe = new StandInStripe(KEYS.secret());
-    StripeSettings settings = StripeSettings.of(KEYS).at(stripe.url(), stripe.url() + "/stripe.js");
+    fakeStripeServer = new FakeStripeServer(KEYS.secret());
+    StripeSettings settings = StripeSettings.of(KEYS).at(fakeStripeServer.url(), fakeStripeServer.url() + "/stripe.js");
     house =
         new RunningHouse(
             folder.resolve("house"),
             Mode.LIVE,
             StripeProvider.settings(settings, new Scheduler(TimeSource.SYSTEM)));
-    stripe.tell(URI.create(house.url("/v1/payments/webhook")), SECRET);
+    fakeStripeServer.tell(URI.create(house.url("/v1/payments/webhook")), SECRET);
     house.putOnSale("gala", "Gala", SmallHall.drawing(), "");
     house.put(EVENT + "/prices", PRICES);
   }
 
   /** The reference of an order of one seat that was paid with a card. */
-  private static String paid(StandInCard card) {
+  private static String paid(FakeStripeCard card) {
     String token = new JsonObject(house.post("/v1/hold-tokens", "{}")).getString("holdToken");
     house.post(EVENT + "/holds", "{'holdToken':'%s','bestAvailable':{'count':1}}".formatted(token));
     JsonObject order =
         new JsonObject(house.post(EVENT + "/orders", "{'holdToken':'%s'}".formatted(token)));
     String path = EVENT + "/orders/" + order.getString("order");
-    house.post(path + "/payment", "{'card':{'number':'%s'}}".formatted(stripe.token(card)));
+    house.post(path + "/payment", "{'card':{'number':'%s'}}".formatted(fakeStripeServer.token(card)));
     Until.holds("it is paid", () -> house.get(path).contains("\"captured\""));
     return order.getString("order");
   }
 
   @Test
   void shouldShowThatARefundCameBack() {
-    String order = paid(StandInCard.GOOD);
+    String order = paid(FakeStripeCard.GOOD);
     house.post(EVENT + "/orders/" + order + "/cancellation", "{}");
     house.post(EVENT + "/orders/" + order + "/refund", "{}");
 
-    stripe.sendBack(order);
+    fakeStripeServer.sendBack(order);
 
     try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.LIGHT, house).logIn()) {
       clerk.go("refunds");
@@ -106,7 +106,7 @@ class LateMoneyTest {
 
   @Test
   void shouldListADisputeUntilItIsOver() {
-    String order = paid(StandInCard.DISPUTED);
+    String order = paid(FakeStripeCard.DISPUTED);
 
     try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.PHONE, house).logIn()) {
       clerk.go("refunds");
@@ -116,7 +116,7 @@ class LateMoneyTest {
       Accessibility.assertWell(clerk.page(), "a dispute");
       assertThat(house.get("/metrics")).contains("seatkeeper_disputes_open 1.0");
 
-      stripe.decide(order, true);
+      fakeStripeServer.decide(order, true);
 
       Until.holds("it is won", () -> house.get("/v1/disputes").contains("\"won\""));
     }
@@ -134,16 +134,16 @@ class LateMoneyTest {
       buyer.click("#best");
       buyer.click("#checkout");
       page.frameLocator("iframe[title=Card]").locator("#number").waitFor();
-      int tokens = stripe.calls().size();
+      int tokens = fakeStripeServer.calls().size();
 
       page.clock().pauseAt(((Number) page.evaluate(DEADLINE)).longValue() - 9_000);
       buyer.find("#ends-soon").waitFor();
       picture(page, "ends-soon");
-      page.frameLocator("iframe[title=Card]").locator("#number").fill(StandInCard.GOOD.number());
+      page.frameLocator("iframe[title=Card]").locator("#number").fill(FakeStripeCard.GOOD.number());
       buyer.click("#pay");
 
       buyer.awaitHeard("too few for a payment");
-      assertThat(stripe.calls().subList(tokens, stripe.calls().size()))
+      assertThat(fakeStripeServer.calls().subList(tokens, fakeStripeServer.calls().size()))
           .noneMatch(call -> call.startsWith("POST"));
     }
   }
@@ -157,7 +157,7 @@ class LateMoneyTest {
       buyer.click("#best");
       buyer.click("#checkout");
       FrameLocator card = buyer.page().frameLocator("iframe[title=Card]");
-      card.locator("#number").fill(StandInCard.APPROVED.number());
+      card.locator("#number").fill(FakeStripeCard.APPROVED.number());
       Instant end = Instant.now().plus(BRIEF);
       buyer.click("#pay");
       Locator approval = buyer.page().frameLocator("iframe[title='Your bank']").locator("#approve");

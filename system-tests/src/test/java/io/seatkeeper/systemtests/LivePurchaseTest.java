@@ -13,8 +13,8 @@ import io.seatkeeper.server.payment.stripe.StripeKeys;
 import io.seatkeeper.server.payment.stripe.StripeProvider;
 import io.seatkeeper.server.payment.stripe.StripeSettings;
 import io.seatkeeper.systemtests.PageVisitor.Look;
-import io.seatkeeper.testbed.stripe.StandInCard;
-import io.seatkeeper.testbed.stripe.StandInStripe;
+import io.seatkeeper.testbed.stripe.FakeStripeCard;
+import io.seatkeeper.testbed.stripe.FakeStripeServer;
 import io.seatkeeper.testsupport.Accessibility;
 import io.seatkeeper.testsupport.Chromium;
 import io.seatkeeper.testsupport.Until;
@@ -43,17 +43,17 @@ class LivePurchaseTest {
   @TempDir private static Path folder;
   @AutoClose private static Chromium chromium;
   private static Browser browser;
-  @AutoClose private static StandInStripe stripe;
+  @AutoClose private static FakeStripeServer fakeStripeServer;
   @AutoClose private static RunningHouse house;
 
   @BeforeAll
   static void start() throws IOException {
     chromium = new Chromium();
     browser = chromium.launch();
-    stripe = new StandInStripe(KEYS.secret());
+    fakeStripeServer = new FakeStripeServer(KEYS.secret());
     StripeSettings settings =
         StripeSettings.of(KEYS)
-            .at(stripe.url(), stripe.url() + "/stripe.js")
+            .at(fakeStripeServer.url(), fakeStripeServer.url() + "/stripe.js")
             .asking(CALLS_PER_SECOND, Duration.ofMinutes(1));
     house =
         new RunningHouse(
@@ -79,7 +79,7 @@ class LivePurchaseTest {
     return buyer;
   }
 
-  private static void pay(PageVisitor buyer, StandInCard card) {
+  private static void pay(PageVisitor buyer, FakeStripeCard card) {
     Page page = buyer.page();
     page.frameLocator("iframe[title=Card]").locator("#number").fill(card.number());
     buyer.click("#pay");
@@ -97,13 +97,13 @@ class LivePurchaseTest {
   void shouldSellWithACardThatAsksForApproval() {
     try (PageVisitor buyer = atTheTill(Look.PHONE)) {
       Accessibility.assertWell(buyer.page(), "a live payment");
-      pay(buyer, StandInCard.APPROVED);
+      pay(buyer, FakeStripeCard.APPROVED);
       approval(buyer).click();
 
       buyer.find("a.order").waitFor();
 
       String order = orderOf(buyer);
-      Until.holds("the money is taken", () -> stripe.taken(order) > 0);
+      Until.holds("the money is taken", () -> fakeStripeServer.taken(order) > 0);
       assertThat(house.get("/v1/events/gala/orders/" + order)).contains("\"captured\"");
     }
   }
@@ -123,7 +123,7 @@ class LivePurchaseTest {
       buyer.click("#best");
       buyer.click("#checkout");
       buyer.page().frameLocator("iframe[title=Card]").locator("#number").waitFor();
-      pay(buyer, StandInCard.APPROVED);
+      pay(buyer, FakeStripeCard.APPROVED);
       approval(buyer).click();
 
       buyer.find("a.order").waitFor();
@@ -133,10 +133,10 @@ class LivePurchaseTest {
   @Test
   void shouldKeepTheSeatsOfADeclinedCardForAnother() {
     try (PageVisitor buyer = atTheTill(Look.DARK)) {
-      pay(buyer, StandInCard.DECLINED);
+      pay(buyer, FakeStripeCard.DECLINED);
       buyer.click("#checkout");
       buyer.page().frameLocator("iframe[title=Card]").locator("#number").waitFor();
-      pay(buyer, StandInCard.GOOD);
+      pay(buyer, FakeStripeCard.GOOD);
 
       buyer.find("a.order").waitFor();
     }
@@ -145,7 +145,7 @@ class LivePurchaseTest {
   @Test
   void shouldGoOnWithThePaymentAfterAReload() {
     try (PageVisitor buyer = atTheTill(Look.LIGHT)) {
-      pay(buyer, StandInCard.APPROVED);
+      pay(buyer, FakeStripeCard.APPROVED);
       approval(buyer).waitFor();
 
       buyer.page().reload();
@@ -158,7 +158,7 @@ class LivePurchaseTest {
   @Test
   void shouldTakeTheDifferenceForADearerSeatOnTheOrdersPage() {
     try (PageVisitor buyer = atTheTill(Look.PHONE)) {
-      pay(buyer, StandInCard.GOOD);
+      pay(buyer, FakeStripeCard.GOOD);
       buyer.find("a.order").waitFor();
       String path = "/v1/events/gala/orders/" + orderOf(buyer);
       Until.holds("the money is taken", () -> house.get(path).contains("\"captured\""));
@@ -173,13 +173,13 @@ class LivePurchaseTest {
           .page()
           .frameLocator("iframe[title=Card]")
           .locator("#number")
-          .fill(StandInCard.APPROVED.number());
+          .fill(FakeStripeCard.APPROVED.number());
       buyer.click("#difference button");
       approval(buyer).click();
       buyer.awaitGone("#difference");
 
       // Of two seats, one costs more now.
-      assertThat(stripe.taken(order.getString("order"))).isEqualTo(4500 + 6000);
+      assertThat(fakeStripeServer.taken(order.getString("order"))).isEqualTo(4500 + 6000);
       buyer.assertContent();
     }
   }
@@ -194,7 +194,7 @@ class LivePurchaseTest {
         ExecutorService line = Executors.newVirtualThreadPerTaskExecutor()) {
       others.forEach(order -> line.execute(() -> payWithoutAPage(order)));
       Until.holds("there is a line", () -> house.get("/metrics").contains("payments_line 2"));
-      pay(buyer, StandInCard.GOOD);
+      pay(buyer, FakeStripeCard.GOOD);
 
       buyer.find("#payline").waitFor();
       buyer.picture("payment-line");
@@ -216,7 +216,7 @@ class LivePurchaseTest {
   private static void payWithoutAPage(String order) {
     house.post(
         "/v1/events/rush/orders/" + order + "/payment",
-        "{'card':{'number':'%s'}}".formatted(stripe.token(StandInCard.GOOD)));
+        "{'card':{'number':'%s'}}".formatted(fakeStripeServer.token(FakeStripeCard.GOOD)));
   }
 
   private static String field(String json, String name) {

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.cli.NodeProcess.Surroundings;
 import io.seatkeeper.server.http.TestHouse;
-import io.seatkeeper.testbed.load.OnSale;
-import io.seatkeeper.testbed.load.SaleCount;
+import io.seatkeeper.testbed.load.OnSaleLoadRun;
+import io.seatkeeper.testbed.load.SaleConsistencyCount;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -41,18 +41,18 @@ class LoneBackupTest {
     try (RunningNode node = RunningNode.start(lost)) {
       node.createEvent("night", HOUSE);
       key = node.secretKey();
-      try (OnSale sale = OnSale.open(node.sale("night", 50, 15))) {
-        var selling = sale.start();
+      try (OnSaleLoadRun run = OnSaleLoadRun.open(node.sale("night", 50, 15))) {
+        var selling = run.start();
         Until.holds(
             "half is sold",
             Duration.ofSeconds(60),
-            () -> sale.progress().booked() >= HOUSE.places() / 2);
+            () -> run.progress().booked() >= HOUSE.places() / 2);
         before = booked(node.url(), key);
         admin("backup", "--config", configuration(lost, ""), "--to", backup.toString());
         after = booked(node.url(), key);
-        SaleCount count = sale.check();
+        SaleConsistencyCount count = run.check();
         assertThat(count.faults()).isEmpty();
-        sale.stop();
+        run.stop();
         selling.join();
       }
       assertThat(metrics(node.url())).doesNotContain("backup_timestamp_seconds 0.0");
@@ -79,12 +79,12 @@ class LoneBackupTest {
         RunningNode.start(lost, Surroundings.NONE, "--config", configuration(lost, settings))) {
       node.createEvent("night", HOUSE);
       key = node.secretKey();
-      try (OnSale sale = OnSale.open(node.sale("night", 50, 15))) {
-        var selling = sale.start();
+      try (OnSaleLoadRun run = OnSaleLoadRun.open(node.sale("night", 50, 15))) {
+        var selling = run.start();
         Until.holds(
             "a third is sold",
             Duration.ofSeconds(60),
-            () -> sale.progress().booked() >= HOUSE.places() / 3);
+            () -> run.progress().booked() >= HOUSE.places() / 3);
         before = booked(node.url(), key);
         moment = Instant.now();
         after = booked(node.url(), key);
@@ -92,9 +92,9 @@ class LoneBackupTest {
             "more was sold, and copied",
             Duration.ofSeconds(60),
             () ->
-                sale.progress().booked() > after + 20
+                run.progress().booked() > after + 20
                     && copiedUntil(node.url()) > moment.getEpochSecond() + 2);
-        sale.stop();
+        run.stop();
         selling.join();
         node.process().kill();
       }

@@ -6,8 +6,8 @@ import io.seatkeeper.server.cli.NodeProcess.Surroundings;
 import io.seatkeeper.systemtests.Buyers.Heard;
 import io.seatkeeper.systemtests.RunningCluster.Place;
 import io.seatkeeper.testbed.load.EventSetup;
-import io.seatkeeper.testbed.stripe.StandInCard;
-import io.seatkeeper.testbed.stripe.StandInStripe;
+import io.seatkeeper.testbed.stripe.FakeStripeCard;
+import io.seatkeeper.testbed.stripe.FakeStripeServer;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
@@ -51,13 +51,13 @@ class MoneyKillTest {
       List.of("captured", "failed", "expired", "refund-due", "refunded");
 
   @TempDir private static Path folder;
-  private static StandInStripe stripe;
+  private static FakeStripeServer fakeStripeServer;
   private static RunningCluster cluster;
   private static Buyers shop;
 
   @BeforeAll
   static void start() throws Exception {
-    stripe = new StandInStripe(SECRET);
+    fakeStripeServer = new FakeStripeServer(SECRET);
     Path keys = folder.resolve("stripe.keys");
     Files.writeString(keys, "secret: " + SECRET + "\npublishable: pk_test_standin\n");
     List<Place> places =
@@ -67,7 +67,7 @@ class MoneyKillTest {
     cluster =
         RunningCluster.start(
             folder,
-            "payments: {stripe-keys: '%s', stripe-stand-in: '%s'}\n".formatted(keys, stripe.url()),
+            "payments: {stripe-keys: '%s', stripe-stand-in: '%s'}\n".formatted(keys, fakeStripeServer.url()),
             places);
     shop = new Buyers(cluster.secretKey());
   }
@@ -80,7 +80,7 @@ class MoneyKillTest {
     if (cluster != null) {
       cluster.close();
     }
-    stripe.close();
+    fakeStripeServer.close();
   }
 
   private static void putOnSale(String event) throws Exception {
@@ -101,7 +101,7 @@ class MoneyKillTest {
     try (ExecutorService buyers = Executors.newFixedThreadPool(12)) {
       for (int buyer = 0; buyer < KILLS * 20; buyer++) {
         String id = "rush-" + buyer;
-        StandInCard card = random.nextInt(5) == 0 ? StandInCard.DECLINED : StandInCard.GOOD;
+        FakeStripeCard card = random.nextInt(5) == 0 ? FakeStripeCard.DECLINED : FakeStripeCard.GOOD;
         purchases.add(
             buyers.submit(
                 () -> {
@@ -126,7 +126,7 @@ class MoneyKillTest {
       Until.holds(
           reference + " has what was paid for. Seed " + SEED,
           PATIENCE,
-          () -> stripe.taken(reference) == paid && stripe.reserved(reference) == 0);
+          () -> fakeStripeServer.taken(reference) == paid && fakeStripeServer.reserved(reference) == 0);
     }
   }
 
@@ -139,7 +139,7 @@ class MoneyKillTest {
         String id = "ill-" + buyer;
         boolean card = buyer % CARD_EVERY == 0;
         sold.add(
-            buyers.submit(() -> card ? pay("ill", id, StandInCard.GOOD) : payElsewhere("ill", id)));
+            buyers.submit(() -> card ? pay("ill", id, FakeStripeCard.GOOD) : payElsewhere("ill", id)));
       }
     }
     int cards = (ORDERS + CARD_EVERY - 1) / CARD_EVERY;
@@ -157,7 +157,7 @@ class MoneyKillTest {
                 && progress().getInteger("refundDue", 0) == ORDERS - cards);
     cluster.startAgain(leader);
     for (Future<String> order : sold) {
-      assertThat(stripe.taken(order.get())).isZero();
+      assertThat(fakeStripeServer.taken(order.get())).isZero();
     }
   }
 
@@ -175,10 +175,10 @@ class MoneyKillTest {
   }
 
   /** Buys a ticket and pays for it by card; the order's reference, once it is decided. */
-  private static String pay(String event, String id, StandInCard card) {
+  private static String pay(String event, String id, FakeStripeCard card) {
     String order = open(event, id);
     String path = "/v1/events/" + event + "/orders/" + order;
-    String token = stripe.token(card);
+    String token = fakeStripeServer.token(card);
     Until.holds(
         id + " is decided",
         PATIENCE,

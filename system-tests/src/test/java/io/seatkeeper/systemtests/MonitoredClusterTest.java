@@ -14,7 +14,7 @@ import io.seatkeeper.systemtests.monitoring.Dashboard.Panel;
 import io.seatkeeper.systemtests.monitoring.MonitoringFolder;
 import io.seatkeeper.systemtests.monitoring.WatchProgram;
 import io.seatkeeper.testbed.load.LoadReport;
-import io.seatkeeper.testbed.load.OnSale;
+import io.seatkeeper.testbed.load.OnSaleLoadRun;
 import io.seatkeeper.testbed.load.OnSaleOptions;
 import io.seatkeeper.testsupport.RequiredProgram;
 import io.seatkeeper.testsupport.Until;
@@ -147,8 +147,8 @@ class MonitoredClusterTest {
     OnSaleOptions options =
         new OnSaleOptions(
             cluster.urls(), EVENT, cluster.secretKey(), FANS, 120, PACE_SECONDS, 16, 1, null);
-    try (OnSale sale = OnSale.open(options)) {
-      LoadReport report = sale.start().get(180, TimeUnit.SECONDS);
+    try (OnSaleLoadRun run = OnSaleLoadRun.open(options)) {
+      LoadReport report = run.start().get(180, TimeUnit.SECONDS);
       assertThat(report.faults()).isEmpty();
       assertThat(report.sold()).isEqualTo(HOUSE.places());
     }

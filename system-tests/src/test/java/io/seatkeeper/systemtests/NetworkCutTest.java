@@ -6,8 +6,8 @@ import io.seatkeeper.server.http.TestHouse;
 import io.seatkeeper.systemtests.RunningCluster.Log;
 import io.seatkeeper.systemtests.RunningCluster.Place;
 import io.seatkeeper.systemtests.lab.Labs;
-import io.seatkeeper.testbed.lab.NetworkLab;
-import io.seatkeeper.testbed.lab.PausedProcess;
+import io.seatkeeper.testbed.faults.NetworkFaultInjector;
+import io.seatkeeper.testbed.faults.PausedProcess;
 import io.seatkeeper.testsupport.Until;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -63,7 +63,7 @@ class NetworkCutTest {
   private static final int STUBBORN = 4;
 
   private final ExecutorService asides = Executors.newVirtualThreadPerTaskExecutor();
-  private NetworkLab lab;
+  private NetworkFaultInjector injector;
   private RunningCluster cluster;
   private ClusterClient client;
   private ClusterClient patientClient;
@@ -71,10 +71,10 @@ class NetworkCutTest {
 
   @BeforeAll
   void start(@TempDir Path folder) throws Exception {
-    lab = Labs.network(3);
+    injector = Labs.network(3);
     List<Place> places =
-        lab.nodes().stream()
-            .map(name -> new Place(name, lab.address(name), Labs.on(lab, name)))
+        injector.nodes().stream()
+            .map(name -> new Place(name, injector.address(name), Labs.on(injector, name)))
             .toList();
     cluster = RunningCluster.start(folder, SETTINGS, places);
     client = new ClusterClient(cluster.urls(), cluster.secretKey(), BUYERS_WAIT);
@@ -96,7 +96,7 @@ class NetworkCutTest {
   @AfterAll
   void end() {
     asides.shutdownNow();
-    Stream.of(buyers, client, patientClient, cluster, lab)
+    Stream.of(buyers, client, patientClient, cluster, injector)
         .filter(each -> each != null)
         .forEach(NetworkCutTest::close);
   }
@@ -112,7 +112,7 @@ class NetworkCutTest {
   /** Whatever was cut: once it is healed all nodes are the same and have all that was promised. */
   @AfterEach
   void healAndCompare() {
-    lab.heal();
+    injector.heal();
     cluster.awaitReady();
     buyers.awaitMore(ENOUGH, PATIENCE);
     cluster.assertAllRun();
@@ -132,7 +132,7 @@ class NetworkCutTest {
     String leader = cluster.leader();
     String follower = cluster.others(leader).getFirst();
 
-    lab.cutBothWays(leader, follower);
+    injector.cutBothWays(leader, follower);
 
     assertSellsOnFor(CUT);
   }
@@ -142,7 +142,7 @@ class NetworkCutTest {
   void shouldSellOnWhileFollowersDoNotHearEachOther() {
     List<String> followers = cluster.others(cluster.leader());
 
-    lab.cutBothWays(followers.getFirst(), followers.getLast());
+    injector.cutBothWays(followers.getFirst(), followers.getLast());
 
     assertSellsOnFor(CUT);
   }
@@ -152,7 +152,7 @@ class NetworkCutTest {
   void shouldSellOnWhileAFollowerDoesNotHearTheLeader() {
     String leader = cluster.leader();
 
-    lab.cutOneWay(leader, cluster.others(leader).getFirst());
+    injector.cutOneWay(leader, cluster.others(leader).getFirst());
 
     assertSellsOnFor(CUT);
   }
@@ -162,7 +162,7 @@ class NetworkCutTest {
   void shouldSellOnWhileTheLeaderDoesNotHearAFollower() {
     String leader = cluster.leader();
 
-    lab.cutOneWay(cluster.others(leader).getFirst(), leader);
+    injector.cutOneWay(cluster.others(leader).getFirst(), leader);
 
     assertSellsOnFor(CUT);
   }
@@ -172,7 +172,7 @@ class NetworkCutTest {
   void shouldSellOnWhileTheLeaderHearsNobodyThoughAllHearIt() {
     String leader = cluster.leader();
 
-    cluster.others(leader).forEach(follower -> lab.cutOneWay(follower, leader));
+    cluster.others(leader).forEach(follower -> injector.cutOneWay(follower, leader));
 
     assertSellsOnFor(CUT);
   }
@@ -183,7 +183,7 @@ class NetworkCutTest {
     String leader = cluster.leader();
     List<String> others = cluster.others(leader);
 
-    lab.cutClient(leader);
+    injector.cutClient(leader);
 
     assertSellsOnFor(CUT);
     for (String node : others) {
@@ -196,7 +196,7 @@ class NetworkCutTest {
     String old = cluster.leader();
     List<String> majority = cluster.others(old);
 
-    lab.isolate(old);
+    injector.isolate(old);
     List<Stubborn> asked = IntStream.rangeClosed(1, STUBBORN).mapToObj(Stubborn::new).toList();
     List<CompletableFuture<ClusterClient.Answer>> answers =
         asked.stream()
@@ -214,7 +214,7 @@ class NetworkCutTest {
     }
     buyers.awaitMore(ENOUGH, PATIENCE);
 
-    lab.heal();
+    injector.heal();
     for (Stubborn each : asked) {
       assertThat(each.askAgain().status()).as("%s again, with its key", each).isEqualTo(201);
       assertThat(each.askAgain().status()).as("and again").isEqualTo(201);
@@ -233,7 +233,7 @@ class NetworkCutTest {
     }
     buyers.awaitMore(ENOUGH, PATIENCE);
 
-    lab.isolate(second);
+    injector.isolate(second);
 
     buyers.awaitMore(ENOUGH, TWO_LEADERS_LOST);
   }
@@ -241,9 +241,9 @@ class NetworkCutTest {
   @Test
   @Tag("long")
   void shouldSellSoonAfterNobodyHeardAnybodyForLong() throws Exception {
-    lab.nodes().forEach(lab::isolate);
+    injector.nodes().forEach(injector::isolate);
     Thread.sleep(LONG_CUT);
-    lab.heal();
+    injector.heal();
 
     buyers.awaitMore(ENOUGH, SOON);
   }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.cli.NodeProcess.Surroundings;
 import io.seatkeeper.server.http.TestHouse;
-import io.seatkeeper.simulation.broken.BrokenEngine;
+import io.seatkeeper.simulation.mutation.EngineMutant;
 import io.seatkeeper.systemtests.Buyers.Heard;
 import io.seatkeeper.systemtests.RunningCluster.Place;
 import io.seatkeeper.testsupport.Until;
@@ -30,10 +30,10 @@ class StateMismatchTest {
   @Test
   void shouldEndItselfAndTakeTheLeadersState() throws Exception {
     Path broken =
-        BrokenEngine.named("double-sale")
+        EngineMutant.named("double-sale")
             .compile(
-                BrokenEngine.coreSources(),
-                BrokenEngine.ownClassPath(),
+                EngineMutant.coreSources(),
+                EngineMutant.ownClassPath(),
                 folder.resolve("double-sale"));
     List<Place> places =
         List.of(

@@ -28,7 +28,7 @@ public record RetryMemory(int outcomes, long windowMillis) {
   /** Nodes on equal machines have nearly the same heap, and are to come to the same number. */
   private static final int STEP = 500_000;
 
-  /** Of one outcome, such as a hold of two seats; RetryMemoryFigures measures it. */
+  /** Of one outcome, such as a hold of two seats; IdempotencyCacheBenchmark measures it. */
   private static final int BYTES = 70;
 
   private static final int SHARE_OF_HEAP = 8;

@@ -47,18 +47,18 @@ import org.jspecify.annotations.Nullable;
  * and compares the state hash with one from scratch.
  */
 public final class InvariantChecker {
-  private final Map<Integer, EventShadow> events = new TreeMap<>();
+  private final Map<Integer, ShadowEventState> events = new TreeMap<>();
 
   /** Events that are active elsewhere and not forgotten here yet. */
-  private final Map<Integer, EventShadow> leaving = new TreeMap<>();
+  private final Map<Integer, ShadowEventState> leaving = new TreeMap<>();
 
-  private final Holdings holdings = new Holdings();
-  private final Deadlines deadlines = new Deadlines();
-  private final Promises promises = new Promises();
-  private final KeptAnswers answers = new KeptAnswers();
-  private final Purchases purchases = new Purchases();
-  private final Money money = new Money();
-  private final Stops stops = new Stops(deadlines, holdings, purchases);
+  private final TokenHoldingsInvariant invariant = new TokenHoldingsInvariant();
+  private final DeadlineInvariant deadlineInvariant = new DeadlineInvariant();
+  private final AcknowledgedBookings acknowledgedBookings = new AcknowledgedBookings();
+  private final IdempotencyInvariant answers = new IdempotencyInvariant();
+  private final PurchaseLimitInvariant purchases = new PurchaseLimitInvariant();
+  private final PaymentInvariant money = new PaymentInvariant();
+  private final FrozenGroupTracker frozenGroupTracker = new FrozenGroupTracker(deadlineInvariant, invariant, purchases);
   private List<String> faults = new ArrayList<>();
   private long position;
   private long logMillis;
@@ -77,7 +77,7 @@ public final class InvariantChecker {
     expect(view.nextDeadlineLogMillis() > logMillis, "I4: nothing ended at ", logMillis);
 
     checkAllOrNothing(request, applied);
-    Set<Held> areas = new LinkedHashSet<>();
+    Set<HeldObjectRef> areas = new LinkedHashSet<>();
     Set<Long> tokens = new LinkedHashSet<>();
     tokens.add(tokenOf(request.command()));
     // First of all: an event that the request forgets is in a group until it is followed.
@@ -85,27 +85,27 @@ public final class InvariantChecker {
     int own = firstOwn(applied);
     followTime(applied.changes().subList(0, own), view, areas, tokens);
     if (!applied.repeated()) {
-      stops.before(applied, view, faults);
+      frozenGroupTracker.before(applied, view, faults);
     }
     purchases.before(request);
     for (Change change : applied.changes().subList(own, applied.changes().size())) {
       follow(change, view, areas, tokens);
     }
     if (!applied.repeated()) {
-      deadlines.note(request, applied, group == null ? "" : group, logMillis, faults);
+      deadlineInvariant.note(request, applied, group == null ? "" : group, logMillis, faults);
       followRoom(request, applied, view);
       followEnd(request, applied, view);
-      String stopped = Stops.groupOf(request);
-      stops.after(request, applied, stopped == null ? Set.of() : eventsOf(stopped), logMillis);
-      promises.note(request, applied, view, faults);
+      String stopped = FrozenGroupTracker.groupOf(request);
+      frozenGroupTracker.after(request, applied, stopped == null ? Set.of() : eventsOf(stopped), logMillis);
+      acknowledgedBookings.note(request, applied, view, faults);
     }
     compareEvents(view, areas);
     for (long token : tokens) {
       if (token != 0) {
-        holdings.check(token, view.token(token), logMillis, faults);
+        invariant.check(token, view.token(token), logMillis, faults);
       }
     }
-    promises.compareTouched(view, faults);
+    acknowledgedBookings.compareTouched(view, faults);
     answers.note(request, applied, group, view, faults);
     purchases.check(request, applied, view, faults);
     money.check(request, applied, view, faults);
@@ -125,13 +125,13 @@ public final class InvariantChecker {
               .formatted(view.stateHash(), computedHash));
     }
     List<EventView> here = new ArrayList<>();
-    for (EventShadow shadow : events.values()) {
-      EventView event = view.event(shadow.event);
+    for (ShadowEventState shadowEventState : events.values()) {
+      EventView event = view.event(shadowEventState.event);
       if (event != null) {
         here.add(event);
         for (int area = 0; area < event.venue().areaCount(); area++) {
           checkArea(event, event.venue().objectOfArea(area));
-          shadow.compareOwners(event, event.venue().objectOfArea(area), faults);
+          shadowEventState.compareOwners(event, event.venue().objectOfArea(area), faults);
         }
         for (int object = 0; object < event.venue().objectCount(); object++) {
           boolean blocked = (event.stateByte(object) & 0x80) != 0;
@@ -141,31 +141,31 @@ public final class InvariantChecker {
         }
       }
     }
-    for (long token : holdings.tokens()) {
-      holdings.check(token, view.token(token), logMillis, faults);
+    for (long token : invariant.tokens()) {
+      invariant.check(token, view.token(token), logMillis, faults);
     }
-    promises.compare(here, faults);
+    acknowledgedBookings.compare(here, faults);
     answers.compare(view, faults);
     purchases.checkAll(view, faults);
-    Set<String> stopped = new LinkedHashSet<>(stops.groups());
-    leaving.values().forEach(shadow -> stopped.add(shadow.group));
+    Set<String> stopped = new LinkedHashSet<>(frozenGroupTracker.groups());
+    leaving.values().forEach(shadowEventState -> stopped.add(shadowEventState.group));
     money.checkAll(view, stopped, faults);
     return faults;
   }
 
   /** The group was made active elsewhere: gives away what is known of it. */
-  public Departure leave(String group) {
+  public MovedGroupCheckerState leave(String group) {
     Set<Integer> numbers = eventsOf(group);
-    Map<Integer, EventShadow> shadows = new TreeMap<>(events);
+    Map<Integer, ShadowEventState> shadows = new TreeMap<>(events);
     shadows.keySet().retainAll(numbers);
     events.keySet().removeAll(numbers);
     leaving.putAll(shadows);
-    Departure.Stopped stopped = stops.take(group);
-    return new Departure(
+    MovedGroupCheckerState.Stopped stopped = frozenGroupTracker.take(group);
+    return new MovedGroupCheckerState(
         stopped,
-        deadlines.leavingTombstones(stopped.tombstones(), stopped.since(), logMillis),
+        deadlineInvariant.leavingTombstones(stopped.tombstones(), stopped.since(), logMillis),
         shadows,
-        promises.take(numbers),
+        acknowledgedBookings.take(numbers),
         answers.take(group, stopped.since()),
         purchases.take(numbers),
         money.take(numbers));
@@ -176,20 +176,20 @@ public final class InvariantChecker {
    *
    * @param logMillis the log time of that step
    */
-  public void arrive(Departure departure, long logMillis) {
-    departure.events.forEach((number, shadow) -> events.put(number, shadow.copy()));
-    stops.expect(departure);
-    promises.give(departure.bookings);
-    answers.give(departure.answers, logMillis);
-    purchases.give(departure.purchases);
-    money.give(departure.money);
+  public void arrive(MovedGroupCheckerState checkerState, long logMillis) {
+    checkerState.events.forEach((number, shadowEventState) -> events.put(number, shadowEventState.copy()));
+    frozenGroupTracker.expect(checkerState);
+    acknowledgedBookings.give(checkerState.bookings);
+    answers.give(checkerState.answers, logMillis);
+    purchases.give(checkerState.purchases);
+    money.give(checkerState.money);
   }
 
   private void followRoom(Request request, ApplyResult applied, ShardView view) {
     TokenView entered =
         applied.outcome() instanceof Outcome.Entered in ? view.token(in.token()) : null;
     if (entered != null && !entered.ended()) {
-      deadlines.learn(entered);
+      deadlineInvariant.learn(entered);
       purchases.learn(entered.token(), entered.buyer());
     }
     if (request.command() instanceof RoomCommand.AddTime(int number, long millis)
@@ -199,7 +199,7 @@ public final class InvariantChecker {
       for (int entry = 0; entry < room.entries(); entry++) {
         TokenView token = view.token(room.entry(entry).token());
         if (token != null) {
-          deadlines.addTime(token, millis, faults);
+          deadlineInvariant.addTime(token, millis, faults);
         }
       }
     }
@@ -210,7 +210,7 @@ public final class InvariantChecker {
       TokenView token = view.token(end.lease().token());
       if (token != null) {
         expect(token.ended(), "I4: a token lives on after it was ended: ", token);
-        deadlines.end(token, faults);
+        deadlineInvariant.end(token, faults);
       }
     }
   }
@@ -223,48 +223,48 @@ public final class InvariantChecker {
 
   private Set<Integer> eventsOf(String group) {
     Set<Integer> numbers = new LinkedHashSet<>();
-    for (EventShadow shadow : events.values()) {
-      if (shadow.group.equals(group)) {
-        numbers.add(shadow.event);
+    for (ShadowEventState shadowEventState : events.values()) {
+      if (shadowEventState.group.equals(group)) {
+        numbers.add(shadowEventState.event);
       }
     }
     return numbers;
   }
 
-  private void followTime(List<Change> changes, ShardView view, Set<Held> areas, Set<Long> tokens) {
+  private void followTime(List<Change> changes, ShardView view, Set<HeldObjectRef> areas, Set<Long> tokens) {
     for (Change change : changes) {
       follow(change, view, areas, tokens);
       if (change instanceof OrderChanged order) {
-        deadlines.checkExpiry(order, logMillis, faults);
+        deadlineInvariant.checkExpiry(order, logMillis, faults);
       }
     }
-    Set<Long> passed = deadlines.pass(logMillis);
+    Set<Long> passed = deadlineInvariant.pass(logMillis);
     for (long token : passed) {
       expect(
-          holdings.of(token).isEmpty(), "I4: its deadline has passed, and it holds: token ", token);
+          invariant.of(token).isEmpty(), "I4: its deadline has passed, and it holds: token ", token);
     }
     purchases.forget(passed);
   }
 
-  private void compareEvents(ShardView view, Set<Held> areas) {
+  private void compareEvents(ShardView view, Set<HeldObjectRef> areas) {
     expect(
         view.eventCount() == events.size() + leaving.size(),
         "events that nobody spoke of: there are ",
         view.eventCount());
-    for (EventShadow shadow : events.values()) {
-      EventView event = view.event(shadow.event);
+    for (ShadowEventState shadowEventState : events.values()) {
+      EventView event = view.event(shadowEventState.event);
       if (event == null) {
-        faults.add("event " + shadow.event + " is gone without a change");
+        faults.add("event " + shadowEventState.event + " is gone without a change");
       } else {
-        shadow.compare(event, faults);
+        shadowEventState.compare(event, faults);
       }
     }
-    for (Held place : areas) {
-      EventShadow shadow = events.get(place.event());
+    for (HeldObjectRef place : areas) {
+      ShadowEventState shadowEventState = events.get(place.event());
       EventView event = view.event(place.event());
-      if (shadow != null && event != null) {
+      if (shadowEventState != null && event != null) {
         checkArea(event, place.object());
-        shadow.compareOwners(event, place.object(), faults);
+        shadowEventState.compareOwners(event, place.object(), faults);
       }
     }
   }
@@ -331,9 +331,9 @@ public final class InvariantChecker {
     };
   }
 
-  private void follow(Change change, ShardView view, Set<Held> areas, Set<Long> tokens) {
-    EventShadow shadow = events.getOrDefault(change.event(), leaving.get(change.event()));
-    if (shadow == null) {
+  private void follow(Change change, ShardView view, Set<HeldObjectRef> areas, Set<Long> tokens) {
+    ShadowEventState shadowEventState = events.getOrDefault(change.event(), leaving.get(change.event()));
+    if (shadowEventState == null) {
       EventView created = view.event(change.event());
       boolean expected =
           change instanceof EventChanged fact && fact.fact() == Change.EventFact.CREATED;
@@ -341,26 +341,26 @@ public final class InvariantChecker {
         faults.add("a change of an event that does not exist: " + change);
         return;
       }
-      shadow = new EventShadow(created);
-      events.put(change.event(), shadow);
+      shadowEventState = new ShadowEventState(created);
+      events.put(change.event(), shadowEventState);
     }
     boolean left = !events.containsKey(change.event());
     expect(
         !left || change instanceof EventChanged,
         "I1: it is active elsewhere, and changed here: ",
         change);
-    shadow.version++;
-    expect(change.eventVersion() == shadow.version, "a version was skipped: ", change);
+    shadowEventState.version++;
+    expect(change.eventVersion() == shadowEventState.version, "a version was skipped: ", change);
     switch (change) {
       case ObjectChanged changed -> {
-        boolean area = shadow.isArea(changed.object());
-        shadow.follow(changed, faults);
-        holdings.follow(changed, area);
-        purchases.follow(changed, shadow.venue);
-        deadlines.checkExpiry(changed, logMillis, faults);
+        boolean area = shadowEventState.isArea(changed.object());
+        shadowEventState.follow(changed, faults);
+        invariant.follow(changed, area);
+        purchases.follow(changed, shadowEventState.venue);
+        deadlineInvariant.checkExpiry(changed, logMillis, faults);
         tokens.add(changed.token());
         if (area) {
-          areas.add(new Held(changed.event(), changed.object()));
+          areas.add(new HeldObjectRef(changed.event(), changed.object()));
         }
       }
       case OrderChanged order -> {
@@ -368,7 +368,7 @@ public final class InvariantChecker {
       }
       case EventChanged fact -> {
         if (fact.fact() == Change.EventFact.CHART_CHANGED) {
-          shadow.renew(Objects.requireNonNull(view.event(fact.event())).venue(), faults);
+          shadowEventState.renew(Objects.requireNonNull(view.event(fact.event())).venue(), faults);
         }
         follow(fact, view.event(fact.event()) == null);
       }
@@ -382,9 +382,9 @@ public final class InvariantChecker {
         // Who deletes an event can bring it back for some time.
         if (gone) {
           events.remove(fact.event());
-          holdings.forget(fact.event());
+          invariant.forget(fact.event());
           purchases.forget(fact.event());
-          promises.forget(fact.event());
+          acknowledgedBookings.forget(fact.event());
         }
       }
       case MOVED_AWAY ->
@@ -436,13 +436,13 @@ public final class InvariantChecker {
   }
 
   private String ofEvent(int number) {
-    EventShadow shadow = events.get(number);
-    return shadow == null ? "" : shadow.group;
+    ShadowEventState shadowEventState = events.get(number);
+    return shadowEventState == null ? "" : shadowEventState.group;
   }
 
   /** I2: no area is sold beyond its capacity, in total or for a channel. */
   private void checkArea(EventView event, int area) {
-    Held place = new Held(event.event(), area);
+    HeldObjectRef place = new HeldObjectRef(event.event(), area);
     Map<String, Integer> held = new TreeMap<>();
     Map<String, Integer> booked = new TreeMap<>();
     for (AreaShareView share : event.areaShares(area)) {

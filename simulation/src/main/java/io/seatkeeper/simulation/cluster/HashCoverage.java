@@ -13,7 +13,7 @@ import io.seatkeeper.core.state.ShardImage;
 import io.seatkeeper.core.state.TokensImage;
 import io.seatkeeper.core.state.WaitingRoomImage;
 import io.seatkeeper.core.state.WorkspaceView;
-import io.seatkeeper.simulation.world.Dice;
+import io.seatkeeper.simulation.workload.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -29,12 +29,12 @@ final class HashCoverage {
   private record Altered(String what, ShardImage image) {}
 
   /** A sentence when an altered copy passes for the state itself; null when all is well. */
-  static @Nullable String check(SeatEngine engine, Dice dice, Chronicle chronicle) {
-    Altered altered = alter(engine.image(), dice);
+  static @Nullable String check(SeatEngine engine, SeededRandom random, SimulationTrace trace) {
+    Altered altered = alter(engine.image(), random);
     if (altered == null) {
       return null;
     }
-    chronicle.count(Happening.ALTERED_COPY);
+    trace.count(SimulationEvent.ALTERED_COPY);
     try {
       SeatEngine.fromImage(altered.image());
       return "I6: the state hash does not see " + altered.what();
@@ -43,44 +43,44 @@ final class HashCoverage {
     }
   }
 
-  private static @Nullable Altered alter(ShardImage image, Dice dice) {
-    return switch (dice.between(1, 9)) {
-      case 1, 2 -> deadline(image, dice);
-      case 3 -> buyer(image, dice);
-      case 4 -> request(image, dice);
-      case 5 -> payment(image, dice);
-      case 6 -> event(image, dice);
-      case 7 -> key(image, dice);
-      default -> owner(image, dice);
+  private static @Nullable Altered alter(ShardImage image, SeededRandom random) {
+    return switch (random.between(1, 9)) {
+      case 1, 2 -> deadline(image, random);
+      case 3 -> buyer(image, random);
+      case 4 -> request(image, random);
+      case 5 -> payment(image, random);
+      case 6 -> event(image, random);
+      case 7 -> key(image, random);
+      default -> owner(image, random);
     };
   }
 
-  private static @Nullable Altered deadline(ShardImage image, Dice dice) {
+  private static @Nullable Altered deadline(ShardImage image, SeededRandom random) {
     TokensImage tokens = image.tokens();
     if (tokens.tokens().length == 0) {
       return null;
     }
-    tokens.deadlines()[dice.position(tokens.deadlines().length)]++;
+    tokens.deadlines()[random.position(tokens.deadlines().length)]++;
     return new Altered("when a token ends", image);
   }
 
-  private static @Nullable Altered buyer(ShardImage image, Dice dice) {
+  private static @Nullable Altered buyer(ShardImage image, SeededRandom random) {
     TokensImage tokens = image.tokens();
     if (tokens.tokens().length == 0) {
       return null;
     }
-    tokens.buyers()[dice.position(tokens.buyers().length)] += "?";
+    tokens.buyers()[random.position(tokens.buyers().length)] += "?";
     return new Altered("whose a token is", image);
   }
 
   /** An answer was given earlier, or may be forgotten early when it may not, or the reverse. */
-  private static @Nullable Altered request(ShardImage image, Dice dice) {
+  private static @Nullable Altered request(ShardImage image, SeededRandom random) {
     RequestsImage requests = image.requests();
     if (requests.size() == 0) {
       return null;
     }
-    boolean time = dice.chance(50);
-    int altered = dice.position(requests.size());
+    boolean time = random.chance(50);
+    int altered = random.position(requests.size());
     RequestsImage others = new RequestsImage();
     int left = altered;
     for (CachedOutcome cachedOutcome : requests) {
@@ -99,12 +99,12 @@ final class HashCoverage {
         with(image, image.workspaces(), image.events(), image.orders(), others));
   }
 
-  private static @Nullable Altered payment(ShardImage image, Dice dice) {
+  private static @Nullable Altered payment(ShardImage image, SeededRandom random) {
     if (image.orders().isEmpty()) {
       return null;
     }
     List<OrderView> orders = new ArrayList<>(image.orders());
-    int at = dice.position(orders.size());
+    int at = random.position(orders.size());
     OrderView order = orders.get(at);
     OrderState state = order.state();
     orders.set(
@@ -114,12 +114,12 @@ final class HashCoverage {
   }
 
   /** Takes a key away from a workspace. */
-  private static @Nullable Altered key(ShardImage image, Dice dice) {
+  private static @Nullable Altered key(ShardImage image, SeededRandom random) {
     if (image.workspaces().isEmpty()) {
       return null;
     }
     List<WorkspaceView> workspaces = new ArrayList<>(image.workspaces());
-    int at = dice.position(workspaces.size());
+    int at = random.position(workspaces.size());
     WorkspaceView workspace = workspaces.get(at);
     workspaces.set(at, workspace.without(workspace.keys().getFirst().name()));
     return new Altered(
@@ -127,14 +127,14 @@ final class HashCoverage {
   }
 
   /** An event has another name, or another number of people was called to it. */
-  private static @Nullable Altered event(ShardImage image, Dice dice) {
+  private static @Nullable Altered event(ShardImage image, SeededRandom random) {
     if (image.events().isEmpty()) {
       return null;
     }
     List<EventImage> events = new ArrayList<>(image.events());
-    int at = dice.position(events.size());
+    int at = random.position(events.size());
     EventImage event = events.get(at);
-    boolean called = !event.room().equals(WaitingRoomImage.NONE) && dice.chance(50);
+    boolean called = !event.room().equals(WaitingRoomImage.NONE) && random.chance(50);
     events.set(
         at,
         new EventImage(
@@ -177,14 +177,14 @@ final class HashCoverage {
   }
 
   /** Gives an object that a token holds to another token. */
-  private static @Nullable Altered owner(ShardImage image, Dice dice) {
+  private static @Nullable Altered owner(ShardImage image, SeededRandom random) {
     List<EventImage> events = image.events();
     if (events.isEmpty()) {
       return null;
     }
-    long[] cells = dice.oneOf(events).cells();
+    long[] cells = random.oneOf(events).cells();
     int objects = cells.length / 2;
-    int from = dice.position(objects);
+    int from = random.position(objects);
     for (int step = 0; step < objects; step++) {
       int object = (from + step) % objects;
       if ((cells[2 * object] & 0x3F) == EventView.HELD) {

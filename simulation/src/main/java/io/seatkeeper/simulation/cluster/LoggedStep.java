@@ -1,6 +1,6 @@
 package io.seatkeeper.simulation.cluster;
 
-import io.seatkeeper.simulation.world.Step;
+import io.seatkeeper.simulation.workload.SimulationStep;
 
 /** A step of one shard's log. */
-public record LoggedStep(String shard, Step step) {}
+public record LoggedStep(String shard, SimulationStep step) {}

@@ -1,7 +1,7 @@
 package io.seatkeeper.simulation.cluster;
 
-import io.seatkeeper.simulation.cluster.World.Options;
-import io.seatkeeper.simulation.cluster.World.Result;
+import io.seatkeeper.simulation.cluster.SimulatedCluster.Options;
+import io.seatkeeper.simulation.cluster.SimulatedCluster.Result;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class SeedSearch {
   private final Options options;
   private final int cores;
-  private final Totals totals = new Totals();
+  private final SimulationTotals totals = new SimulationTotals();
 
   /** A search that has not begun. */
   public SeedSearch(Options options, int cores) {
@@ -25,7 +25,7 @@ public final class SeedSearch {
   }
 
   /** What was done so far; may be asked at any time. */
-  public Totals totals() {
+  public SimulationTotals totals() {
     return totals;
   }
 
@@ -64,7 +64,7 @@ public final class SeedSearch {
       if (seed >= end) {
         return null;
       }
-      Result result = World.run(options, seed);
+      Result result = SimulatedCluster.run(options, seed);
       totals.add(result);
       if (!result.isWell()) {
         return result;

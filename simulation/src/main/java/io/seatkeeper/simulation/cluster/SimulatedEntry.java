@@ -17,7 +17,7 @@ final class SimulatedEntry {
   final long wallMillis;
 
   /** Who sent each request; the leader itself where there is null. */
-  final List<@Nullable Flight> flights;
+  final List<@Nullable InFlightRequest> flights;
 
   private static final int AS_BYTES = 4;
 
@@ -29,7 +29,7 @@ final class SimulatedEntry {
       int term,
       long logMillis,
       long wallMillis,
-      List<@Nullable Flight> flights,
+      List<@Nullable InFlightRequest> flights,
       List<Request> requests) {
     this.index = index;
     this.term = term;

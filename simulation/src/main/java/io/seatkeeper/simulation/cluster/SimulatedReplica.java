@@ -6,8 +6,8 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.simulation.trial.EngineSubject;
-import io.seatkeeper.simulation.trial.Subject;
+import io.seatkeeper.simulation.modelcheck.EngineUnderTest;
+import io.seatkeeper.simulation.modelcheck.SystemUnderTest;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -15,19 +15,19 @@ import org.jspecify.annotations.Nullable;
 /** One shard's engine on one machine, with the snapshot that its disk has. */
 final class SimulatedReplica {
   final String name;
-  private final Witness witness;
-  private @Nullable EngineSubject subject = new EngineSubject();
+  private final ReplicaAgreementCheck agreementCheck;
+  private @Nullable EngineUnderTest test = new EngineUnderTest();
   private int applied;
-  private @Nullable Supplier<Subject> snapshot;
+  private @Nullable Supplier<SystemUnderTest> snapshot;
   private int snapshotApplied;
 
-  SimulatedReplica(String name, Witness witness) {
+  SimulatedReplica(String name, ReplicaAgreementCheck agreementCheck) {
     this.name = name;
-    this.witness = witness;
+    this.agreementCheck = agreementCheck;
   }
 
   boolean isAlive() {
-    return subject != null;
+    return test != null;
   }
 
   /** Entries of the log applied so far. */
@@ -36,37 +36,37 @@ final class SimulatedReplica {
   }
 
   ShardView view() {
-    return requireNonNull(subject).view();
+    return requireNonNull(test).view();
   }
 
   SeatEngine engine() {
-    return requireNonNull(subject).engine();
+    return requireNonNull(test).engine();
   }
 
   /** Applies the log up to an entry. */
   void applyUpTo(List<SimulatedEntry> log, int end) {
-    EngineSubject engine = requireNonNull(subject);
-    while (applied < end && !witness.hasFailed()) {
+    EngineUnderTest engine = requireNonNull(test);
+    while (applied < end && !agreementCheck.hasFailed()) {
       SimulatedEntry entry = log.get(applied++);
-      for (int at = 0; at < entry.requests().size() && !witness.hasFailed(); at++) {
+      for (int at = 0; at < entry.requests().size() && !agreementCheck.hasFailed(); at++) {
         apply(engine, entry, entry.requests().get(at));
       }
     }
   }
 
-  private void apply(EngineSubject engine, SimulatedEntry entry, Request request) {
+  private void apply(EngineUnderTest engine, SimulatedEntry entry, Request request) {
     try {
-      witness.before(entry);
+      agreementCheck.before(entry);
       ApplyResult answer = engine.apply(entry.index, entry.logMillis, entry.wallMillis, request);
-      witness.saw(this, request, answer);
+      agreementCheck.saw(this, request, answer);
     } catch (RuntimeException e) {
-      witness.fail(name, e);
+      agreementCheck.fail(name, e);
     }
   }
 
   /** Copies the state as it is now; it is written down only when it is needed. */
   void takeSnapshot() {
-    snapshot = requireNonNull(subject).snapshot();
+    snapshot = requireNonNull(test).snapshot();
     snapshotApplied = applied;
   }
 
@@ -75,13 +75,13 @@ final class SimulatedReplica {
   }
 
   void die() {
-    subject = null;
+    test = null;
   }
 
   /** Begins again with an empty disk. */
   void restartFromNothing() {
     snapshot = null;
-    subject = new EngineSubject();
+    test = new EngineUnderTest();
     applied = 0;
   }
 
@@ -101,15 +101,15 @@ final class SimulatedReplica {
     restart();
   }
 
-  private void restore(Supplier<Subject> copy, int entries) {
+  private void restore(Supplier<SystemUnderTest> copy, int entries) {
     try {
-      subject = (EngineSubject) copy.get();
+      test = (EngineUnderTest) copy.get();
       applied = entries;
-      witness.restored(this);
+      agreementCheck.restored(this);
     } catch (RuntimeException e) {
-      subject = new EngineSubject();
+      test = new EngineUnderTest();
       applied = 0;
-      witness.fail(name + " from its snapshot", e);
+      agreementCheck.fail(name + " from its snapshot", e);
     }
   }
 }

@@ -4,7 +4,7 @@ import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.Checkpoint;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.simulation.world.Dice;
+import io.seatkeeper.simulation.workload.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,21 +18,21 @@ final class SimulatedShard {
   private static final int REPLAYED = 1500;
 
   final String name;
-  final Witness witness;
-  private final Dice dice;
-  private final Weather weather;
-  private final Chronicle chronicle;
-  private final List<Machine> machines;
+  final ReplicaAgreementCheck witness;
+  private final SeededRandom random;
+  private final FaultRates faultRates;
+  private final SimulationTrace trace;
+  private final List<SimulatedMachine> machines;
   private final List<SimulatedReplica> replicas = new ArrayList<>();
   private final List<SimulatedEntry> log = new ArrayList<>();
 
   /** What the leader has written and no majority has yet. */
   private final List<SimulatedEntry> tail = new ArrayList<>();
 
-  private final List<@Nullable Flight> waiting = new ArrayList<>();
+  private final List<@Nullable InFlightRequest> waiting = new ArrayList<>();
   private final List<Request> waitingRequests = new ArrayList<>();
-  private final LeaderClock clock = new LeaderClock();
-  private @Nullable Machine leader;
+  private final SimulatedLeaderClock clock = new SimulatedLeaderClock();
+  private @Nullable SimulatedMachine leader;
   private int term;
   private long lastLogMillis = 1000;
   private long lastWallMillis;
@@ -44,18 +44,18 @@ final class SimulatedShard {
 
   SimulatedShard(
       String name,
-      Dice dice,
-      Weather weather,
-      Chronicle chronicle,
-      Witness witness,
-      List<Machine> machines) {
+      SeededRandom random,
+      FaultRates faultRates,
+      SimulationTrace trace,
+      ReplicaAgreementCheck witness,
+      List<SimulatedMachine> machines) {
     this.name = name;
-    this.dice = dice;
-    this.weather = weather;
-    this.chronicle = chronicle;
+    this.random = random;
+    this.faultRates = faultRates;
+    this.trace = trace;
     this.witness = witness;
     this.machines = machines;
-    for (Machine machine : machines) {
+    for (SimulatedMachine machine : machines) {
       SimulatedReplica replica = new SimulatedReplica("machine " + machine.number, witness);
       replicas.add(replica);
       machine.replicas.add(replica);
@@ -85,25 +85,25 @@ final class SimulatedShard {
   }
 
   /** A request arrives. Nobody answers when nobody leads. */
-  void receive(@Nullable Flight flight, Request request) {
+  void receive(@Nullable InFlightRequest inFlightRequest, Request request) {
     if (leader != null) {
-      waiting.add(flight);
+      waiting.add(inFlightRequest);
       waitingRequests.add(request);
     }
   }
 
   /** The leader writes an entry with what waits. */
   void propose(long worldMillis) {
-    Machine leads = leader;
+    SimulatedMachine leads = leader;
     if (leads == null || waiting.isEmpty()) {
       return;
     }
-    int size = Math.min(waiting.size(), dice.between(1, weather.batch()));
+    int size = Math.min(waiting.size(), random.between(1, faultRates.batch()));
     List<Request> requests = new ArrayList<>();
     for (Request request : waitingRequests.subList(0, size)) {
       requests.add(withRealHash(request));
     }
-    List<@Nullable Flight> flights = new ArrayList<>(waiting.subList(0, size));
+    List<@Nullable InFlightRequest> flights = new ArrayList<>(waiting.subList(0, size));
     waiting.subList(0, size).clear();
     waitingRequests.subList(0, size).clear();
     tail.add(
@@ -126,8 +126,8 @@ final class SimulatedShard {
   }
 
   /** A majority has some more entries. The leader applies them and answers; others follow later. */
-  void commit(int most, Mailbox mailbox) {
-    Machine leads = leader;
+  void commit(int most, SimulatedResponseChannel responseChannel) {
+    SimulatedMachine leads = leader;
     if (leads == null || awake() * 2 <= machines.size()) {
       return;
     }
@@ -135,17 +135,17 @@ final class SimulatedShard {
     int count = Math.min(most, tail.size());
     log.addAll(tail.subList(0, count));
     tail.subList(0, count).clear();
-    if (count > 0 && dice.chance(15)) {
-      follow(replicas.get(dice.position(replicas.size())), log.size());
+    if (count > 0 && random.chance(15)) {
+      follow(replicas.get(random.position(replicas.size())), log.size());
     }
     SimulatedReplica replica = replicas.get(leads.number);
     int position = witnessed(from);
     replica.applyUpTo(log, log.size());
     for (SimulatedEntry entry : log.subList(from, log.size())) {
-      for (Flight flight : entry.flights) {
+      for (InFlightRequest inFlightRequest : entry.flights) {
         position++;
-        if (flight != null && entry.term == term && !witness.hasFailed()) {
-          mailbox.answer(flight, this, position);
+        if (inFlightRequest != null && entry.term == term && !witness.hasFailed()) {
+          responseChannel.answer(inFlightRequest, this, position);
         }
       }
       lastLogMillis = Math.max(lastLogMillis, entry.logMillis);
@@ -166,7 +166,7 @@ final class SimulatedShard {
 
   private int awake() {
     int awake = 0;
-    for (Machine machine : machines) {
+    for (SimulatedMachine machine : machines) {
       awake += machine.isAwake() ? 1 : 0;
     }
     return awake;
@@ -184,63 +184,63 @@ final class SimulatedShard {
   void followAll() {
     for (SimulatedReplica replica : replicas) {
       if (replica.applied() < log.size()) {
-        follow(replica, replica.applied() + dice.between(0, weather.lag()));
+        follow(replica, replica.applied() + random.between(0, faultRates.lag()));
       }
     }
   }
 
   /** The leader is one no longer; some of what it wrote alone survives it. */
-  void depose(Mailbox mailbox) {
+  void depose(SimulatedResponseChannel responseChannel) {
     if (leader == null) {
       return;
     }
     leader = null;
-    int survivors = dice.chance(40) ? dice.between(0, tail.size()) : tail.size() / 2;
+    int survivors = random.chance(40) ? random.between(0, tail.size()) : tail.size() / 2;
     for (SimulatedEntry lost : tail.subList(survivors, tail.size())) {
-      chronicle.count(Happening.ENTRY_LOST);
-      lost.flights.forEach(mailbox::silence);
+      trace.count(SimulationEvent.ENTRY_LOST);
+      lost.flights.forEach(responseChannel::silence);
     }
-    tail.subList(0, survivors).forEach(entry -> entry.flights.forEach(mailbox::silence));
+    tail.subList(0, survivors).forEach(entry -> entry.flights.forEach(responseChannel::silence));
     tail.subList(survivors, tail.size()).clear();
-    waiting.forEach(mailbox::silence);
+    waiting.forEach(responseChannel::silence);
     waiting.clear();
     waitingRequests.clear();
   }
 
   /** A machine begins to lead, if a majority is there. */
-  void elect(long worldMillis, Mailbox mailbox) {
-    List<Machine> candidates = machines.stream().filter(Machine::isAwake).toList();
+  void elect(long worldMillis, SimulatedResponseChannel responseChannel) {
+    List<SimulatedMachine> candidates = machines.stream().filter(SimulatedMachine::isAwake).toList();
     if (leader != null || candidates.size() * 2 <= machines.size()) {
       return;
     }
-    Machine elected = dice.oneOf(candidates);
+    SimulatedMachine elected = random.oneOf(candidates);
     term++;
     SimulatedReplica replica = replicas.get(elected.number);
     replica.applyUpTo(log, log.size());
     long logMillis = lastLogMillis;
     long wallMillis = lastWallMillis;
     leader = elected;
-    boolean clockFirst = dice.chance(50);
+    boolean clockFirst = random.chance(50);
     if (clockFirst) {
       clock.continueFrom(logMillis, wallMillis, worldMillis);
     }
-    commit(tail.size(), mailbox);
+    commit(tail.size(), responseChannel);
     if (!clockFirst) {
       clock.continueFrom(lastLogMillis, lastWallMillis, worldMillis);
     }
-    chronicle.count(Happening.ELECTION);
-    chronicle.note(elected + " leads " + name + " in term " + term);
+    trace.count(SimulationEvent.ELECTION);
+    trace.note(elected + " leads " + name + " in term " + term);
   }
 
-  boolean isLedBy(Machine machine) {
+  boolean isLedBy(SimulatedMachine machine) {
     return machine.equals(leader);
   }
 
   /** Applies a command at once, on every machine, before anything goes wrong. */
-  Outcome atOnce(Command command, long worldMillis, Mailbox mailbox) {
+  Outcome atOnce(Command command, long worldMillis, SimulatedResponseChannel responseChannel) {
     receive(null, Request.unkeyed(command));
     propose(worldMillis);
-    commit(tail.size(), mailbox);
+    commit(tail.size(), responseChannel);
     replicas.forEach(replica -> follow(replica, log.size()));
     return witness.answerAt(witness.position()).outcome();
   }
@@ -248,17 +248,17 @@ final class SimulatedShard {
   /** A replica begins again: with what its disk has, or with an empty one. */
   void restart(SimulatedReplica replica, boolean emptyDisk) {
     if (!emptyDisk) {
-      chronicle.count(Happening.RESTART);
+      trace.count(SimulationEvent.RESTART);
       replica.restart();
       return;
     }
-    chronicle.count(Happening.EMPTY_DISK);
+    trace.count(SimulationEvent.EMPTY_DISK);
     SimulatedReplica donor =
         replicas.stream()
             .filter(other -> other != replica && other.hasSnapshot())
             .findFirst()
             .orElse(null);
-    if (donor == null || (witness.position() < REPLAYED && dice.chance(50))) {
+    if (donor == null || (witness.position() < REPLAYED && random.chance(50))) {
       replica.restartFromNothing();
     } else {
       replica.restartFrom(donor);
@@ -266,12 +266,12 @@ final class SimulatedShard {
   }
 
   /** Brings every replica to the end of the log. */
-  void settle(long worldMillis, Mailbox mailbox) {
-    elect(worldMillis, mailbox);
+  void settle(long worldMillis, SimulatedResponseChannel responseChannel) {
+    elect(worldMillis, responseChannel);
     while (!waiting.isEmpty() && !witness.hasFailed()) {
       propose(worldMillis);
     }
-    commit(tail.size(), mailbox);
+    commit(tail.size(), responseChannel);
     for (SimulatedReplica replica : replicas) {
       follow(replica, log.size());
     }

@@ -28,8 +28,8 @@ final class CatalogueRules {
   private static final long ABANDONED_AFTER_MILLIS = 10L * 60 * 1000;
 
   private final NaiveShard shard;
-  private final KeyRules keyRules;
-  private final PaperRules paperRules;
+  private final ApiKeyRules apiKeyRules;
+  private final DocumentRules documentRules;
   private final List<ChartView> charts = new ArrayList<>();
   private final List<Upload> uploads = new ArrayList<>();
 
@@ -59,15 +59,15 @@ final class CatalogueRules {
 
   CatalogueRules(NaiveShard shard) {
     this.shard = shard;
-    this.keyRules = new KeyRules(shard);
-    this.paperRules = new PaperRules(shard);
+    this.apiKeyRules = new ApiKeyRules(shard);
+    this.documentRules = new DocumentRules(shard);
   }
 
   Outcome apply(CatalogueCommand command) {
     return switch (command) {
       case CreateWorkspace create -> createWorkspace(create);
-      case KeyCommand key -> keyRules.apply(key);
-      case PaperCommand paper -> paperRules.apply(paper);
+      case KeyCommand key -> apiKeyRules.apply(key);
+      case PaperCommand paper -> documentRules.apply(paper);
       case StoreChartChunk chunk -> storeChartChunk(chunk);
       case CopyChartChunk _ -> throw new UnsupportedOperationException(NaiveShard.ALONE);
     };
@@ -75,8 +75,8 @@ final class CatalogueRules {
 
   private Outcome createWorkspace(CreateWorkspace command) {
     String name = command.workspace();
-    Refusal.when(!name.matches(WORKSPACE), Rejection.MALFORMED_COMMAND, "workspace");
-    Refusal.when(shard.workspaces.containsKey(name), Rejection.WORKSPACE_EXISTS, name);
+    ModelRejection.when(!name.matches(WORKSPACE), Rejection.MALFORMED_COMMAND, "workspace");
+    ModelRejection.when(shard.workspaces.containsKey(name), Rejection.WORKSPACE_EXISTS, name);
     shard.aboutToChange();
     WorkspaceView workspace =
         new WorkspaceView(
@@ -91,12 +91,12 @@ final class CatalogueRules {
 
   private Outcome storeChartChunk(StoreChartChunk command) {
     String chart = command.chart();
-    Refusal.when(!chart.matches(CHART), Rejection.MALFORMED_COMMAND, "chart");
-    Refusal.when(
+    ModelRejection.when(!chart.matches(CHART), Rejection.MALFORMED_COMMAND, "chart");
+    ModelRejection.when(
         command.chunks() < 1 || command.chunk() < 0 || command.chunk() >= command.chunks(),
         Rejection.MALFORMED_COMMAND,
         "chunk");
-    Refusal.when(
+    ModelRejection.when(
         !shard.workspaces.containsKey(command.workspace()),
         Rejection.WORKSPACE_UNKNOWN,
         command.workspace());
@@ -109,7 +109,7 @@ final class CatalogueRules {
                 .findFirst()
                 .orElse(null);
     if (upload == null) {
-      throw Refusal.of(Rejection.CHART_CHUNK_UNEXPECTED, chart);
+      throw ModelRejection.of(Rejection.CHART_CHUNK_UNEXPECTED, chart);
     }
     if (command.chunk() < command.chunks() - 1) {
       shard.aboutToChange();
@@ -145,7 +145,7 @@ final class CatalogueRules {
     try {
       return VenueCodec.decode(bytes.toByteArray());
     } catch (RuntimeException e) {
-      throw Refusal.of(Rejection.CHART_UNREADABLE, upload.first().chart());
+      throw ModelRejection.of(Rejection.CHART_UNREADABLE, upload.first().chart());
     }
   }
 
@@ -154,9 +154,9 @@ final class CatalogueRules {
     for (int object = 0; object < venue.objectCount(); object++) {
       people += venue.object(object).capacity();
     }
-    Refusal.when(people > 100_000_000, Rejection.CHART_TOO_LARGE, "100000000 people");
-    Refusal.when(venue.categories().size() > 256, Rejection.CHART_TOO_LARGE, "256 categories");
-    Refusal.when(venue.sections().size() > 4096, Rejection.CHART_TOO_LARGE, "4096 sections");
+    ModelRejection.when(people > 100_000_000, Rejection.CHART_TOO_LARGE, "100000000 people");
+    ModelRejection.when(venue.categories().size() > 256, Rejection.CHART_TOO_LARGE, "256 categories");
+    ModelRejection.when(venue.sections().size() > 4096, Rejection.CHART_TOO_LARGE, "4096 sections");
   }
 
   private int newestVersion(String workspace, String chart) {

@@ -24,16 +24,16 @@ final class ChartChangeRules {
     shard.checkBehaviour(8);
     NaiveEvent event = shard.living(command.event());
     if (event == null) {
-      throw Refusal.of(Rejection.EVENT_UNKNOWN, command.event());
+      throw ModelRejection.of(Rejection.EVENT_UNKNOWN, command.event());
     }
     int version = command.chartVersion();
-    Refusal.when(version < 1, Rejection.MALFORMED_COMMAND, "chartVersion");
+    ModelRejection.when(version < 1, Rejection.MALFORMED_COMMAND, "chartVersion");
     if (version == event.chartVersion) {
       return new Outcome.ChartChanged(event.number, version);
     }
     ChartView chart = shard.catalogue.chart(event.workspace, event.chart, version);
     if (chart == null) {
-      throw Refusal.of(Rejection.CHART_UNKNOWN, event.chart + " in version " + version);
+      throw ModelRejection.of(Rejection.CHART_UNKNOWN, event.chart + " in version " + version);
     }
     check(event, chart.venue());
 
@@ -58,7 +58,7 @@ final class ChartChangeRules {
     boolean same =
         next.objectCount() >= event.objects.size()
             && event.objects.stream().allMatch(object -> isSame(object, next));
-    Refusal.when(!same, Rejection.CHART_NOT_CONTINUED, event.key);
+    ModelRejection.when(!same, Rejection.CHART_NOT_CONTINUED, event.key);
     List<String> lost =
         event.objects.stream()
             .filter(object -> !fits(object, next.object(object.index).capacity()))
@@ -66,7 +66,7 @@ final class ChartChangeRules {
             .toList();
     String more = lost.size() > 10 ? " and " + (lost.size() - 10) + " more" : "";
     String named = String.join(", ", lost.subList(0, Math.min(10, lost.size())));
-    Refusal.when(!lost.isEmpty(), Rejection.PLACES_IN_USE, named + more);
+    ModelRejection.when(!lost.isEmpty(), Rejection.PLACES_IN_USE, named + more);
     if (!event.prices.equals(Prices.FREE)) {
       SaleRules.checkPrices(event.prices, next);
     }

@@ -41,13 +41,13 @@ final class CorrectionRules {
     checkAmount(command.kept(), "kept");
     checkAmount(command.allowance(), "allowance");
     int places = command.returned().size() + command.taken().size();
-    Refusal.when(places == 0 && command.allowance() == 0, Rejection.NOTHING_SELECTED, "");
-    Refusal.when(places > 100, Rejection.TOO_MANY_OBJECTS, 100);
+    ModelRejection.when(places == 0 && command.allowance() == 0, Rejection.NOTHING_SELECTED, "");
+    ModelRejection.when(places > 100, Rejection.TOO_MANY_OBJECTS, 100);
     for (OrderItem item : command.returned()) {
-      Refusal.when(item.quantity() < 1, Rejection.QUANTITY_INVALID, item.object());
+      ModelRejection.when(item.quantity() < 1, Rejection.QUANTITY_INVALID, item.object());
     }
     for (NewPlace place : command.taken()) {
-      Refusal.when(place.item().quantity() < 1, Rejection.QUANTITY_INVALID, place.item().object());
+      ModelRejection.when(place.item().quantity() < 1, Rejection.QUANTITY_INVALID, place.item().object());
       if (place.price() != -1) {
         checkAmount(place.price(), "price");
       }
@@ -55,7 +55,7 @@ final class CorrectionRules {
   }
 
   private static void checkAmount(long amount, String what) {
-    Refusal.when(amount < 0 || amount > MOST_MONEY, Rejection.MALFORMED_COMMAND, what);
+    ModelRejection.when(amount < 0 || amount > MOST_MONEY, Rejection.MALFORMED_COMMAND, what);
   }
 
   /** What a correction makes of an order, and which of its places change. */
@@ -73,7 +73,7 @@ final class CorrectionRules {
     command.returned().forEach(item -> giveBack(item, left, returned));
     List<OrderLine> taken = new ArrayList<>();
     command.taken().forEach(place -> taken.add(line(place, order)));
-    Refusal.when(left.size() + taken.size() > 100, Rejection.TOO_MANY_OBJECTS, 100);
+    ModelRejection.when(left.size() + taken.size() > 100, Rejection.TOO_MANY_OBJECTS, 100);
 
     long value = 0;
     for (OrderLine line : returned) {
@@ -81,7 +81,7 @@ final class CorrectionRules {
     }
     String reference = order.reference();
     boolean last = left.isEmpty() && taken.isEmpty();
-    Refusal.when(
+    ModelRejection.when(
         command.kept() > value || (last && command.allowance() > 0),
         Rejection.CORRECTION_TOO_LARGE,
         reference);
@@ -89,9 +89,9 @@ final class CorrectionRules {
     OrderView corrected =
         last ? ended(command, order) : changed(command, order, left, returned, taken);
     for (int event : corrected.events()) {
-      Refusal.when(costIn(corrected, event) < 0, Rejection.CORRECTION_TOO_LARGE, reference);
+      ModelRejection.when(costIn(corrected, event) < 0, Rejection.CORRECTION_TOO_LARGE, reference);
     }
-    Refusal.when(
+    ModelRejection.when(
         order.payment().isEmpty() && corrected.total() > 0, Rejection.ORDER_WAS_FREE, reference);
     return new Corrected(corrected, returned, taken);
   }
@@ -102,24 +102,24 @@ final class CorrectionRules {
 
   private void checkStands(CorrectOrder command, OrderView order) {
     OrderState state = order.state();
-    Refusal.when(state == OrderState.OPEN, Rejection.ORDER_NOT_CONFIRMED, order.reference());
+    ModelRejection.when(state == OrderState.OPEN, Rejection.ORDER_NOT_CONFIRMED, order.reference());
     boolean booked = state == OrderState.CONFIRMED || state == OrderState.CAPTURED;
-    Refusal.when(!booked, Rejection.ORDER_ENDED, state);
+    ModelRejection.when(!booked, Rejection.ORDER_ENDED, state);
     boolean onlyPlaces =
         command.kept() + command.allowance() == 0 && order.ledger().secondPayments().isEmpty();
-    Refusal.when(
+    ModelRejection.when(
         isUnpaid(order) && !(shard.behaviourVersion >= 16 && onlyPlaces),
         Rejection.ORDER_STEP_NOT_POSSIBLE,
         state);
     int before = order.ledger().corrections().count();
-    Refusal.when(command.corrections() != before, Rejection.ORDER_CORRECTED, order.reference());
-    Refusal.when(before >= 50, Rejection.TOO_MUCH_STATE, "corrections of an order");
+    ModelRejection.when(command.corrections() != before, Rejection.ORDER_CORRECTED, order.reference());
+    ModelRejection.when(before >= 50, Rejection.TOO_MUCH_STATE, "corrections of an order");
   }
 
   private void checkPlace(CorrectOrder command, int at, OrderView order) {
     OrderItem item = command.taken().get(at).item();
     NaiveEvent event = selectionRules.event(item.event());
-    Refusal.when(
+    ModelRejection.when(
         !event.group().equals(order.group()) || !event.workspace.equals(order.workspace()),
         Rejection.EVENTS_IN_DIFFERENT_GROUPS,
         event.key);
@@ -128,12 +128,12 @@ final class CorrectionRules {
     for (NewPlace earlier : command.taken().subList(0, at)) {
       boolean same =
           earlier.item().event() == item.event() && earlier.item().object() == item.object();
-      Refusal.when(same, Rejection.OBJECT_REPEATED, object.drawn.label());
+      ModelRejection.when(same, Rejection.OBJECT_REPEATED, object.drawn.label());
     }
     boolean bookedBefore =
         !order.events().contains(event.number)
             && event.objects.stream().anyMatch(each -> each.bookedBy(order.reference()) > 0);
-    Refusal.when(bookedBefore, Rejection.ORDER_EXISTS, order.reference());
+    ModelRejection.when(bookedBefore, Rejection.ORDER_EXISTS, order.reference());
     int more = item.quantity();
     for (OrderItem returned : command.returned()) {
       if (returned.event() == item.event() && returned.object() == item.object()) {
@@ -168,7 +168,7 @@ final class CorrectionRules {
     if (missing > 0) {
       NaiveEvent event = selectionRules.event(item.event());
       boolean exists = event.has(item.object());
-      throw Refusal.of(
+      throw ModelRejection.of(
           Rejection.NOT_BOOKED_BY_ORDER,
           exists ? event.objects.get(item.object()).drawn.label() : item.object());
     }
@@ -178,7 +178,7 @@ final class CorrectionRules {
     OrderItem item = place.item();
     NaiveEvent event = selectionRules.event(item.event());
     Prices prices = event.prices;
-    Refusal.when(
+    ModelRejection.when(
         !prices.currency().isEmpty()
             && !order.currency().isEmpty()
             && !order.currency().equals(prices.currency()),
@@ -194,7 +194,7 @@ final class CorrectionRules {
       type = prices.ticketTypes().getFirst().key();
     }
     List<String> offered = prices.ticketTypes().stream().map(TicketType::key).toList();
-    Refusal.when(
+    ModelRejection.when(
         !type.isEmpty() && !offered.contains(type),
         Rejection.TICKET_TYPE_NOT_OFFERED,
         event.objects.get(item.object()).drawn.label());

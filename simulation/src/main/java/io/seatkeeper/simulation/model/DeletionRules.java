@@ -36,7 +36,7 @@ final class DeletionRules {
     }
     List<OrderView> orders = shard.orders(event.number);
     checkSettled(event);
-    Refusal.when(
+    ModelRejection.when(
         shard.behaviourVersion >= 5
             && !command.over()
             && orders.stream().anyMatch(order -> order.state() == OrderState.CAPTURED),
@@ -49,14 +49,14 @@ final class DeletionRules {
     }
     boolean live =
         Objects.requireNonNull(shard.workspaces.get(event.workspace)).mode() == Mode.LIVE;
-    Refusal.when(live && event.counts().held() > 0, Rejection.PLACES_HELD, event.key);
+    ModelRejection.when(live && event.counts().held() > 0, Rejection.PLACES_HELD, event.key);
     boolean ordered =
         orders.stream()
             .map(OrderView::state)
             .anyMatch(state -> state == OrderState.CONFIRMED || state == OrderState.CAPTURED);
     boolean sold = ordered || (live && event.counts().booked() > 0);
     boolean sells = List.of(SaleState.ON_SALE, SaleState.SCHEDULED).contains(event.sale.state());
-    Refusal.when(sold && sells, Rejection.EVENT_SELLS, event.key);
+    ModelRejection.when(sold && sells, Rejection.EVENT_SELLS, event.key);
 
     shard.aboutToChange();
     makeRoomFor(event);
@@ -72,7 +72,7 @@ final class DeletionRules {
     shard.checkBehaviour(KEEPING_BEHAVIOUR);
     NaiveEvent event = event(command.event());
     if (event.deleted()) {
-      Refusal.when(shard.eventByKey(event.key) != null, Rejection.EVENT_KEY_TAKEN, event.key);
+      ModelRejection.when(shard.eventByKey(event.key) != null, Rejection.EVENT_KEY_TAKEN, event.key);
 
       shard.aboutToChange();
       event.deletion = Deletion.NONE;
@@ -84,7 +84,7 @@ final class DeletionRules {
   Outcome forget(ForgetEvent command) {
     shard.checkBehaviour(KEEPING_BEHAVIOUR);
     NaiveEvent event = event(command.event());
-    Refusal.when(!event.deleted(), Rejection.EVENT_NOT_DELETED, event.key);
+    ModelRejection.when(!event.deleted(), Rejection.EVENT_NOT_DELETED, event.key);
     checkSettled(event);
 
     shard.aboutToChange();
@@ -143,7 +143,7 @@ final class DeletionRules {
   }
 
   private void checkSettled(NaiveEvent event) {
-    Refusal.when(isUnsettled(event), Rejection.ORDERS_UNSETTLED, event.key);
+    ModelRejection.when(isUnsettled(event), Rejection.ORDERS_UNSETTLED, event.key);
   }
 
   private boolean isUnsettled(NaiveEvent event) {
@@ -160,7 +160,7 @@ final class DeletionRules {
   private NaiveEvent event(int number) {
     NaiveEvent event = shard.events.get(number);
     if (event == null) {
-      throw Refusal.of(Rejection.EVENT_UNKNOWN, number);
+      throw ModelRejection.of(Rejection.EVENT_UNKNOWN, number);
     }
     return event;
   }

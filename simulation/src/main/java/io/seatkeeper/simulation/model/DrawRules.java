@@ -35,7 +35,7 @@ final class DrawRules {
   }
 
   void followSale(NaiveEvent event) {
-    NaiveRoom room = event.room;
+    NaiveWaitingRoom room = event.room;
     if (room == null || !room.plan.on()) {
       return;
     }
@@ -57,25 +57,25 @@ final class DrawRules {
   }
 
   Outcome seed(NaiveEvent event, RecordSeed command) {
-    Refusal.when(
+    ModelRejection.when(
         command.milestones().length() != 64 * 32, Rejection.MALFORMED_COMMAND, "milestones");
-    Refusal.when(command.beaconValue().length() > 1000, Rejection.MALFORMED_COMMAND, "beaconValue");
-    NaiveRoom room = event.room;
+    ModelRejection.when(command.beaconValue().length() > 1000, Rejection.MALFORMED_COMMAND, "beaconValue");
+    NaiveWaitingRoom room = event.room;
     if (room == null) {
-      throw Refusal.of(Rejection.SEED_DIFFERS, event.key);
+      throw ModelRejection.of(Rejection.SEED_DIFFERS, event.key);
     }
     QueueDraw draw =
         room.draws.stream()
             .filter(each -> each.closed() && each.line().equals(command.line()))
             .findFirst()
-            .orElseThrow(() -> Refusal.of(Rejection.SEED_DIFFERS, event.key));
+            .orElseThrow(() -> ModelRejection.of(Rejection.SEED_DIFFERS, event.key));
     QueueDraw seeded = draw.seeded(command.beaconValue(), command.milestones());
     if (draw.milestones().length() > 0) {
-      Refusal.when(!seeded.equals(draw), Rejection.SEED_DIFFERS, event.key);
+      ModelRejection.when(!seeded.equals(draw), Rejection.SEED_DIFFERS, event.key);
     } else {
       boolean mixed = command.beaconValue().length() > 0;
       boolean wanted = !draw.beacon().isEmpty() && !room.plan.beacon().isEmpty();
-      Refusal.when(
+      ModelRejection.when(
           (mixed && draw.beacon().isEmpty()) || (wanted && !mixed),
           Rejection.SEED_DIFFERS,
           event.key);
@@ -85,7 +85,7 @@ final class DrawRules {
     return new Outcome.SeedRecorded(event.number);
   }
 
-  void close(NaiveEvent event, NaiveRoom room) {
+  void close(NaiveEvent event, NaiveWaitingRoom room) {
     DrawHashes hashes = new DrawHashes();
     byte[] line = hashes.line(event.key, room.plan.puzzle().toArray());
     for (JoinBatch batch : room.batches) {

@@ -34,22 +34,22 @@ final class EventRules {
   }
 
   Outcome create(CreateEvent command) {
-    Refusal.when(!command.key().matches(KEY), Rejection.MALFORMED_COMMAND, "key");
+    ModelRejection.when(!command.key().matches(KEY), Rejection.MALFORMED_COMMAND, "key");
     checkName(command.name());
     checkSettings(command.settings());
     if (command.draft()) {
       shard.checkBehaviour(3);
     }
-    Refusal.when(command.chartVersion() < 0, Rejection.MALFORMED_COMMAND, "chartVersion");
-    Refusal.when(
+    ModelRejection.when(command.chartVersion() < 0, Rejection.MALFORMED_COMMAND, "chartVersion");
+    ModelRejection.when(
         !shard.workspaces.containsKey(command.workspace()),
         Rejection.WORKSPACE_UNKNOWN,
         command.workspace());
-    Refusal.when(shard.eventByKey(command.key()) != null, Rejection.EVENT_EXISTS, command.key());
+    ModelRejection.when(shard.eventByKey(command.key()) != null, Rejection.EVENT_EXISTS, command.key());
     ChartView chart =
         shard.catalogue.chart(command.workspace(), command.chart(), command.chartVersion());
     if (chart == null) {
-      throw Refusal.of(Rejection.CHART_UNKNOWN, command.chart());
+      throw ModelRejection.of(Rejection.CHART_UNKNOWN, command.chart());
     }
 
     shard.aboutToChange();
@@ -95,14 +95,14 @@ final class EventRules {
   }
 
   Outcome updateObjects(UpdateObjects command) {
-    Refusal.when(command.updates().isEmpty(), Rejection.NOTHING_SELECTED, "");
-    Refusal.when(command.updates().size() > 100, Rejection.TOO_MANY_OBJECTS, 100);
+    ModelRejection.when(command.updates().isEmpty(), Rejection.NOTHING_SELECTED, "");
+    ModelRejection.when(command.updates().size() > 100, Rejection.TOO_MANY_OBJECTS, 100);
     NaiveEvent event = event(command.event());
     Set<Integer> seen = new LinkedHashSet<>();
     for (ObjectUpdate update : command.updates()) {
-      Refusal.when(!event.has(update.object()), Rejection.OBJECT_UNKNOWN, update.object());
+      ModelRejection.when(!event.has(update.object()), Rejection.OBJECT_UNKNOWN, update.object());
       NaiveObject object = event.objects.get(update.object());
-      Refusal.when(!seen.add(object.index), Rejection.OBJECT_REPEATED, object.drawn.label());
+      ModelRejection.when(!seen.add(object.index), Rejection.OBJECT_REPEATED, object.drawn.label());
       checkUpdate(object, update);
     }
     List<ObjectUpdate> needed = new ArrayList<>(command.updates());
@@ -123,17 +123,17 @@ final class EventRules {
 
   private static void checkUpdate(NaiveObject object, ObjectUpdate update) {
     String label = object.drawn.label();
-    Refusal.when(
+    ModelRejection.when(
         update.channel() != null && (object.isArea() || !update.channel().matches(CHANNEL)),
         Rejection.UPDATE_NOT_POSSIBLE,
         label);
-    Refusal.when(
+    ModelRejection.when(
         update.blockReason() != null && update.blockReason().length() > TEXT_LENGTH,
         Rejection.UPDATE_NOT_POSSIBLE,
         label);
     List<ChannelCapacity> capacities = update.channelCapacities();
     if (capacities != null) {
-      Refusal.when(!object.isArea(), Rejection.UPDATE_NOT_POSSIBLE, label);
+      ModelRejection.when(!object.isArea(), Rejection.UPDATE_NOT_POSSIBLE, label);
       Set<String> channels = new LinkedHashSet<>();
       long sum = 0;
       for (ChannelCapacity capacity : capacities) {
@@ -142,14 +142,14 @@ final class EventRules {
                 && capacity.channel().matches(CHANNEL)
                 && capacity.capacity() >= 0
                 && channels.add(capacity.channel());
-        Refusal.when(!possible, Rejection.UPDATE_NOT_POSSIBLE, label);
+        ModelRejection.when(!possible, Rejection.UPDATE_NOT_POSSIBLE, label);
         sum += capacity.capacity();
       }
-      Refusal.when(sum > object.drawn.capacity(), Rejection.UPDATE_NOT_POSSIBLE, label);
+      ModelRejection.when(sum > object.drawn.capacity(), Rejection.UPDATE_NOT_POSSIBLE, label);
       checkNothingTakenIsLost(object, capacities);
     }
     String extraData = update.extraData();
-    Refusal.when(
+    ModelRejection.when(
         extraData != null && extraData.getBytes(UTF_8).length > EXTRA_DATA_BYTES,
         Rejection.EXTRA_DATA_TOO_LONG,
         label);
@@ -161,14 +161,14 @@ final class EventRules {
     int takenInChannels = 0;
     for (ChannelCapacity capacity : capacities) {
       int taken = object.taken(capacity.channel());
-      Refusal.when(
+      ModelRejection.when(
           taken > capacity.capacity(), Rejection.CHANNEL_CAPACITY_TAKEN, object.drawn.label());
       rest -= capacity.capacity();
       takenInChannels += taken;
     }
     int takenElsewhere = object.areaHeld() + object.areaBooked() - takenInChannels;
     boolean inRemovedChannel = takenElsewhere > object.taken("");
-    Refusal.when(
+    ModelRejection.when(
         inRemovedChannel || takenElsewhere > rest,
         Rejection.CHANNEL_CAPACITY_TAKEN,
         object.drawn.label());
@@ -205,7 +205,7 @@ final class EventRules {
   private NaiveEvent event(int number) {
     NaiveEvent event = shard.living(number);
     if (event == null) {
-      throw Refusal.of(Rejection.EVENT_UNKNOWN, number);
+      throw ModelRejection.of(Rejection.EVENT_UNKNOWN, number);
     }
     return event;
   }
@@ -245,7 +245,7 @@ final class EventRules {
   }
 
   private static void checkName(String name) {
-    Refusal.when(name.length() > TEXT_LENGTH, Rejection.MALFORMED_COMMAND, "name");
+    ModelRejection.when(name.length() > TEXT_LENGTH, Rejection.MALFORMED_COMMAND, "name");
   }
 
   private static void checkSettings(EventSettings settings) {
@@ -259,6 +259,6 @@ final class EventRules {
             && settings.maxExtensions() <= 100
             && settings.maxExtendedMillis() >= 0
             && settings.maxExtendedMillis() <= LONGEST_HOLD_MILLIS;
-    Refusal.when(!possible, Rejection.MALFORMED_COMMAND, "settings");
+    ModelRejection.when(!possible, Rejection.MALFORMED_COMMAND, "settings");
   }
 }

@@ -30,7 +30,7 @@ final class HoldRules {
   Outcome hold(HoldObjects command) {
     TokenLease lease = command.lease();
     selectionRules.checkShape(command.selections());
-    Refusal.when(lease.token() == 0, Rejection.MALFORMED_COMMAND, "token");
+    ModelRejection.when(lease.token() == 0, Rejection.MALFORMED_COMMAND, "token");
     List<Pick> picks = selectionRules.pick(command.selections(), lease);
     selectionRules
         .eventsOf(command.selections())
@@ -47,7 +47,7 @@ final class HoldRules {
     if (command.access().caller() instanceof Caller.Buyer) {
       selectionRules
           .eventsOf(command.selections())
-          .forEach(event -> LoneSeatRules.check(event, picks, command.access()));
+          .forEach(event -> OrphanSeatRules.check(event, picks, command.access()));
     }
 
     carryOutHold(token, picks, command.access());
@@ -56,8 +56,8 @@ final class HoldRules {
 
   Outcome holdBestAvailable(HoldBestAvailable command) {
     TokenLease lease = command.lease();
-    Refusal.when(lease.token() == 0, Rejection.MALFORMED_COMMAND, "token");
-    Refusal.when(command.count() < 1 || command.count() > 50, Rejection.MALFORMED_COMMAND, "count");
+    ModelRejection.when(lease.token() == 0, Rejection.MALFORMED_COMMAND, "token");
+    ModelRejection.when(command.count() < 1 || command.count() > 50, Rejection.MALFORMED_COMMAND, "count");
     NaiveEvent event = selectionRules.event(command.event());
     selectionRules.checkWorkspace(lease, event);
     saleRules.checkOpen(event, command.access().caller());
@@ -82,9 +82,9 @@ final class HoldRules {
           new NaiveToken(
               lease.token(), lease.workspace(), lease.buyer(), lease.deadlineLogMillis());
     }
-    Refusal.when(token.ended || token.deadlineLogMillis <= shard.now, Rejection.TOKEN_EXPIRED, "");
+    ModelRejection.when(token.ended || token.deadlineLogMillis <= shard.now, Rejection.TOKEN_EXPIRED, "");
     for (NaiveEvent event : selectionRules.eventsOf(selections)) {
-      Refusal.when(
+      ModelRejection.when(
           token.deadlineLogMillis - shard.now > event.settings.maxHoldMillis(),
           Rejection.TOKEN_LEASE_TOO_LONG,
           event.key);
@@ -100,7 +100,7 @@ final class HoldRules {
     for (NaiveEvent event : events) {
       int most = event.settings.objectsPerToken();
       long people = (long) event.peopleHeldBy(token.token) + SelectionRules.peopleOf(picks, event);
-      Refusal.when(people > most, Rejection.TOKEN_HOLDS_TOO_MUCH, most);
+      ModelRejection.when(people > most, Rejection.TOKEN_HOLDS_TOO_MUCH, most);
     }
   }
 

@@ -54,15 +54,15 @@ final class NaiveBestAvailable {
   void checkWish() {
     Venue venue = event.venue;
     for (String category : wish.categories()) {
-      Refusal.when(venue.categoryIndexOf(category) < 0, Rejection.CATEGORY_UNKNOWN, category);
+      ModelRejection.when(venue.categoryIndexOf(category) < 0, Rejection.CATEGORY_UNKNOWN, category);
     }
     String section = wish.section();
     if (section != null) {
-      Refusal.when(venue.sectionIndexOf(section) < 0, Rejection.SECTION_UNKNOWN, section);
+      ModelRejection.when(venue.sectionIndexOf(section) < 0, Rejection.SECTION_UNKNOWN, section);
     }
     String zone = wish.zone();
     if (zone != null) {
-      Refusal.when(!venue.hasZone(zone), Rejection.ZONE_UNKNOWN, zone);
+      ModelRejection.when(!venue.hasZone(zone), Rejection.ZONE_UNKNOWN, zone);
     }
   }
 
@@ -83,7 +83,7 @@ final class NaiveBestAvailable {
     }
     List<NaiveObject> area = wish.area() ? firstThatFinds(this::area) : null;
     if (area == null) {
-      throw Refusal.of(Rejection.NO_BEST_AVAILABLE, wish.count());
+      throw ModelRejection.of(Rejection.NO_BEST_AVAILABLE, wish.count());
     }
     return List.of(new Pick(event, area.getFirst().index, wish.count()));
   }

@@ -32,7 +32,7 @@ public final class NaiveEvent implements EventView {
   EventSettings settings;
   EventSale sale = EventSale.OPEN;
   Prices prices = Prices.FREE;
-  @Nullable NaiveRoom room;
+  @Nullable NaiveWaitingRoom room;
   long version;
   Deletion deletion = Deletion.NONE;
 
@@ -95,7 +95,7 @@ public final class NaiveEvent implements EventView {
 
   @Override
   public List<CodeUse> codesUsed() {
-    return new MarkRules(shard).uses(number);
+    return new OrderMarkRules(shard).uses(number);
   }
 
   /** Whether an index is that of an object, and not of one that is gone. */

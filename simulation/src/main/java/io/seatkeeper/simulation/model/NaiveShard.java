@@ -46,11 +46,11 @@ import org.jspecify.annotations.Nullable;
  * A shard in plain lists and maps: each rule of the engine once, in the most obvious way, with
  * everything counted afresh whenever it is asked for.
  *
- * <p>Each story has its rules: {@link CatalogueRules} with {@link KeyRules}, {@link EventRules},
- * {@link DeletionRules}, {@link HoldRules} with {@link NaiveBestAvailable}, {@link BookRules},
- * {@link ReleaseRules}, {@link StatusRules}, {@link SaleRules}, {@link RoomRules} with {@link
+ * <p>Each story has its rules: {@link CatalogueRules} with {@link ApiKeyRules}, {@link EventRules},
+ * {@link DeletionRules}, {@link HoldRules} with {@link NaiveBestAvailable}, {@link BookingRules},
+ * {@link ReleaseRules}, {@link StatusRules}, {@link SaleRules}, {@link WaitingRoomRules} with {@link
  * DrawRules}, {@link OrderRules}, {@link TokenRules}, {@link PlacementRules} and {@link
- * LightRules}. A rule checks everything first, in the order of the engine's refusals; below the
+ * CacheEvictionRules}. A rule checks everything first, in the order of the engine's refusals; below the
  * blank line it changes.
  */
 public final class NaiveShard extends NaiveView {
@@ -62,10 +62,10 @@ public final class NaiveShard extends NaiveView {
   final TokenRules tokenRules = new TokenRules(this);
   private final SaleRules saleRules = new SaleRules(this);
   private final HoldRules holdRules = new HoldRules(this, saleRules);
-  private final BookRules bookRules = new BookRules(this, saleRules);
+  private final BookingRules bookingRules = new BookingRules(this, saleRules);
   private final ReleaseRules releaseRules = new ReleaseRules(this);
   private final OrderRules orderRules = new OrderRules(this, releaseRules, saleRules);
-  private final RoomRules roomRules = new RoomRules(this, saleRules);
+  private final WaitingRoomRules waitingRoomRules = new WaitingRoomRules(this, saleRules);
   private final PlacementRules placementRules = new PlacementRules(this);
   int firstEvent = 1;
   int lastEvent = Integer.MAX_VALUE - 1;
@@ -112,13 +112,13 @@ public final class NaiveShard extends NaiveView {
     Outcome outcome;
     try {
       outcome = carryOut(request.command());
-    } catch (Refusal refusal) {
-      return new ApplyResult(refusal.refused(), false, changes);
+    } catch (ModelRejection modelRejection) {
+      return new ApplyResult(modelRejection.refused(), false, changes);
     }
     if (key != null && changing) {
       boolean light =
-          behaviourVersion >= LightRules.BEHAVIOUR && LightRules.isLight(request.command());
-      LightRules.makeRoom(requestLog, requestCapacity);
+          behaviourVersion >= CacheEvictionRules.BEHAVIOUR && CacheEvictionRules.isLight(request.command());
+      CacheEvictionRules.makeRoom(requestLog, requestCapacity);
       requestLog.add(new Remembered(key, outcome, now, light));
     }
     return new ApplyResult(outcome, false, changes);
@@ -136,7 +136,7 @@ public final class NaiveShard extends NaiveView {
       case UpdateObjects update -> eventRules.updateObjects(update);
       case HoldObjects hold -> holdRules.hold(hold);
       case HoldBestAvailable best -> holdRules.holdBestAvailable(best);
-      case BookObjects book -> bookRules.book(book);
+      case BookObjects book -> bookingRules.book(book);
       case ReleaseObjects release -> releaseRules.release(release);
       case EndToken end -> releaseRules.endToken(end);
       case ChangeObjectStatus change -> statusRules().changeStatus(change);
@@ -147,7 +147,7 @@ public final class NaiveShard extends NaiveView {
       case SetSaleState state -> saleRules.setState(state);
       case StopSale stop -> saleRules.stop(stop);
       case OrderCommand order -> orderRules.apply(order);
-      case RoomCommand room -> roomRules.apply(room);
+      case RoomCommand room -> waitingRoomRules.apply(room);
       case Tick tick -> new Outcome.Ticked();
       case Checkpoint checkpoint -> new Outcome.CheckpointPassed(checkpoint.position());
       case SwitchBehaviour behaviour -> switchBehaviour(behaviour);
@@ -163,13 +163,13 @@ public final class NaiveShard extends NaiveView {
    * it can be refused, because its answer could not be remembered.
    */
   void aboutToChange() {
-    Refusal.when(keyed && firmRequestCount() >= requestCapacity, Rejection.REQUEST_LOG_FULL, "");
+    ModelRejection.when(keyed && firmRequestCount() >= requestCapacity, Rejection.REQUEST_LOG_FULL, "");
     changing = true;
   }
 
   /** Behaviour never goes back; a version that the model does not know is the end of a trial. */
   private Outcome switchBehaviour(SwitchBehaviour command) {
-    Refusal.when(command.version() < behaviourVersion, Rejection.MALFORMED_COMMAND, "version");
+    ModelRejection.when(command.version() < behaviourVersion, Rejection.MALFORMED_COMMAND, "version");
     if (command.version() != behaviourVersion) {
       aboutToChange();
     }
@@ -180,12 +180,12 @@ public final class NaiveShard extends NaiveView {
   private Outcome numberEvents(NumberEvents command) {
     int first = command.firstEvent();
     int last = command.lastEvent();
-    Refusal.when(
+    ModelRejection.when(
         first < 1 || last < first || last == Integer.MAX_VALUE,
         Rejection.MALFORMED_COMMAND,
         "event numbers");
     if (first != firstEvent || last != lastEvent) {
-      Refusal.when(eventsEver > 0, Rejection.EVENT_NUMBERS_GIVEN, firstEvent);
+      ModelRejection.when(eventsEver > 0, Rejection.EVENT_NUMBERS_GIVEN, firstEvent);
       aboutToChange();
     }
     firstEvent = first;
@@ -194,8 +194,8 @@ public final class NaiveShard extends NaiveView {
   }
 
   private Outcome configure(ConfigureShard command) {
-    Refusal.when(command.requestCapacity() < 1, Rejection.MALFORMED_COMMAND, "requestCapacity");
-    Refusal.when(
+    ModelRejection.when(command.requestCapacity() < 1, Rejection.MALFORMED_COMMAND, "requestCapacity");
+    ModelRejection.when(
         command.requestWindowMillis() < 1000, Rejection.MALFORMED_COMMAND, "requestWindowMillis");
     if (command.requestCapacity() != requestCapacity
         || command.requestWindowMillis() != requestWindowMillis) {
@@ -224,7 +224,7 @@ public final class NaiveShard extends NaiveView {
 
   /** Commands that came with a behaviour version are refused before it. */
   void checkBehaviour(int needed) {
-    Refusal.when(behaviourVersion < needed, Rejection.BEHAVIOUR_TOO_OLD, needed);
+    ModelRejection.when(behaviourVersion < needed, Rejection.BEHAVIOUR_TOO_OLD, needed);
   }
 
   /** Whether a reference is that of an order that was opened in an event's group. */
@@ -283,6 +283,6 @@ public final class NaiveShard extends NaiveView {
   }
 
   private StatusRules statusRules() {
-    return new StatusRules(this, saleRules, bookRules, releaseRules);
+    return new StatusRules(this, saleRules, bookingRules, releaseRules);
   }
 }

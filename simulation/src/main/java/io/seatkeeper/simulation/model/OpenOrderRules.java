@@ -26,13 +26,13 @@ final class OpenOrderRules {
   private final NaiveShard shard;
   private final SaleRules saleRules;
   private final SelectionRules selectionRules;
-  private final MarkRules markRules;
+  private final OrderMarkRules orderMarkRules;
 
   OpenOrderRules(NaiveShard shard, SaleRules saleRules) {
     this.shard = shard;
     this.saleRules = saleRules;
     this.selectionRules = new SelectionRules(shard);
-    this.markRules = new MarkRules(shard);
+    this.orderMarkRules = new OrderMarkRules(shard);
   }
 
   /** The first behaviour version that has all of an opening. */
@@ -55,7 +55,7 @@ final class OpenOrderRules {
     NaiveToken token = token(command, group);
     List<OrderItem> items = command.items().isEmpty() ? all(token, group) : command.items();
     checkItems(items, command, group);
-    markRules.checkUses(command);
+    orderMarkRules.checkUses(command);
     List<OrderLine> lines = new ArrayList<>();
     String currency = price(items, lines);
     if (command.withoutFees()) {
@@ -69,31 +69,31 @@ final class OpenOrderRules {
                   line.price(),
                   0));
     }
-    Refusal.when(
+    ModelRejection.when(
         command.payByLogMillis() <= shard.now, Rejection.MALFORMED_COMMAND, "payByLogMillis");
     for (OrderItem item : items) {
       NaiveEvent event = selectionRules.event(item.event());
-      Refusal.when(
+      ModelRejection.when(
           event.objects.stream().anyMatch(object -> object.bookedBy(reference) > 0),
           Rejection.ORDER_EXISTS,
           reference);
-      Refusal.when(
+      ModelRejection.when(
           command.payByLogMillis() - shard.now > event.settings.maxHoldMillis(),
           Rejection.TOKEN_LEASE_TOO_LONG,
           event.key);
     }
 
     shard.aboutToChange();
-    OrderView order = order(command, token, group, MarkRules.reduced(command, lines), currency);
+    OrderView order = order(command, token, group, OrderMarkRules.reduced(command, lines), currency);
     if (!command.code().equals(OrderCode.NONE)) {
       long saved = order(command, token, group, lines, currency).total() - order.total();
       String code = command.code().code();
       order =
-          MarkRules.marked(
+          OrderMarkRules.marked(
               order,
               new OrderMarks(code, command.event(), saved, false, 0, List.of(), ShopNote.NONE));
     }
-    order = MarkRules.marked(order, order.marks().withNote(command.note()));
+    order = OrderMarkRules.marked(order, order.marks().withNote(command.note()));
     int orders = token.use.orders() + (shard.openOrders(token.token).isEmpty() ? 1 : 0);
     token.deadlineLogMillis =
         Math.max(token.deadlineLogMillis, command.payByLogMillis() + AFTERWARDS_MILLIS);
@@ -105,21 +105,21 @@ final class OpenOrderRules {
 
   private void checkShape(OpenOrder command) {
     int length = command.order().length();
-    Refusal.when(length == 0 || length > 64, Rejection.MALFORMED_COMMAND, "order");
-    Refusal.when(command.token() == 0, Rejection.MALFORMED_COMMAND, "token");
-    Refusal.when(
+    ModelRejection.when(length == 0 || length > 64, Rejection.MALFORMED_COMMAND, "order");
+    ModelRejection.when(command.token() == 0, Rejection.MALFORMED_COMMAND, "token");
+    ModelRejection.when(
         command.idempotencyId().length() > 128, Rejection.MALFORMED_COMMAND, "idempotencyId");
-    markRules.checkShape(command.code());
+    orderMarkRules.checkShape(command.code());
     ShopNote note = command.note();
-    Refusal.when(
+    ModelRejection.when(
         note.reference().length() > 128
             || note.basket().length() > 128
             || note.metadata().length() > 2048,
         Rejection.MALFORMED_COMMAND,
         "note");
-    Refusal.when(command.items().size() > MOST_ITEMS, Rejection.TOO_MANY_OBJECTS, MOST_ITEMS);
+    ModelRejection.when(command.items().size() > MOST_ITEMS, Rejection.TOO_MANY_OBJECTS, MOST_ITEMS);
     for (OrderItem item : command.items()) {
-      Refusal.when(item.quantity() < 1, Rejection.QUANTITY_INVALID, item.object());
+      ModelRejection.when(item.quantity() < 1, Rejection.QUANTITY_INVALID, item.object());
     }
   }
 
@@ -140,17 +140,17 @@ final class OpenOrderRules {
                 && (type.isEmpty() || type.equals(line.ticketType()));
       }
     }
-    Refusal.when(!same, Rejection.ORDER_EXISTS, command.order());
+    ModelRejection.when(!same, Rejection.ORDER_EXISTS, command.order());
     boolean stands =
         List.of(OrderState.OPEN, OrderState.CONFIRMED, OrderState.CAPTURED).contains(known.state());
-    Refusal.when(!stands, Rejection.ORDER_ENDED, known.state());
+    ModelRejection.when(!stands, Rejection.ORDER_ENDED, known.state());
     return answer(known);
   }
 
   private NaiveToken token(OpenOrder command, String group) {
     NaiveToken token = shard.knownToken(command.token());
     if (token == null || token.ended) {
-      throw Refusal.of(Rejection.TOKEN_EXPIRED, "");
+      throw ModelRejection.of(Rejection.TOKEN_EXPIRED, "");
     }
     for (OrderView open : shard.openOrders(command.token())) {
       String basket = open.marks().note().basket();
@@ -158,9 +158,9 @@ final class OpenOrderRules {
           !basket.isEmpty()
               && basket.equals(command.note().basket())
               && !open.group().equals(group);
-      Refusal.when(!together, Rejection.ORDER_STILL_OPEN, open.reference());
+      ModelRejection.when(!together, Rejection.ORDER_STILL_OPEN, open.reference());
     }
-    Refusal.when(
+    ModelRejection.when(
         shard.openOrders(command.token()).isEmpty() && token.use.orders() >= MOST_ORDERS_A_TOKEN,
         Rejection.TOKEN_ORDERS_USED_UP,
         MOST_ORDERS_A_TOKEN);
@@ -178,15 +178,15 @@ final class OpenOrderRules {
   }
 
   private void checkItems(List<OrderItem> items, OpenOrder command, String group) {
-    Refusal.when(items.isEmpty(), Rejection.NOTHING_SELECTED, "");
-    Refusal.when(items.size() > MOST_ITEMS, Rejection.TOO_MANY_OBJECTS, MOST_ITEMS);
-    Refusal.when(
+    ModelRejection.when(items.isEmpty(), Rejection.NOTHING_SELECTED, "");
+    ModelRejection.when(items.size() > MOST_ITEMS, Rejection.TOO_MANY_OBJECTS, MOST_ITEMS);
+    ModelRejection.when(
         items.stream().noneMatch(item -> item.event() == command.event()),
         Rejection.MALFORMED_COMMAND,
         "event");
     for (OrderItem item : items) {
       NaiveEvent event = selectionRules.event(item.event());
-      Refusal.when(!event.group().equals(group), Rejection.EVENTS_IN_DIFFERENT_GROUPS, event.key);
+      ModelRejection.when(!event.group().equals(group), Rejection.EVENTS_IN_DIFFERENT_GROUPS, event.key);
       saleRules.checkOpen(event, command.caller());
     }
     for (int at = 0; at < items.size(); at++) {
@@ -196,14 +196,14 @@ final class OpenOrderRules {
       int sum = item.quantity();
       for (OrderItem earlier : items.subList(0, at)) {
         if (earlier.event() == item.event() && earlier.object() == item.object()) {
-          Refusal.when(
+          ModelRejection.when(
               !object.isArea() || earlier.ticketType().equals(item.ticketType()),
               Rejection.OBJECT_REPEATED,
               object.drawn.label());
           sum += earlier.quantity();
         }
       }
-      Refusal.when(
+      ModelRejection.when(
           object.heldBy(command.token()) < sum, Rejection.NOT_HELD_BY_TOKEN, object.drawn.label());
       if (shard.behaviourVersion >= 5) {
         SelectionRules.checkNotWithdrawn(object);
@@ -222,9 +222,9 @@ final class OpenOrderRules {
       long amount = 0;
       long fee = 0;
       if (prices.currency().isEmpty()) {
-        Refusal.when(!type.isEmpty(), Rejection.TICKET_TYPE_NOT_OFFERED, object.drawn.label());
+        ModelRejection.when(!type.isEmpty(), Rejection.TICKET_TYPE_NOT_OFFERED, object.drawn.label());
       } else {
-        Refusal.when(
+        ModelRejection.when(
             !currency.isEmpty() && !currency.equals(prices.currency()),
             Rejection.CURRENCIES_DIFFER,
             event.key);
@@ -232,7 +232,7 @@ final class OpenOrderRules {
         String category = event.venue.categories().get(object.drawn.category()).key();
         Prices.Price price = prices.price(category, type);
         if (price == null) {
-          throw Refusal.of(Rejection.TICKET_TYPE_NOT_OFFERED, object.drawn.label());
+          throw ModelRejection.of(Rejection.TICKET_TYPE_NOT_OFFERED, object.drawn.label());
         }
         currency = prices.currency();
         amount = price.amount();

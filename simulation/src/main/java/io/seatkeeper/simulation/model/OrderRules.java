@@ -38,14 +38,14 @@ final class OrderRules {
   private final ReleaseRules releaseRules;
   private final OpenOrderRules openRules;
   private final CorrectionRules correctionRules;
-  private final MarkRules markRules;
+  private final OrderMarkRules orderMarkRules;
 
   OrderRules(NaiveShard shard, ReleaseRules releaseRules, SaleRules saleRules) {
     this.shard = shard;
     this.releaseRules = releaseRules;
     this.openRules = new OpenOrderRules(shard, saleRules);
     this.correctionRules = new CorrectionRules(shard, saleRules, openRules);
-    this.markRules = new MarkRules(shard);
+    this.orderMarkRules = new OrderMarkRules(shard);
   }
 
   Outcome apply(OrderCommand command) {
@@ -76,7 +76,7 @@ final class OrderRules {
 
   private Outcome prolong(ProlongOrder command) {
     OrderView order = order(command);
-    OrderView prolonged = markRules.prolonged(command, order);
+    OrderView prolonged = orderMarkRules.prolonged(command, order);
     if (!prolonged.equals(order)) {
       shard.aboutToChange();
       NaiveToken token = shard.knownToken(order.token());
@@ -92,7 +92,7 @@ final class OrderRules {
   private Outcome refundFailure(RecordRefundFailure command) {
     checkText(command.refund(), 1, "refund");
     OrderView order = order(command);
-    OrderView failed = markRules.failed(command, order);
+    OrderView failed = orderMarkRules.failed(command, order);
     if (!failed.equals(order)) {
       shard.aboutToChange();
       replace(order, failed);
@@ -109,9 +109,9 @@ final class OrderRules {
     }
     checkNotEnded(order, OrderState.OPEN);
     boolean free = order.total() == 0;
-    Refusal.when(
+    ModelRejection.when(
         free && !command.payment().isEmpty(), Rejection.PAYMENT_NOT_NEEDED, order.reference());
-    Refusal.when(!free && command.payment().isEmpty(), Rejection.PAYMENT_NEEDED, order.reference());
+    ModelRejection.when(!free && command.payment().isEmpty(), Rejection.PAYMENT_NEEDED, order.reference());
 
     shard.aboutToChange();
     for (OrderLine line : order.lines()) {
@@ -202,11 +202,11 @@ final class OrderRules {
     if (order.state() == OrderState.VOIDED) {
       return new Outcome.OrderVoided(order.reference(), 0);
     }
-    Refusal.when(
+    ModelRejection.when(
         order.state() == OrderState.OPEN, Rejection.ORDER_NOT_CONFIRMED, order.reference());
     checkStep(order, OrderState.CAPTURED);
     checkNotEnded(order, OrderState.CONFIRMED);
-    Refusal.when(order.total() == 0, Rejection.ORDER_STEP_NOT_POSSIBLE, order.state());
+    ModelRejection.when(order.total() == 0, Rejection.ORDER_STEP_NOT_POSSIBLE, order.state());
 
     shard.aboutToChange();
     int freed = free(order, Change.Reason.RELEASED);
@@ -217,19 +217,19 @@ final class OrderRules {
   private Outcome payment(RecordPayment command) {
     checkText(command.payment(), 1, "payment");
     boolean possible = command.taken() >= 0 && command.taken() <= 1_000_000_000_000L;
-    Refusal.when(!possible, Rejection.MALFORMED_COMMAND, "taken");
+    ModelRejection.when(!possible, Rejection.MALFORMED_COMMAND, "taken");
     OrderView order = order(command);
-    Refusal.when(
+    ModelRejection.when(
         CorrectionRules.price(order) == 0, Rejection.PAYMENT_NOT_NEEDED, order.reference());
-    Refusal.when(
+    ModelRejection.when(
         order.state() == OrderState.OPEN, Rejection.ORDER_NOT_CONFIRMED, order.reference());
     boolean another = !order.payment().isEmpty() && !order.payment().equals(command.payment());
     if (another && !isFirst(command, order)) {
-      Refusal.when(!command.evenSecond(), Rejection.PAYMENT_DIFFERS, order.reference());
+      ModelRejection.when(!command.evenSecond(), Rejection.PAYMENT_DIFFERS, order.reference());
       second(command, order);
       return new Outcome.PaymentRecorded(order.reference(), order.state());
     }
-    Refusal.when(
+    ModelRejection.when(
         command.taken() != 0
             && command.taken() != CorrectionRules.price(order)
             && !CorrectionRules.takesAnyAmount(order),
@@ -246,7 +246,7 @@ final class OrderRules {
       boolean ofAmount = command.taken() != 0 && CorrectionRules.takesAnyAmount(order);
       OrderView charged = ofAmount ? correctionRules.charged(order, command.taken()) : order;
       OrderView paid = charged.paid(next, shard.wallMillis, command.payment(), "");
-      replace(order, next == OrderState.CAPTURED ? markRules.numbered(paid) : paid);
+      replace(order, next == OrderState.CAPTURED ? orderMarkRules.numbered(paid) : paid);
     }
     return new Outcome.PaymentRecorded(order.reference(), next);
   }
@@ -267,14 +267,14 @@ final class OrderRules {
       known = payment.payment().equals(command.payment()) ? payment.amount() : known;
     }
     if (known > 0) {
-      Refusal.when(
+      ModelRejection.when(
           command.taken() != 0 && command.taken() != known,
           Rejection.PAYMENT_DIFFERS,
           order.reference());
       return;
     }
     boolean taken = order.isTaken();
-    Refusal.when(
+    ModelRejection.when(
         !taken && command.taken() != 0 && command.taken() != CorrectionRules.price(order),
         Rejection.ORDER_STEP_NOT_POSSIBLE,
         order.state());
@@ -289,7 +289,7 @@ final class OrderRules {
   private Outcome refund(RecordRefund command) {
     checkText(command.refund(), 1, "refund");
     checkText(command.payment(), 0, "payment");
-    Refusal.when(command.amount() < 0, Rejection.MALFORMED_COMMAND, "amount");
+    ModelRejection.when(command.amount() < 0, Rejection.MALFORMED_COMMAND, "amount");
     OrderView order = order(command);
     if (order.marks().failedRefunds().contains(command.refund())) {
       return new Outcome.RefundRecorded(order.reference());
@@ -297,7 +297,7 @@ final class OrderRules {
     for (Refund known : order.refunds()) {
       if (known.refund().equals(command.refund())
           && (command.payment().isEmpty() || command.payment().equals(known.payment()))) {
-        Refusal.when(
+        ModelRejection.when(
             command.amount() != 0 && command.amount() != known.amount(),
             Rejection.PAYMENT_DIFFERS,
             order.reference());
@@ -315,12 +315,12 @@ final class OrderRules {
       }
     }
     long due = due(order, payment);
-    Refusal.when(
+    ModelRejection.when(
         due == 0 && order.state() == OrderState.REFUNDED,
         Rejection.PAYMENT_DIFFERS,
         order.reference());
-    Refusal.when(due == 0, Rejection.REFUND_NOT_DUE, order.reference());
-    Refusal.when(command.amount() > due, Rejection.REFUND_TOO_LARGE, order.reference());
+    ModelRejection.when(due == 0, Rejection.REFUND_NOT_DUE, order.reference());
+    ModelRejection.when(command.amount() > due, Rejection.REFUND_TOO_LARGE, order.reference());
 
     long amount = command.amount() == 0 ? due : command.amount();
     if (CorrectionRules.isCorrected(order)) {
@@ -469,29 +469,29 @@ final class OrderRules {
   private OrderView order(OrderCommand command) {
     NaiveEvent event = shard.events.get(command.event());
     if (event == null) {
-      throw Refusal.of(Rejection.EVENT_UNKNOWN, command.event());
+      throw ModelRejection.of(Rejection.EVENT_UNKNOWN, command.event());
     }
     OrderView order = shard.order(command.event(), command.order());
     if (order == null) {
-      throw Refusal.of(Rejection.ORDER_UNKNOWN, command.order());
+      throw ModelRejection.of(Rejection.ORDER_UNKNOWN, command.order());
     }
     return order;
   }
 
   private static void checkText(String text, int least, String what) {
-    Refusal.when(text.length() < least || text.length() > 128, Rejection.MALFORMED_COMMAND, what);
+    ModelRejection.when(text.length() < least || text.length() > 128, Rejection.MALFORMED_COMMAND, what);
   }
 
   private static void checkSame(String known, String given, OrderView order) {
-    Refusal.when(!known.equals(given), Rejection.PAYMENT_DIFFERS, order.reference());
+    ModelRejection.when(!known.equals(given), Rejection.PAYMENT_DIFFERS, order.reference());
   }
 
   private static void checkStep(OrderView order, OrderState... others) {
-    Refusal.when(
+    ModelRejection.when(
         List.of(others).contains(order.state()), Rejection.ORDER_STEP_NOT_POSSIBLE, order.state());
   }
 
   private static void checkNotEnded(OrderView order, OrderState... alive) {
-    Refusal.when(!List.of(alive).contains(order.state()), Rejection.ORDER_ENDED, order.state());
+    ModelRejection.when(!List.of(alive).contains(order.state()), Rejection.ORDER_ENDED, order.state());
   }
 }

@@ -66,8 +66,8 @@ final class PlacementRules {
     checkNames(command.group(), command.toShard());
     Placement placement = placed(command.group());
     if (!command.toShard().equals(placement.movingTo)) {
-      Refusal.when(placement.movingTo != null, Rejection.MOVE_UNDER_WAY, command.group());
-      Refusal.when(
+      ModelRejection.when(placement.movingTo != null, Rejection.MOVE_UNDER_WAY, command.group());
+      ModelRejection.when(
           placement.on.equals(command.toShard()), Rejection.GROUP_THERE_ALREADY, command.group());
 
       shard.aboutToChange();
@@ -87,7 +87,7 @@ final class PlacementRules {
       placement.epoch = command.epoch();
       placement.movingTo = null;
     }
-    Refusal.when(
+    ModelRejection.when(
         placement.movingTo != null || placement.epoch != command.epoch(),
         Rejection.EPOCH_STALE,
         command.group());
@@ -100,8 +100,8 @@ final class PlacementRules {
       shard.aboutToChange();
       placement.movingTo = null;
     }
-    Refusal.when(placement.epoch == command.epoch(), Rejection.MOVE_FINISHED, command.group());
-    Refusal.when(
+    ModelRejection.when(placement.epoch == command.epoch(), Rejection.MOVE_FINISHED, command.group());
+    ModelRejection.when(
         placement.movingTo != null || placement.lastEpoch != command.epoch(),
         Rejection.EPOCH_STALE,
         command.group());
@@ -111,14 +111,14 @@ final class PlacementRules {
   private Placement placed(String group) {
     Placement placement = placements.get(group);
     if (placement == null) {
-      throw Refusal.of(Rejection.GROUP_UNKNOWN, group);
+      throw ModelRejection.of(Rejection.GROUP_UNKNOWN, group);
     }
     return placement;
   }
 
   private static void checkNames(String group, String shard) {
-    Refusal.when(!group.matches(GROUP), Rejection.MALFORMED_COMMAND, "group");
-    Refusal.when(!shard.matches(SHARD), Rejection.MALFORMED_COMMAND, "shard");
+    ModelRejection.when(!group.matches(GROUP), Rejection.MALFORMED_COMMAND, "group");
+    ModelRejection.when(!shard.matches(SHARD), Rejection.MALFORMED_COMMAND, "shard");
   }
 
   @Nullable PlacementView view(String group) {

@@ -24,7 +24,7 @@ final class ReleaseRules {
 
   Outcome release(ReleaseObjects command) {
     selectionRules.checkShape(command.selections());
-    Refusal.when(
+    ModelRejection.when(
         command.token() != 0 && !command.order().isEmpty(),
         Rejection.MALFORMED_COMMAND,
         "token and order");
@@ -62,23 +62,23 @@ final class ReleaseRules {
     NaiveObject object = pick.object();
     String label = object.drawn.label();
     if (command.token() != 0) {
-      Refusal.when(
+      ModelRejection.when(
           object.heldBy(command.token()) < pick.quantity(), Rejection.NOT_HELD_BY_TOKEN, label);
       shard.tokenRules.checkLeft(object, pick.quantity(), command.token());
     } else if (!command.order().isEmpty()) {
-      Refusal.when(
+      ModelRejection.when(
           object.bookedBy(command.order()) < pick.quantity(), Rejection.NOT_BOOKED_BY_ORDER, label);
-      Refusal.when(shard.isOrder(pick.event(), command.order()), Rejection.OBJECT_IN_ORDER, label);
+      ModelRejection.when(shard.isOrder(pick.event(), command.order()), Rejection.OBJECT_IN_ORDER, label);
     } else {
-      Refusal.when(object.isArea(), Rejection.AREA_OWNER_NEEDED, label);
-      Refusal.when(object.status.equals(FREE), Rejection.NOTHING_TO_RELEASE, label);
+      ModelRejection.when(object.isArea(), Rejection.AREA_OWNER_NEEDED, label);
+      ModelRejection.when(object.status.equals(FREE), Rejection.NOTHING_TO_RELEASE, label);
       shard.tokenRules.checkInNoOrder(object);
     }
   }
 
   Outcome endToken(EndToken command) {
     TokenLease lease = command.lease();
-    Refusal.when(lease.token() == 0, Rejection.MALFORMED_COMMAND, "token");
+    ModelRejection.when(lease.token() == 0, Rejection.MALFORMED_COMMAND, "token");
     NaiveToken token = shard.knownToken(lease.token());
     if (token == null) {
       if (lease.deadlineLogMillis() > shard.now) {
@@ -91,12 +91,12 @@ final class ReleaseRules {
       }
       return new Outcome.TokenEnded(0);
     }
-    Refusal.when(
+    ModelRejection.when(
         !token.workspace.equals(lease.workspace()),
         Rejection.TOKEN_OF_ANOTHER_WORKSPACE,
         lease.workspace());
     for (OrderView open : shard.openOrders(lease.token())) {
-      throw Refusal.of(Rejection.ORDER_STILL_OPEN, open.reference());
+      throw ModelRejection.of(Rejection.ORDER_STILL_OPEN, open.reference());
     }
     if (token.ended) {
       return new Outcome.TokenEnded(0);

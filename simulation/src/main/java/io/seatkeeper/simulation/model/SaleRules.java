@@ -39,17 +39,17 @@ final class SaleRules {
   /** A buyer may take something of an event now; the organiser may unless the sale is stopped. */
   void checkOpen(NaiveEvent event, Caller caller) {
     if (!(caller instanceof Caller.Buyer buyer)) {
-      Refusal.when(event.sale.stopped(), Rejection.SALE_STOPPED, event.key);
+      ModelRejection.when(event.sale.stopped(), Rejection.SALE_STOPPED, event.key);
       return;
     }
     SaleState state = event.sale.state();
-    Refusal.when(state == SaleState.DRAFT, Rejection.NOT_ON_SALE_YET, event.key);
-    Refusal.when(state == SaleState.PAUSED, Rejection.SALE_PAUSED, event.key);
-    Refusal.when(state == SaleState.CLOSED, Rejection.SALE_CLOSED, event.key);
+    ModelRejection.when(state == SaleState.DRAFT, Rejection.NOT_ON_SALE_YET, event.key);
+    ModelRejection.when(state == SaleState.PAUSED, Rejection.SALE_PAUSED, event.key);
+    ModelRejection.when(state == SaleState.CLOSED, Rejection.SALE_CLOSED, event.key);
     if (state == SaleState.SCHEDULED
         && NaiveSale.windows(event, shard.wallMillis, buyer.codeHash()).isEmpty()) {
       boolean presale = !NaiveSale.running(event, shard.wallMillis).isEmpty();
-      throw Refusal.of(
+      throw ModelRejection.of(
           presale ? Rejection.PRESALE_CODE_NEEDED : Rejection.NOT_ON_SALE_YET, event.key);
     }
   }
@@ -58,7 +58,7 @@ final class SaleRules {
   void checkLetIn(NaiveEvent event, Caller caller, long token) {
     if (event.room != null && event.room.plan.on() && caller instanceof Caller.Buyer buyer) {
       boolean code = !NaiveSale.windows(event, shard.wallMillis, buyer.codeHash()).isEmpty();
-      Refusal.when(!code && event.room.entryOf(token) == null, Rejection.ROOM_FIRST, event.key);
+      ModelRejection.when(!code && event.room.entryOf(token) == null, Rejection.ROOM_FIRST, event.key);
     }
   }
 
@@ -111,7 +111,7 @@ final class SaleRules {
   }
 
   private static void possible(boolean possible, String what) {
-    Refusal.when(!possible, Rejection.PRICES_NOT_POSSIBLE, what);
+    ModelRejection.when(!possible, Rejection.PRICES_NOT_POSSIBLE, what);
   }
 
   private static boolean isAmount(long amount) {
@@ -125,7 +125,7 @@ final class SaleRules {
     checkSchedule(schedule);
     EventSale sale = event.sale;
     boolean announcedAfterwards = sale.opened() && schedule.onSaleWallMillis() > shard.wallMillis;
-    Refusal.when(
+    ModelRejection.when(
         sale.state() == SaleState.CLOSED || announcedAfterwards,
         Rejection.SALE_STEP_NOT_POSSIBLE,
         sale.state());
@@ -159,7 +159,7 @@ final class SaleRules {
   }
 
   private static void announceable(boolean possible, String what) {
-    Refusal.when(!possible, Rejection.SCHEDULE_NOT_POSSIBLE, what);
+    ModelRejection.when(!possible, Rejection.SCHEDULE_NOT_POSSIBLE, what);
   }
 
   Outcome setState(SetSaleState command) {
@@ -179,7 +179,7 @@ final class SaleRules {
                     || (next == SaleState.SCHEDULED && !event.sale.opened());
             case CLOSED -> false;
           };
-      Refusal.when(!possible, Rejection.SALE_STEP_NOT_POSSIBLE, now);
+      ModelRejection.when(!possible, Rejection.SALE_STEP_NOT_POSSIBLE, now);
     }
     if (next != now || event.sale.stopped()) {
       boolean opened = event.sale.opened() || next == SaleState.ON_SALE;

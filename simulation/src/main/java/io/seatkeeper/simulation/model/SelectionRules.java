@@ -24,9 +24,9 @@ final class SelectionRules {
     /** The object, which must exist and be selected in a possible quantity. */
     NaiveObject object() {
       boolean exists = event.has(index);
-      Refusal.when(!exists, Rejection.OBJECT_UNKNOWN, index);
+      ModelRejection.when(!exists, Rejection.OBJECT_UNKNOWN, index);
       NaiveObject object = event.objects.get(index);
-      Refusal.when(
+      ModelRejection.when(
           quantity != 1 && !object.isArea(), Rejection.QUANTITY_INVALID, object.drawn.label());
       return object;
     }
@@ -51,12 +51,12 @@ final class SelectionRules {
     for (Selection selection : selections) {
       total += selection.size();
     }
-    Refusal.when(total == 0, Rejection.NOTHING_SELECTED, "");
-    Refusal.when(total > MOST_OBJECTS, Rejection.TOO_MANY_OBJECTS, MOST_OBJECTS);
+    ModelRejection.when(total == 0, Rejection.NOTHING_SELECTED, "");
+    ModelRejection.when(total > MOST_OBJECTS, Rejection.TOO_MANY_OBJECTS, MOST_OBJECTS);
     for (Selection selection : selections) {
       for (int position = 0; position < selection.size(); position++) {
         if (selection.quantity(position) < 1) {
-          throw Refusal.of(
+          throw ModelRejection.of(
               Rejection.QUANTITY_INVALID,
               label(shard.events.get(selection.event()), selection.object(position)));
         }
@@ -79,12 +79,12 @@ final class SelectionRules {
       if (lease != null) {
         checkWorkspace(lease, event);
       }
-      Refusal.when(
+      ModelRejection.when(
           !event.group().equals(first.group()), Rejection.EVENTS_IN_DIFFERENT_GROUPS, event.key);
       for (int position = 0; position < selection.size(); position++) {
         int object = selection.object(position);
         if (!seen.add(new ObjectOfEvent(event.number, object))) {
-          throw Refusal.of(Rejection.OBJECT_REPEATED, label(event, object));
+          throw ModelRejection.of(Rejection.OBJECT_REPEATED, label(event, object));
         }
         picks.add(new Pick(event, object, selection.quantity(position)));
       }
@@ -96,14 +96,14 @@ final class SelectionRules {
   void checkWorkspace(TokenLease lease, NaiveEvent event) {
     NaiveToken known = shard.knownToken(lease.token());
     String workspace = known == null ? lease.workspace() : known.workspace;
-    Refusal.when(
+    ModelRejection.when(
         !event.workspace.equals(workspace), Rejection.TOKEN_OF_ANOTHER_WORKSPACE, event.key);
   }
 
   NaiveEvent event(int number) {
     NaiveEvent event = shard.living(number);
     if (event == null) {
-      throw Refusal.of(Rejection.EVENT_UNKNOWN, number);
+      throw ModelRejection.of(Rejection.EVENT_UNKNOWN, number);
     }
     return event;
   }
@@ -111,13 +111,13 @@ final class SelectionRules {
   /** Step 5 for whoever takes an object: for sale, not blocked, in a channel the caller may use. */
   static void checkOnSale(NaiveObject object, ChannelAccess access) {
     checkNotWithdrawn(object);
-    Refusal.when(
+    ModelRejection.when(
         !channelAllowed(object, access), Rejection.CHANNEL_NOT_ALLOWED, object.drawn.label());
   }
 
   static void checkNotWithdrawn(NaiveObject object) {
-    Refusal.when(!object.forSale, Rejection.OBJECT_NOT_FOR_SALE, object.drawn.label());
-    Refusal.when(object.blocked(), Rejection.OBJECT_BLOCKED, object.drawn.label());
+    ModelRejection.when(!object.forSale, Rejection.OBJECT_NOT_FOR_SALE, object.drawn.label());
+    ModelRejection.when(object.blocked(), Rejection.OBJECT_BLOCKED, object.drawn.label());
   }
 
   static boolean channelAllowed(NaiveObject object, ChannelAccess access) {
@@ -128,9 +128,9 @@ final class SelectionRules {
   static void checkFree(NaiveObject object, int quantity, ChannelAccess access) {
     String label = object.drawn.label();
     if (object.isArea()) {
-      Refusal.when(AreaRules.room(object, access) < quantity, Rejection.AREA_FULL, label);
+      ModelRejection.when(AreaRules.room(object, access) < quantity, Rejection.AREA_FULL, label);
     } else {
-      Refusal.when(!object.status.equals(FREE), Rejection.OBJECT_NOT_FREE, label);
+      ModelRejection.when(!object.status.equals(FREE), Rejection.OBJECT_NOT_FREE, label);
     }
   }
 
@@ -140,7 +140,7 @@ final class SelectionRules {
       int most = event.settings.purchaseLimit();
       if (most > 0 && !buyer.isEmpty()) {
         long people = (long) event.peopleOf(buyer) + peopleOf(picks, event);
-        Refusal.when(people > most, Rejection.PURCHASE_LIMIT_EXCEEDED, most);
+        ModelRejection.when(people > most, Rejection.PURCHASE_LIMIT_EXCEEDED, most);
       }
     }
   }

@@ -31,7 +31,7 @@ final class StatusRules {
 
   private final NaiveShard shard;
   private final SaleRules saleRules;
-  private final BookRules bookRules;
+  private final BookingRules bookingRules;
   private final ReleaseRules releaseRules;
   private final SelectionRules selectionRules;
 
@@ -45,10 +45,10 @@ final class StatusRules {
 
   /** The rules for one command. */
   StatusRules(
-      NaiveShard shard, SaleRules saleRules, BookRules bookRules, ReleaseRules releaseRules) {
+      NaiveShard shard, SaleRules saleRules, BookingRules bookingRules, ReleaseRules releaseRules) {
     this.shard = shard;
     this.saleRules = saleRules;
-    this.bookRules = bookRules;
+    this.bookingRules = bookingRules;
     this.releaseRules = releaseRules;
     this.selectionRules = new SelectionRules(shard);
   }
@@ -56,7 +56,7 @@ final class StatusRules {
   Outcome changeStatus(ChangeObjectStatus command) {
     String status = command.status();
     selectionRules.checkShape(command.selections());
-    Refusal.when(
+    ModelRejection.when(
         status.equals(HELD) || status.equals(BOOKED) || !status.matches(CUSTOM_STATUS),
         Rejection.STATUS_NOT_SETTABLE,
         status);
@@ -64,19 +64,19 @@ final class StatusRules {
     for (Pick pick : picks) {
       NaiveObject object = pick.object();
       String label = object.drawn.label();
-      Refusal.when(object.isArea(), Rejection.AREA_HAS_NO_STATUS, label);
+      ModelRejection.when(object.isArea(), Rejection.AREA_HAS_NO_STATUS, label);
       List<String> allowed = command.allowedPrevious();
       boolean wrong =
           (!allowed.isEmpty() && !allowed.contains(object.status))
               || command.rejectedPrevious().contains(object.status);
-      Refusal.when(wrong, Rejection.STATUS_NOT_ALLOWED, label);
+      ModelRejection.when(wrong, Rejection.STATUS_NOT_ALLOWED, label);
       if (!object.status.equals(status)) {
         shard.tokenRules.checkInNoOrder(object);
       }
     }
     for (NaiveEvent event : selectionRules.eventsOf(command.selections())) {
       boolean another = !status.equals(FREE) && !event.customStatuses.contains(status);
-      Refusal.when(
+      ModelRejection.when(
           another && event.customStatuses.size() >= MOST_CUSTOM_STATUSES,
           Rejection.EVENT_NAMES_USED_UP,
           "custom statuses");
@@ -93,13 +93,13 @@ final class StatusRules {
   }
 
   Outcome change(ChangePlaces command) {
-    Refusal.when(shard.behaviourVersion < 13, Rejection.BEHAVIOUR_TOO_OLD, 13);
-    Refusal.when(command.steps().isEmpty(), Rejection.NOTHING_SELECTED, "");
-    Refusal.when(command.steps().size() > 1000, Rejection.TOO_MANY_OBJECTS, 1000);
+    ModelRejection.when(shard.behaviourVersion < 13, Rejection.BEHAVIOUR_TOO_OLD, 13);
+    ModelRejection.when(command.steps().isEmpty(), Rejection.NOTHING_SELECTED, "");
+    ModelRejection.when(command.steps().size() > 1000, Rejection.TOO_MANY_OBJECTS, 1000);
     String group = selectionRules.event(command.steps().getFirst().event()).group();
     for (ObjectStatusStep step : command.steps()) {
       NaiveEvent event = selectionRules.event(step.event());
-      Refusal.when(!event.group().equals(group), Rejection.EVENTS_IN_DIFFERENT_GROUPS, event.key);
+      ModelRejection.when(!event.group().equals(group), Rejection.EVENTS_IN_DIFFERENT_GROUPS, event.key);
       NaiveObject object = pick(step).object();
       checkStep(step, object);
       if (object.isArea()) {
@@ -119,17 +119,17 @@ final class StatusRules {
   private void checkStep(ObjectStatusStep step, NaiveObject object) {
     String label = object.drawn.label();
     String status = step.status();
-    Refusal.when(step.quantity() < 1, Rejection.QUANTITY_INVALID, label);
-    Refusal.when(
+    ModelRejection.when(step.quantity() < 1, Rejection.QUANTITY_INVALID, label);
+    ModelRejection.when(
         status.equals(HELD) || !status.matches(CUSTOM_STATUS),
         Rejection.STATUS_NOT_SETTABLE,
         status);
     if (status.equals(BOOKED)) {
       String order = step.order();
-      Refusal.when(order.isEmpty() || order.length() > 64, Rejection.MALFORMED_COMMAND, "order");
-      Refusal.when(shard.isOrder(object.event, order), Rejection.ORDER_EXISTS, order);
+      ModelRejection.when(order.isEmpty() || order.length() > 64, Rejection.MALFORMED_COMMAND, "order");
+      ModelRejection.when(shard.isOrder(object.event, order), Rejection.ORDER_EXISTS, order);
     }
-    Refusal.when(
+    ModelRejection.when(
         step.extraData() != null && step.extraData().getBytes(UTF_8).length > 1024,
         Rejection.EXTRA_DATA_TOO_LONG,
         label);
@@ -147,10 +147,10 @@ final class StatusRules {
     boolean wrong =
         (!step.allowedPrevious().isEmpty() && !step.allowedPrevious().contains(now))
             || step.rejectedPrevious().contains(now);
-    Refusal.when(wrong, Rejection.STATUS_NOT_ALLOWED, label);
+    ModelRejection.when(wrong, Rejection.STATUS_NOT_ALLOWED, label);
     boolean held = now.equals(HELD) && object.token == step.token();
-    Refusal.when(step.token() != 0 && !held, Rejection.NOT_HELD_BY_TOKEN, label);
-    Refusal.when(step.books() && now.equals(BOOKED), Rejection.OBJECT_NOT_FREE, label);
+    ModelRejection.when(step.token() != 0 && !held, Rejection.NOT_HELD_BY_TOKEN, label);
+    ModelRejection.when(step.books() && now.equals(BOOKED), Rejection.OBJECT_NOT_FREE, label);
     if (step.token() == 0 && !step.frees()) {
       SelectionRules.checkOnSale(object, access(step));
     }
@@ -160,25 +160,25 @@ final class StatusRules {
       Set<String> names =
           custom.computeIfAbsent(object.event, event -> new HashSet<>(event.customStatuses));
       names.add(step.status());
-      Refusal.when(
+      ModelRejection.when(
           names.size() > MOST_CUSTOM_STATUSES, Rejection.EVENT_NAMES_USED_UP, "custom statuses");
     }
   }
 
   private void checkArea(ObjectStatusStep step, NaiveObject area) {
     String label = area.drawn.label();
-    Refusal.when(!step.books() && !step.frees(), Rejection.AREA_HAS_NO_STATUS, label);
+    ModelRejection.when(!step.books() && !step.frees(), Rejection.AREA_HAS_NO_STATUS, label);
     Object source = step.token() != 0 ? step.token() : step.books() ? area : step.order();
     long sum = people.merge(List.of(area, source), (long) step.quantity(), Long::sum);
     if (step.token() != 0) {
-      Refusal.when(area.heldBy(step.token()) < sum, Rejection.NOT_HELD_BY_TOKEN, label);
+      ModelRejection.when(area.heldBy(step.token()) < sum, Rejection.NOT_HELD_BY_TOKEN, label);
       shard.tokenRules.checkLeft(area, (int) sum, step.token());
     } else if (step.books()) {
-      Refusal.when(AreaRules.room(area, access(step)) < sum, Rejection.AREA_FULL, label);
+      ModelRejection.when(AreaRules.room(area, access(step)) < sum, Rejection.AREA_FULL, label);
     } else {
-      Refusal.when(step.order().isEmpty(), Rejection.AREA_OWNER_NEEDED, label);
-      Refusal.when(area.bookedBy(step.order()) < sum, Rejection.NOT_BOOKED_BY_ORDER, label);
-      Refusal.when(shard.isOrder(area.event, step.order()), Rejection.OBJECT_IN_ORDER, label);
+      ModelRejection.when(step.order().isEmpty(), Rejection.AREA_OWNER_NEEDED, label);
+      ModelRejection.when(area.bookedBy(step.order()) < sum, Rejection.NOT_BOOKED_BY_ORDER, label);
+      ModelRejection.when(shard.isOrder(area.event, step.order()), Rejection.OBJECT_IN_ORDER, label);
     }
   }
 
@@ -199,7 +199,7 @@ final class StatusRules {
       }
       BookObjects booking =
           new BookObjects(step.token(), step.order(), "", List.of(), access(step));
-      bookRules.carryOutBooking(booking, ofToken ? shard.knownToken(step.token()) : null, pick);
+      bookingRules.carryOutBooking(booking, ofToken ? shard.knownToken(step.token()) : null, pick);
     } else if (object.isArea()) {
       releaseRules.carryOutRelease(
           new ReleaseObjects(step.token(), ofToken ? "" : step.order(), List.of()), pick);

@@ -24,10 +24,10 @@ final class TokenRules {
 
   Outcome extend(ExtendToken command) {
     shard.checkBehaviour(3);
-    Refusal.when(command.token() == 0, Rejection.MALFORMED_COMMAND, "token");
+    ModelRejection.when(command.token() == 0, Rejection.MALFORMED_COMMAND, "token");
     NaiveToken token = shard.knownToken(command.token());
     if (token == null || token.ended) {
-      throw Refusal.of(Rejection.TOKEN_EXPIRED, "");
+      throw ModelRejection.of(Rejection.TOKEN_EXPIRED, "");
     }
     long more = command.deadlineLogMillis() - token.deadlineLogMillis;
     if (command.deadlineLogMillis() > token.deadlineLogMillis) {
@@ -49,15 +49,15 @@ final class TokenRules {
 
   private void checkExtension(
       NaiveToken token, ExtendToken command, long more, EventSettings settings, String event) {
-    Refusal.when(
+    ModelRejection.when(
         command.deadlineLogMillis() - shard.now > settings.maxHoldMillis(),
         Rejection.TOKEN_LEASE_TOO_LONG,
         event);
-    Refusal.when(
+    ModelRejection.when(
         token.use.extensions() + 1 > settings.maxExtensions(),
         Rejection.TOKEN_EXTENSIONS_USED_UP,
         settings.maxExtensions());
-    Refusal.when(
+    ModelRejection.when(
         token.use.extendedMillis() + more > settings.maxExtendedMillis(),
         Rejection.TOKEN_LIFE_USED_UP,
         settings.maxExtendedMillis());
@@ -69,7 +69,7 @@ final class TokenRules {
     for (OrderView order : shard.openOrders(token)) {
       ordered += orderedOf(order, object);
     }
-    Refusal.when(
+    ModelRejection.when(
         ordered > 0 && object.heldBy(token) < ordered + quantity,
         Rejection.OBJECT_IN_ORDER,
         object.drawn.label());
@@ -80,7 +80,7 @@ final class TokenRules {
     boolean ordered =
         shard.openOrders(object.token).stream().anyMatch(order -> orderedOf(order, object) > 0)
             || shard.isOrder(object.event, object.order);
-    Refusal.when(ordered, Rejection.OBJECT_IN_ORDER, object.drawn.label());
+    ModelRejection.when(ordered, Rejection.OBJECT_IN_ORDER, object.drawn.label());
   }
 
   private static int orderedOf(OrderView order, NaiveObject object) {

@@ -2,38 +2,38 @@ package io.seatkeeper.simulation.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.simulation.cluster.World.Options;
-import io.seatkeeper.simulation.cluster.World.Result;
+import io.seatkeeper.simulation.cluster.SimulatedCluster.Options;
+import io.seatkeeper.simulation.cluster.SimulatedCluster.Result;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A few whole seeds, as {@code simulate} runs them. {@link WorldTest} runs many more. */
+/** A few whole seeds, as {@code simulate} runs them. {@link SimulatedClusterTest} runs many more. */
 class WorldSmokeTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 3})
   void shouldAgreeWithTheModelOnOneShard(long seed) {
-    assertThat(World.run(Options.USUAL, seed).faults()).isEmpty();
+    assertThat(SimulatedCluster.run(Options.USUAL, seed).faults()).isEmpty();
   }
 
   /** A group returns with the tombstone of a token in its waiting room, which then adds time. */
   @Test
   void shouldFollowAnEndedTokenThroughTwoMoves() {
-    Result result = World.run(Options.USUAL, 82);
+    Result result = SimulatedCluster.run(Options.USUAL, 82);
 
     assertThat(result.faults()).isEmpty();
-    assertThat(result.happened().get(Happening.MOVE)).isGreaterThanOrEqualTo(2);
+    assertThat(result.happened().get(SimulationEvent.MOVE)).isGreaterThanOrEqualTo(2);
   }
 
   /** EndToken runs under one key on both shards, and then a group moves between them. */
   @Test
   void shouldKeepTheOutcomeOfAKeyThatRanOnBothShards() {
-    assertThat(World.run(Options.USUAL, 326).faults()).isEmpty();
+    assertThat(SimulatedCluster.run(Options.USUAL, 326).faults()).isEmpty();
   }
 
   /** A move is aborted while its target still has the frozen copy from the move before. */
   @Test
   void shouldKeepAStaleCopyFrozen() {
-    assertThat(World.run(Options.USUAL, 1814).faults()).isEmpty();
+    assertThat(SimulatedCluster.run(Options.USUAL, 1814).faults()).isEmpty();
   }
 }

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.seatkeeper.testbed.lab.ClockLab;
+import io.seatkeeper.testbed.faults.ClockSkewInjector;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -25,7 +25,7 @@ class ClockLabTest {
   private static final Duration HOUR = Duration.ofHours(1);
 
   @TempDir private Path folder;
-  private ClockLab clock;
+  private ClockSkewInjector clock;
   private Process probe;
   private BufferedReader answers;
 

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.seatkeeper.testbed.lab.DiskLab;
+import io.seatkeeper.testbed.faults.FullDiskInjector;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +21,7 @@ class DiskLabTest {
   @Test
   void shouldTakeAllRoomAndGiveItBack() throws IOException {
     Path directory = folder.resolve("data");
-    try (DiskLab disk = Labs.disk(directory, 4)) {
+    try (FullDiskInjector disk = Labs.disk(directory, 4)) {
       Files.write(directory.resolve("before"), SOMETHING);
 
       disk.fill();
@@ -53,7 +53,7 @@ class DiskLabTest {
     Files.write(data.resolve("raft/group/current/log"), SOMETHING);
     Files.write(data.resolve("node.id"), SOMETHING);
 
-    DiskLab.empty(data);
+    FullDiskInjector.empty(data);
 
     assertThat(data).isEmptyDirectory();
   }

@@ -3,7 +3,7 @@ package io.seatkeeper.systemtests.lab;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.testbed.lab.HangingDisk;
+import io.seatkeeper.testbed.faults.HangingDisk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

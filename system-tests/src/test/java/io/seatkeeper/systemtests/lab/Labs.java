@@ -1,11 +1,11 @@
 package io.seatkeeper.systemtests.lab;
 
 import io.seatkeeper.server.cli.NodeProcess.Surroundings;
-import io.seatkeeper.testbed.lab.ClockLab;
-import io.seatkeeper.testbed.lab.DiskLab;
-import io.seatkeeper.testbed.lab.HangingDisk;
-import io.seatkeeper.testbed.lab.LabUnavailableException;
-import io.seatkeeper.testbed.lab.NetworkLab;
+import io.seatkeeper.testbed.faults.ClockSkewInjector;
+import io.seatkeeper.testbed.faults.FullDiskInjector;
+import io.seatkeeper.testbed.faults.HangingDisk;
+import io.seatkeeper.testbed.faults.LabUnavailableException;
+import io.seatkeeper.testbed.faults.NetworkFaultInjector;
 import io.seatkeeper.testsupport.RequiredProgram;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,27 +17,27 @@ public final class Labs {
   private Labs() {}
 
   /** A network of so many nodes. */
-  public static NetworkLab network(int nodes) {
+  public static NetworkFaultInjector network(int nodes) {
     try {
-      return NetworkLab.open(nodes);
+      return NetworkFaultInjector.open(nodes);
     } catch (LabUnavailableException e) {
       throw RequiredProgram.ip().missing(String.valueOf(e.getMessage()));
     }
   }
 
   /** A clock with its control file in a folder. */
-  public static ClockLab clock(Path folder) throws IOException {
+  public static ClockSkewInjector clock(Path folder) throws IOException {
     try {
-      return ClockLab.open(folder);
+      return ClockSkewInjector.open(folder);
     } catch (LabUnavailableException e) {
       throw RequiredProgram.faketime().missing(String.valueOf(e.getMessage()));
     }
   }
 
   /** A small file system under a directory. */
-  static DiskLab disk(Path directory, int megabytes) throws IOException {
+  static FullDiskInjector disk(Path directory, int megabytes) throws IOException {
     try {
-      return DiskLab.mount(directory, megabytes);
+      return FullDiskInjector.mount(directory, megabytes);
     } catch (LabUnavailableException e) {
       throw RequiredProgram.mount().missing(String.valueOf(e.getMessage()));
     }
@@ -53,12 +53,12 @@ public final class Labs {
   }
 
   /** What a process must be started in to be on a node of a network. */
-  public static Surroundings on(NetworkLab network, String node) {
+  public static Surroundings on(NetworkFaultInjector network, String node) {
     return new Surroundings(network.prefix(node), Map.of());
   }
 
   /** What a process must be started in to have a clock. */
-  public static Surroundings by(ClockLab clock) {
+  public static Surroundings by(ClockSkewInjector clock) {
     return new Surroundings(List.of(), clock.environment());
   }
 }

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.seatkeeper.testbed.lab.NetworkLab;
+import io.seatkeeper.testbed.faults.NetworkFaultInjector;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -39,28 +39,28 @@ class NetworkLabTest {
   /** What was heard, as "listener sender-address round". */
   private final Set<String> heard = ConcurrentHashMap.newKeySet();
 
-  private NetworkLab lab;
+  private NetworkFaultInjector injector;
   private DatagramSocket client;
   private int round;
 
   @BeforeEach
   void start() throws IOException {
-    lab = Labs.network(3);
+    injector = Labs.network(3);
     client =
         new DatagramSocket(
-            new InetSocketAddress(lab.address(NetworkLab.CLIENT), NetworkProbe.PORT));
+            new InetSocketAddress(injector.address(NetworkFaultInjector.CLIENT), NetworkProbe.PORT));
     Thread.ofVirtual().start(this::hearAsClient);
-    for (String node : lab.nodes()) {
+    for (String node : injector.nodes()) {
       startProbe(node);
     }
-    until("all listen", () -> heard.containsAll(lab.nodes()));
+    until("all listen", () -> heard.containsAll(injector.nodes()));
   }
 
   @AfterEach
   void end() {
-    if (lab != null) {
+    if (injector != null) {
       client.close();
-      lab.close();
+      injector.close();
     }
   }
 
@@ -68,36 +68,36 @@ class NetworkLabTest {
   void shouldConnectAllUntilItIsCutAndAgainWhenItIsHealed() throws IOException {
     assertHeard(all());
 
-    lab.cutBothWays("n1", "n2");
+    injector.cutBothWays("n1", "n2");
     assertHeard(except("n1>n2", "n2>n1"));
-    lab.heal();
+    injector.heal();
     assertHeard(all());
 
-    lab.cutOneWay("n1", "n3");
+    injector.cutOneWay("n1", "n3");
     assertHeard(except("n1>n3"));
-    lab.heal();
+    injector.heal();
 
-    lab.isolate("n2");
+    injector.isolate("n2");
     assertHeard(except("n2>n1", "n1>n2", "n2>n3", "n3>n2"));
-    lab.heal();
+    injector.heal();
 
-    lab.cutClient("n3");
+    injector.cutClient("n3");
     assertHeard(except("n3>client", "client>n3"));
-    lab.cutOneWay("n1", NetworkLab.CLIENT);
+    injector.cutOneWay("n1", NetworkFaultInjector.CLIENT);
     assertHeard(except("n3>client", "client>n3", "n1>client"));
 
-    lab.heal();
+    injector.heal();
     assertHeard(all());
   }
 
   @Test
   void shouldLeaveAConnectionWithoutAnswerWhileItIsCut() throws IOException {
-    InetSocketAddress node = new InetSocketAddress(lab.address("n1"), NetworkProbe.PORT);
-    lab.cutClient("n1");
+    InetSocketAddress node = new InetSocketAddress(injector.address("n1"), NetworkProbe.PORT);
+    injector.cutClient("n1");
 
     assertThatExceptionOfType(SocketTimeoutException.class).isThrownBy(() -> connect(node, 300));
 
-    lab.heal();
+    injector.heal();
     connect(node, 10_000);
   }
 
@@ -105,7 +105,7 @@ class NetworkLabTest {
   void shouldTakeEverythingDownWithWhatRunsInIt() throws IOException {
     assertThat(namespaces()).isNotEmpty();
 
-    lab.close();
+    injector.close();
 
     assertThat(namespaces()).isEmpty();
     until("the probes end", () -> probes.values().stream().noneMatch(Process::isAlive));
@@ -115,19 +115,19 @@ class NetworkLabTest {
     Process list = new ProcessBuilder("ip", "netns", "list").start();
     try (BufferedReader lines =
         new BufferedReader(new InputStreamReader(list.getInputStream(), UTF_8))) {
-      String own = lab.prefix("n1").getLast().replaceAll("-n1$", "");
+      String own = injector.prefix("n1").getLast().replaceAll("-n1$", "");
       return lines.lines().filter(line -> line.startsWith(own)).toList();
     }
   }
 
   private void startProbe(String node) throws IOException {
-    List<String> command = new ArrayList<>(lab.prefix(node));
+    List<String> command = new ArrayList<>(injector.prefix(node));
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx32m", "-cp"));
     command.add(System.getProperty("java.class.path"));
     command.add(NetworkProbe.class.getName());
-    command.add(lab.address(node));
-    places().stream().filter(to -> !to.equals(node)).map(lab::address).forEach(command::add);
+    command.add(injector.address(node));
+    places().stream().filter(to -> !to.equals(node)).map(injector::address).forEach(command::add);
     Process probe = new ProcessBuilder(command).redirectErrorStream(true).start();
     probes.put(node, probe);
     Thread.ofVirtual().start(() -> note(node, probe));
@@ -147,7 +147,7 @@ class NetworkLabTest {
   private void hearAsClient() {
     try {
       while (true) {
-        heard.add(NetworkLab.CLIENT + " " + NetworkProbe.receive(client));
+        heard.add(NetworkFaultInjector.CLIENT + " " + NetworkProbe.receive(client));
       }
     } catch (IOException _) {
       // Closed at the end of the test.
@@ -169,7 +169,7 @@ class NetworkLabTest {
       probe.getOutputStream().write((text + "\n").getBytes(UTF_8));
       probe.getOutputStream().flush();
     }
-    NetworkProbe.send(client, lab.nodes().stream().map(lab::address).toList(), text);
+    NetworkProbe.send(client, injector.nodes().stream().map(injector::address).toList(), text);
     until(expected + " are heard", () -> pairsOf(number).containsAll(expected));
   }
 
@@ -177,7 +177,7 @@ class NetworkLabTest {
     Set<String> pairs = new TreeSet<>();
     for (String from : places()) {
       for (String to : places()) {
-        if (heard.contains(to + " " + lab.address(from) + " " + number)) {
+        if (heard.contains(to + " " + injector.address(from) + " " + number)) {
           pairs.add(from + ">" + to);
         }
       }
@@ -186,8 +186,8 @@ class NetworkLabTest {
   }
 
   private List<String> places() {
-    List<String> places = new ArrayList<>(lab.nodes());
-    places.add(NetworkLab.CLIENT);
+    List<String> places = new ArrayList<>(injector.nodes());
+    places.add(NetworkFaultInjector.CLIENT);
     return places;
   }
 

@@ -2,7 +2,7 @@ package io.seatkeeper.systemtests.lab;
 
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.seatkeeper.testbed.lab.PausedProcess;
+import io.seatkeeper.testbed.faults.PausedProcess;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -27,13 +27,13 @@ import picocli.CommandLine.Spec;
       "The event must belong to a test workspace."
     },
     subcommands = {
-      FailoverCommand.class,
-      LineCommand.class,
-      MetricsCommand.class,
-      NodesCommand.class,
-      OverloadCommand.class,
-      PeersCommand.class,
-      WatchersCommand.class
+      FailoverBenchCommand.class,
+      QueueBenchCommand.class,
+      MetricsBenchCommand.class,
+      ClusterSizeBenchCommand.class,
+      OverloadBenchCommand.class,
+      ComparisonBenchCommand.class,
+      WatchersBenchCommand.class
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {"0:measured", "2:the command was not called right, or a request was refused"})

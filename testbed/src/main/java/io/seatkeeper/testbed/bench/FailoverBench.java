@@ -3,12 +3,12 @@ package io.seatkeeper.testbed.bench;
 import io.seatkeeper.server.charts.BenchmarkVenue;
 import io.seatkeeper.server.cli.NodeReadiness;
 import io.seatkeeper.server.cli.ProcessSupervisor;
-import io.seatkeeper.testbed.cluster.ClusterView;
+import io.seatkeeper.testbed.cluster.LocalClusterStatus;
 import io.seatkeeper.testbed.cluster.LocalCluster;
-import io.seatkeeper.testbed.lab.PausedProcess;
+import io.seatkeeper.testbed.faults.PausedProcess;
 import io.seatkeeper.testbed.load.EventSetup;
 import io.seatkeeper.testbed.load.OnSaleException;
-import io.seatkeeper.testbed.load.SteadyHolds;
+import io.seatkeeper.testbed.load.SteadyHoldWorkload;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,18 +66,18 @@ final class FailoverBench {
       setup.createEvent(NAME, NAME, NAME);
       setup.awaitEverywhere(NAME);
     }
-    SteadyHolds.Options options =
-        new SteadyHolds.Options(cluster.urls(), NAME, key, CLIENTS, PAUSE_MILLIS);
-    try (SteadyHolds holds = SteadyHolds.start(options)) {
+    SteadyHoldWorkload.Options options =
+        new SteadyHoldWorkload.Options(cluster.urls(), NAME, key, CLIENTS, PAUSE_MILLIS);
+    try (SteadyHoldWorkload workload = SteadyHoldWorkload.start(options)) {
       progress.accept("Warming up for " + warmSeconds + " s ...");
       Thread.sleep(TimeUnit.SECONDS.toMillis(warmSeconds));
       List<Double> kills = new ArrayList<>();
       List<Double> transfers = new ArrayList<>();
       for (int run = 1; run <= runs; run++) {
-        kills.add(freeze ? bench.freeze(holds, run, runs) : bench.kill(holds, run, runs));
+        kills.add(freeze ? bench.freeze(workload, run, runs) : bench.kill(workload, run, runs));
       }
       for (int run = 1; run <= runs; run++) {
-        transfers.add(bench.transfer(holds, run, runs));
+        transfers.add(bench.transfer(workload, run, runs));
       }
       return new FailoverReport(
           cluster.urls().size(),
@@ -89,42 +89,42 @@ final class FailoverBench {
     }
   }
 
-  private double kill(SteadyHolds holds, int run, int runs)
+  private double kill(SteadyHoldWorkload workload, int run, int runs)
       throws OnSaleException, IOException, InterruptedException {
     String leader = leader();
     ProcessSupervisor supervisor = cluster.supervisor(leader);
-    holds.mark();
+    workload.mark();
     supervisor.killAndHold();
-    double gapMillis = gap(holds);
+    double gapMillis = gap(workload);
     supervisor.resume();
     awaitCaughtUp(leader);
     tell(run, runs, "killed " + leader, gapMillis);
     return gapMillis;
   }
 
-  private double freeze(SteadyHolds holds, int run, int runs)
+  private double freeze(SteadyHoldWorkload workload, int run, int runs)
       throws OnSaleException, IOException, InterruptedException {
     String leader = leader();
-    holds.mark();
+    workload.mark();
     try (var _ = PausedProcess.pause(cluster.supervisor(leader).status().pid())) {
       Thread.sleep(FROZEN_MILLIS);
     }
-    double gapMillis = gap(holds);
+    double gapMillis = gap(workload);
     awaitCaughtUp(leader);
     tell(run, runs, "froze " + leader, gapMillis);
     return gapMillis;
   }
 
-  private double transfer(SteadyHolds holds, int run, int runs)
+  private double transfer(SteadyHoldWorkload workload, int run, int runs)
       throws OnSaleException, IOException, InterruptedException {
     String from = leader();
     String to = next(from);
-    holds.mark();
+    workload.mark();
     cluster.transfer(SHARD, to);
-    double gapMillis = gap(holds);
+    double gapMillis = gap(workload);
     boolean moved =
         cluster.await(
-            BACK_MILLIS, view -> view.leader(SHARD).filter(m -> m.name().equals(to)).isPresent());
+            BACK_MILLIS, status -> status.leader(SHARD).filter(m -> m.name().equals(to)).isPresent());
     if (!moved) {
       throw new IOException("The leadership of " + SHARD + " did not move to " + to + ".");
     }
@@ -133,22 +133,22 @@ final class FailoverBench {
   }
 
   /** The longest time without a hold, once all clients get some again and have for a while. */
-  private static double gap(SteadyHolds holds) throws OnSaleException, InterruptedException {
-    holds.awaitEveryClient(BACK_MILLIS);
+  private static double gap(SteadyHoldWorkload workload) throws OnSaleException, InterruptedException {
+    workload.awaitEveryClient(BACK_MILLIS);
     Thread.sleep(CALM_MILLIS);
-    holds.awaitEveryClient(BACK_MILLIS);
-    return holds.longestGapMillis();
+    workload.awaitEveryClient(BACK_MILLIS);
+    return workload.longestGapMillis();
   }
 
   private String leader() throws IOException, InterruptedException {
-    if (!cluster.await(BACK_MILLIS, view -> view.leader(SHARD).isPresent())) {
+    if (!cluster.await(BACK_MILLIS, status -> status.leader(SHARD).isPresent())) {
       throw new IOException("Nobody leads " + SHARD + ".");
     }
-    return cluster.view().leader(SHARD).map(ClusterView.Member::name).orElseThrow();
+    return cluster.view().leader(SHARD).map(LocalClusterStatus.Member::name).orElseThrow();
   }
 
   private String next(String name) {
-    List<ClusterView.Member> members = cluster.view().members();
+    List<LocalClusterStatus.Member> members = cluster.view().members();
     for (int position = 0; position < members.size(); position++) {
       if (members.get(position).name().equals(name)) {
         return members.get((position + 1) % members.size()).name();
@@ -167,15 +167,15 @@ final class FailoverBench {
             .map(NodeReadiness.ShardHealth::index)
             .orElse(0L);
     boolean caughtUp =
-        cluster.await(CAUGHT_UP_MILLIS, view -> view.ready() && hasComeTo(view, name, wanted));
+        cluster.await(CAUGHT_UP_MILLIS, status -> status.ready() && hasComeTo(status, name, wanted));
     if (!caughtUp) {
       throw new IOException(
           name + " did not catch up. " + cluster.supervisor(name).status().lastWords());
     }
   }
 
-  private static boolean hasComeTo(ClusterView view, String name, long index) {
-    return view.member(name)
+  private static boolean hasComeTo(LocalClusterStatus status, String name, long index) {
+    return status.member(name)
         .flatMap(member -> member.replica(SHARD))
         .filter(replica -> replica.ready() && replica.index() >= index)
         .isPresent();

@@ -3,11 +3,11 @@ package io.seatkeeper.testbed.bench;
 import io.seatkeeper.server.charts.BenchmarkVenue;
 import io.seatkeeper.server.cli.NodeProcess;
 import io.seatkeeper.testbed.cluster.KeysFile;
-import io.seatkeeper.testbed.cluster.OrderlyEnd;
+import io.seatkeeper.testbed.cluster.ShutdownCleanup;
 import io.seatkeeper.testbed.load.EventSetup;
 import io.seatkeeper.testbed.load.OnSaleException;
-import io.seatkeeper.testbed.load.OpenSale;
-import io.seatkeeper.testbed.load.SaleFigures;
+import io.seatkeeper.testbed.load.OpenLoopLoadGenerator;
+import io.seatkeeper.testbed.load.OpenLoopStatistics;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -67,18 +67,18 @@ final class OverloadBench {
   /**
    * Measures.
    *
-   * @param end ends what this starts when the program is told to stop
+   * @param cleanup ends what this starts when the program is told to stop
    * @throws OnSaleException when the node does not do what it is told
    */
-  OverloadReport measure(OrderlyEnd end) throws OnSaleException, IOException, InterruptedException {
+  OverloadReport measure(ShutdownCleanup cleanup) throws OnSaleException, IOException, InterruptedException {
     int cores = Runtime.getRuntime().availableProcessors();
-    new Core(options.loadCore()).keepThisProcess();
+    new PinnedCpuCore(options.loadCore()).keepThisProcess();
     try (NodeProcess node = start()) {
       if (!options.compete()) {
         return measure(cores, node, () -> 0);
       }
-      CompetingProgram competing =
-          end.add(CompetingProgram.start(new Core(options.nodeCore()).prefix()));
+      CpuLoadProcess competing =
+          cleanup.add(CpuLoadProcess.start(new PinnedCpuCore(options.nodeCore()).prefix()));
       OverloadReport report = measure(cores, node, competing::share);
       competing.close();
       return report;
@@ -91,49 +91,49 @@ final class OverloadBench {
     try (EventSetup setup = new EventSetup(node.url(), key)) {
       setup.importDrawing(CHART, BenchmarkVenue.drawing("House", PLACES));
     }
-    try (OpenSale sale = OpenSale.open(node.url(), CHART, key, options.connections())) {
+    try (OpenLoopLoadGenerator generator = OpenLoopLoadGenerator.open(node.url(), CHART, key, options.connections())) {
       progress.accept("Warming up for " + options.warmSeconds() + " s ...");
-      sale.serve(WARM_AT_ONCE, options.warmSeconds());
+      generator.serve(WARM_AT_ONCE, options.warmSeconds());
       int atOnce = 0;
       double best = 0;
       for (int people : AT_ONCE) {
-        double seats = best(sale, people);
+        double seats = best(generator, people);
         progress.accept(
             String.format(Locale.ROOT, "%,d people at once: %,.0f seats/s", people, seats));
         atOnce = seats > best ? people : atOnce;
         best = Math.max(best, seats);
       }
-      OverloadReport.Storm three = storm(node, sale, atOnce, 3);
-      OverloadReport.Storm ten = storm(node, sale, atOnce, 10);
+      OverloadReport.Storm three = storm(node, generator, atOnce, 3);
+      OverloadReport.Storm ten = storm(node, generator, atOnce, 10);
       return new OverloadReport(cores, competingShare.getAsDouble(), three, ten);
     }
   }
 
-  private static double best(OpenSale sale, int atOnce) throws IOException {
-    return sale.serve(atOnce, BEST_SECONDS).seatsPerSecond();
+  private static double best(OpenLoopLoadGenerator generator, int atOnce) throws IOException {
+    return generator.serve(atOnce, BEST_SECONDS).seatsPerSecond();
   }
 
   /** The most is measured before and after: machines, too, are quicker at one time than another. */
-  private OverloadReport.Storm storm(NodeProcess node, OpenSale sale, int atOnce, int times)
+  private OverloadReport.Storm storm(NodeProcess node, OpenLoopLoadGenerator generator, int atOnce, int times)
       throws OnSaleException, IOException, InterruptedException {
-    double best = best(sale, atOnce);
+    double best = best(generator, atOnce);
     double people = best / SEATS_EACH;
-    SaleFigures before = sale.come(people * CALM, CALM_SECONDS, seats(best * CALM, CALM_SECONDS));
-    sale.settle();
-    sale.endShows();
-    long heapBefore = NodeMemory.liveHeapBytes(node.pid());
-    long rssBefore = NodeMemory.residentBytes(node.pid());
+    OpenLoopStatistics before = generator.come(people * CALM, CALM_SECONDS, seats(best * CALM, CALM_SECONDS));
+    generator.settle();
+    generator.endShows();
+    long heapBefore = NodeMemoryProbe.liveHeapBytes(node.pid());
+    long rssBefore = NodeMemoryProbe.residentBytes(node.pid());
     progress.accept(
         String.format(Locale.ROOT, "%d times as many people: %,.0f/s ...", times, people * times));
-    SaleFigures during =
-        sale.come(people * times, options.seconds(), seats(best, options.seconds()));
-    long rssAfter = NodeMemory.residentBytes(node.pid());
-    SaleFigures after = sale.come(people * CALM, CALM_SECONDS, 0);
-    sale.settle();
-    sale.endShows();
-    long heapAfter = NodeMemory.liveHeapBytes(node.pid());
+    OpenLoopStatistics during =
+        generator.come(people * times, options.seconds(), seats(best, options.seconds()));
+    long rssAfter = NodeMemoryProbe.residentBytes(node.pid());
+    OpenLoopStatistics after = generator.come(people * CALM, CALM_SECONDS, 0);
+    generator.settle();
+    generator.endShows();
+    long heapAfter = NodeMemoryProbe.liveHeapBytes(node.pid());
     return new OverloadReport.Storm(
-        (best + best(sale, atOnce)) / 2,
+        (best + best(generator, atOnce)) / 2,
         before,
         during,
         after,
@@ -148,7 +148,7 @@ final class OverloadBench {
     return NodeProcess.start(
         folder.resolve("node.log"),
         new NodeProcess.Surroundings(
-            new Core(options.nodeCore()).prefix(),
+            new PinnedCpuCore(options.nodeCore()).prefix(),
             Map.of("JDK_JAVA_OPTIONS", "-Xmx" + HEAP_MEGABYTES + "m")),
         List.of(
             "--data", folder.resolve("data").toString(),

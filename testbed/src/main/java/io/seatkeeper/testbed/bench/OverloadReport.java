@@ -1,6 +1,6 @@
 package io.seatkeeper.testbed.bench;
 
-import io.seatkeeper.testbed.load.SaleFigures;
+import io.seatkeeper.testbed.load.OpenLoopStatistics;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Locale;
@@ -36,7 +36,7 @@ record OverloadReport(int cores, double competingShare, Storm three, Storm ten) 
    * @param after the same calm time right after it
    */
   record Storm(
-      double best, SaleFigures before, SaleFigures during, SaleFigures after, Memory memory) {
+      double best, OpenLoopStatistics before, OpenLoopStatistics during, OpenLoopStatistics after, Memory memory) {
     /** Seconds in a row that must be as before: a single one may be so by chance. */
     private static final int IN_A_ROW = 3;
 
@@ -47,7 +47,7 @@ record OverloadReport(int cores, double competingShare, Storm three, Storm ten) 
      * quickly, and refused nobody. As long as was looked at where it never did.
      */
     int normalAfterSeconds() {
-      List<SaleFigures.Second> seconds = after.seconds();
+      List<OpenLoopStatistics.Second> seconds = after.seconds();
       int normal = 0;
       for (int second = 0; second < seconds.size(); second++) {
         normal = asBefore(seconds.get(second)) ? normal + 1 : 0;
@@ -58,7 +58,7 @@ record OverloadReport(int cores, double competingShare, Storm three, Storm ten) 
       return seconds.size();
     }
 
-    private boolean asBefore(SaleFigures.Second second) {
+    private boolean asBefore(OpenLoopStatistics.Second second) {
       double p99Millis = before.holds().p99Millis();
       return second.refused() == 0
           && second.holds() >= AS_MANY * before.holds().perSecond()
@@ -83,7 +83,7 @@ record OverloadReport(int cores, double competingShare, Storm three, Storm ten) 
     }
 
     private JsonObject json() {
-      SaleFigures.People people = during.people();
+      OpenLoopStatistics.People people = during.people();
       return new JsonObject()
           .put("limitHoldsPerSecond", 0)
           .put("offeredPerSecond", Math.round(people.offeredPerSecond()))
@@ -119,8 +119,8 @@ record OverloadReport(int cores, double competingShare, Storm three, Storm ten) 
     }
 
     private String text() {
-      SaleFigures.People people = during.people();
-      SaleFigures.Refusals refusals = during.refusals();
+      OpenLoopStatistics.People people = during.people();
+      OpenLoopStatistics.Refusals refusals = during.refusals();
       String text =
           String.format(
               Locale.ROOT,

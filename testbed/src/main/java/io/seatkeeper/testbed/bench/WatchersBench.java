@@ -7,12 +7,12 @@ import io.seatkeeper.server.cli.FreePort;
 import io.seatkeeper.server.cli.LocalNode;
 import io.seatkeeper.server.cli.NodeProcess;
 import io.seatkeeper.server.cli.ProgramBuild;
-import io.seatkeeper.testbed.cluster.AdminCall;
+import io.seatkeeper.testbed.cluster.AdminCommandResult;
 import io.seatkeeper.testbed.cluster.KeysFile;
 import io.seatkeeper.testbed.load.EventSetup;
 import io.seatkeeper.testbed.load.OnSaleException;
-import io.seatkeeper.testbed.load.SteadyHolds;
-import io.seatkeeper.testbed.load.WatchingCrowd;
+import io.seatkeeper.testbed.load.SteadyHoldWorkload;
+import io.seatkeeper.testbed.load.SimulatedMapWatchers;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
@@ -71,8 +71,8 @@ final class WatchersBench {
     int gatewayPort = FreePort.any();
     LocalNode node = new LocalNode("n1", folder.resolve("n1"), FreePort.any(), FreePort.any());
     node.configure(List.of(node), "  gateway-port: " + gatewayPort + "\n");
-    AdminCall founding =
-        AdminCall.run(
+    AdminCommandResult founding =
+        AdminCommandResult.run(
             folder, ProgramBuild.STARTERS, List.of("init", "--config", node.config().toString()));
     if (!founding.ok()) {
       throw new IOException("The node could not be founded. " + founding.words());
@@ -114,27 +114,27 @@ final class WatchersBench {
 
   private WatchersReport watch(NodeProcess gateway, String key, Path log)
       throws OnSaleException, IOException, InterruptedException {
-    SteadyHolds.Options sale =
-        new SteadyHolds.Options(List.of(gateway.url()), EVENT, key, CLIENTS, PAUSE_MILLIS);
-    try (SteadyHolds _ = SteadyHolds.start(sale)) {
+    SteadyHoldWorkload.Options sale =
+        new SteadyHoldWorkload.Options(List.of(gateway.url()), EVENT, key, CLIENTS, PAUSE_MILLIS);
+    try (SteadyHoldWorkload _ = SteadyHoldWorkload.start(sale)) {
       Thread.sleep(WARM_MILLIS);
     }
-    long heapBefore = NodeMemory.liveHeapBytes(gateway.pid());
+    long heapBefore = NodeMemoryProbe.liveHeapBytes(gateway.pid());
     WatchersReport.Shown watched;
     long logBytes;
-    try (WatchingCrowd crowd = WatchingCrowd.open(gateway.url(), EVENT, people)) {
-      try (SteadyHolds _ = SteadyHolds.start(sale)) {
-        int shown = await(crowd, 0, WatchingCrowd.Count::shown);
+    try (SimulatedMapWatchers watchers = SimulatedMapWatchers.open(gateway.url(), EVENT, people)) {
+      try (SteadyHoldWorkload _ = SteadyHoldWorkload.start(sale)) {
+        int shown = await(watchers, 0, SimulatedMapWatchers.Count::shown);
         progress.accept(shown + " see the map; it sells for " + seconds + " s beside them ...");
         Thread.sleep(TimeUnit.SECONDS.toMillis(seconds));
       }
-      int told = await(crowd, version(gateway.url()), WatchingCrowd.Count::upToDate);
+      int told = await(watchers, version(gateway.url()), SimulatedMapWatchers.Count::upToDate);
       watched =
           new WatchersReport.Shown(
               people,
               told,
-              NodeMemory.liveHeapBytes(gateway.pid()) - heapBefore,
-              NodeMemory.residentBytes(gateway.pid()));
+              NodeMemoryProbe.liveHeapBytes(gateway.pid()) - heapBefore,
+              NodeMemoryProbe.residentBytes(gateway.pid()));
       logBytes = Files.size(log);
     }
     progress.accept("All leave at once ...");
@@ -143,14 +143,14 @@ final class WatchersBench {
   }
 
   /** Waits until it is true of everybody, or for long enough; of how many it is. */
-  private int await(WatchingCrowd crowd, long version, ToIntFunction<WatchingCrowd.Count> what)
+  private int await(SimulatedMapWatchers watchers, long version, ToIntFunction<SimulatedMapWatchers.Count> what)
       throws InterruptedException {
     long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(PATIENCE_MILLIS);
     int count = 0;
-    crowd.upTo(version);
+    watchers.upTo(version);
     while (count < people && System.nanoTime() - deadlineNanos < 0) {
       Thread.sleep(LOOK_MILLIS);
-      count = what.applyAsInt(crowd.count());
+      count = what.applyAsInt(watchers.count());
     }
     return count;
   }

@@ -6,11 +6,11 @@ import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.NumberBounds;
 import io.seatkeeper.server.cli.ProgramBuild;
 import io.seatkeeper.testbed.cluster.AlertReceiver;
-import io.seatkeeper.testbed.cluster.ClusterText;
-import io.seatkeeper.testbed.cluster.ClusterView;
+import io.seatkeeper.testbed.cluster.ClusterStatusFormatter;
+import io.seatkeeper.testbed.cluster.LocalClusterStatus;
 import io.seatkeeper.testbed.cluster.LocalCluster;
 import io.seatkeeper.testbed.cluster.LocalMonitoring;
-import io.seatkeeper.testbed.cluster.OrderlyEnd;
+import io.seatkeeper.testbed.cluster.ShutdownCleanup;
 import io.seatkeeper.testbed.cluster.TemporaryFolder;
 import java.io.IOException;
 import java.net.URI;
@@ -109,7 +109,7 @@ public final class ClusterCommand implements Callable<Integer> {
     // Whatever is missing is said before anything starts.
     LocalMonitoring.@Nullable Programs programs =
         monitoring ? LocalMonitoring.Programs.find() : null;
-    try (OrderlyEnd ending = OrderlyEnd.atExit()) {
+    try (ShutdownCleanup ending = ShutdownCleanup.atExit()) {
       Path folder =
           data == null
               ? ending.add(TemporaryFolder.create("seatkeeper-cluster-")).path()
@@ -165,7 +165,7 @@ public final class ClusterCommand implements Callable<Integer> {
    * Starts Prometheus and Alertmanager; what gives the alerts that came since it was asked last.
    */
   private Supplier<List<String>> monitor(
-      LocalMonitoring watch, LocalCluster cluster, OrderlyEnd ending)
+      LocalMonitoring watch, LocalCluster cluster, ShutdownCleanup ending)
       throws IOException, InterruptedException {
     Supplier<List<String>> alerts = List::of;
     URI target = webhook;
@@ -184,19 +184,19 @@ public final class ClusterCommand implements Callable<Integer> {
   /** Shows how the nodes fare, and what alerts come, until somebody wants it to end. */
   private static void show(LocalCluster cluster, Supplier<List<String>> alerts)
       throws InterruptedException {
-    Screen screen = new Screen(System.out, KeyPresses.onTerminal());
+    TerminalDisplay terminalDisplay = new TerminalDisplay(System.out, TerminalKeyReader.onTerminal());
     String last = "";
-    try (KeyPresses keys = KeyPresses.read()) {
+    try (TerminalKeyReader keys = TerminalKeyReader.read()) {
       while (keys.next(REDRAW_MILLIS) != 'q') {
-        ClusterView view = cluster.view();
-        alerts.get().forEach(screen::say);
-        if (screen.terminal()) {
+        LocalClusterStatus status = cluster.view();
+        alerts.get().forEach(terminalDisplay::say);
+        if (terminalDisplay.terminal()) {
           List<String> lines = new ArrayList<>(List.of(""));
-          lines.addAll(ClusterText.lines(view));
-          screen.draw(lines);
-        } else if (!ClusterText.line(view).equals(last)) {
-          last = ClusterText.line(view);
-          screen.say(last);
+          lines.addAll(ClusterStatusFormatter.lines(status));
+          terminalDisplay.draw(lines);
+        } else if (!ClusterStatusFormatter.line(status).equals(last)) {
+          last = ClusterStatusFormatter.line(status);
+          terminalDisplay.say(last);
         }
       }
     }

@@ -2,20 +2,20 @@ package io.seatkeeper.testbed.cli;
 
 import io.seatkeeper.server.cli.CommandException;
 import io.seatkeeper.server.cli.ExitCode;
-import io.seatkeeper.testbed.bench.DiskProbe;
-import io.seatkeeper.testbed.cluster.ClusterText;
-import io.seatkeeper.testbed.cluster.ClusterView;
-import io.seatkeeper.testbed.cluster.KillPlan;
+import io.seatkeeper.testbed.bench.FsyncProbe;
+import io.seatkeeper.testbed.cluster.ClusterStatusFormatter;
+import io.seatkeeper.testbed.cluster.LocalClusterStatus;
+import io.seatkeeper.testbed.cluster.NodeKillSchedule;
 import io.seatkeeper.testbed.cluster.LocalCluster;
-import io.seatkeeper.testbed.cluster.OrderlyEnd;
+import io.seatkeeper.testbed.cluster.ShutdownCleanup;
 import io.seatkeeper.testbed.cluster.TemporaryFolder;
 import io.seatkeeper.testbed.load.EventSetup;
 import io.seatkeeper.testbed.load.LoadReport;
 import io.seatkeeper.testbed.load.OnSaleException;
 import io.seatkeeper.testbed.load.OnSaleOptions;
-import io.seatkeeper.testbed.load.SaleCount;
+import io.seatkeeper.testbed.load.SaleConsistencyCount;
 import io.seatkeeper.testbed.load.SaleProgress;
-import io.seatkeeper.testbed.load.Sales;
+import io.seatkeeper.testbed.load.MultiEventLoadRun;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,8 +37,8 @@ final class ClusterDemo {
   private final byte[] drawing;
   private final Options options;
   private final LocalCluster cluster;
-  private final KillPlan plan;
-  private final Screen screen;
+  private final NodeKillSchedule schedule;
+  private final TerminalDisplay terminalDisplay;
   private @Nullable Killed killed;
   private int turn;
   private long kills;
@@ -83,12 +83,12 @@ final class ClusterDemo {
   }
 
   /** A demonstration on a cluster that was started. */
-  ClusterDemo(byte[] drawing, Options options, LocalCluster cluster, Screen screen) {
+  ClusterDemo(byte[] drawing, Options options, LocalCluster cluster, TerminalDisplay terminalDisplay) {
     this.drawing = drawing;
     this.options = options;
     this.cluster = cluster;
-    this.screen = screen;
-    this.plan = new KillPlan(TimeUnit.SECONDS.toMillis(options.killEverySeconds()), options.seed());
+    this.terminalDisplay = terminalDisplay;
+    this.schedule = new NodeKillSchedule(TimeUnit.SECONDS.toMillis(options.killEverySeconds()), options.seed());
   }
 
   /**
@@ -98,25 +98,25 @@ final class ClusterDemo {
    * @return the exit code
    */
   static int run(byte[] drawing, Options options, Place place) throws InterruptedException {
-    try (OrderlyEnd end = OrderlyEnd.atExit()) {
-      TemporaryFolder temporary = end.add(TemporaryFolder.create("seatkeeper-demo-"));
+    try (ShutdownCleanup cleanup = ShutdownCleanup.atExit()) {
+      TemporaryFolder temporary = cleanup.add(TemporaryFolder.create("seatkeeper-demo-"));
       Path folder = place.data() == null ? temporary.path() : place.data().toAbsolutePath();
       LocalCluster cluster =
-          end.add(
+          cleanup.add(
               LocalCluster.in(
                   new LocalCluster.Options(
                       place.nodes(), options.shards(), true, place.port(), folder),
                   System.out::println));
-      Screen screen = new Screen(System.out, KeyPresses.onTerminal());
-      screen.say(
+      TerminalDisplay terminalDisplay = new TerminalDisplay(System.out, TerminalKeyReader.onTerminal());
+      terminalDisplay.say(
           String.format(
               Locale.ROOT,
               "Starting %d nodes ... (their disk makes %,d small writes a second durable)",
               place.nodes(),
-              DiskProbe.durableWritesPerSecond(temporary.path())));
+              FsyncProbe.durableWritesPerSecond(temporary.path())));
       cluster.start();
-      try (KeyPresses keys = KeyPresses.read()) {
-        return new ClusterDemo(drawing, options, cluster, screen).sell(keys::next);
+      try (TerminalKeyReader keys = TerminalKeyReader.read()) {
+        return new ClusterDemo(drawing, options, cluster, terminalDisplay).sell(keys::next);
       }
     } catch (OnSaleException | IOException e) {
       throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
@@ -140,12 +140,12 @@ final class ClusterDemo {
             options.fans(),
             options.exitWhenSoldOut() ? options.seconds() : options.seconds() + SLACK_SECONDS,
             options.exitWhenSoldOut() ? 0 : options.seconds(),
-            options.waitingRoom() ? DemoRoom.CONNECTIONS : OnSaleOptions.ONE_EACH,
+            options.waitingRoom() ? DemoWaitingRoom.CONNECTIONS : OnSaleOptions.ONE_EACH,
             1,
             options.history());
-    try (Sales sales = Sales.open(sale, events)) {
+    try (MultiEventLoadRun multiEventLoadRun = MultiEventLoadRun.open(sale, events)) {
       for (String event : events) {
-        screen.say(
+        terminalDisplay.say(
             "Watch it sell out: "
                 + cluster.front()
                 + "/e/"
@@ -154,24 +154,24 @@ final class ClusterDemo {
                 + options.fans() / events.size());
       }
       if (options.waitingRoom()) {
-        screen.say(DemoRoom.invitation(options.fans()));
+        terminalDisplay.say(DemoWaitingRoom.invitation(options.fans()));
       }
-      Sales.Result result = watch(sales, keys);
+      MultiEventLoadRun.Result result = watch(multiEventLoadRun, keys);
       LoadReport report = result.total();
       if (options.exitWhenSoldOut()) {
         report = report.demandingAll();
       }
-      screen.say(ReportText.of(report));
+      terminalDisplay.say(LoadReportFormatter.of(report));
       if (events.size() > 1) {
-        screen.say(ReportText.byEvent(result.byEvent()));
+        terminalDisplay.say(LoadReportFormatter.byEvent(result.byEvent()));
       }
-      screen.say("  nodes killed: " + kills);
+      terminalDisplay.say("  nodes killed: " + kills);
       if (options.exitWhenSoldOut()) {
-        screen.say(report.jsonWith("kills", kills));
+        terminalDisplay.say(report.jsonWith("kills", kills));
       } else if (!quit) {
-        screen.say("The cluster keeps serving " + cluster.front() + "/e/" + events.getFirst());
-        screen.say("k kills the leader of a shard, q quits.");
-        keepServing(sales, keys);
+        terminalDisplay.say("The cluster keeps serving " + cluster.front() + "/e/" + events.getFirst());
+        terminalDisplay.say("k kills the leader of a shard, q quits.");
+        keepServing(multiEventLoadRun, keys);
       }
       return report.ok() ? ExitCode.WELL : ExitCode.NOT_VERIFIED;
     }
@@ -194,7 +194,7 @@ final class ClusterDemo {
       for (String event : events) {
         setup.awaitEverywhere(event);
         if (options.waitingRoom()) {
-          DemoRoom.open(setup, event, options.exitWhenSoldOut());
+          DemoWaitingRoom.open(setup, event, options.exitWhenSoldOut());
         }
       }
     }
@@ -202,20 +202,20 @@ final class ClusterDemo {
   }
 
   /** Shows the sales until they have been counted, doing what keys and the plan say. */
-  private Sales.Result watch(Sales sales, Keys keys) throws OnSaleException, InterruptedException {
-    CompletableFuture<Sales.Result> result = sales.start();
+  private MultiEventLoadRun.Result watch(MultiEventLoadRun multiEventLoadRun, Keys keys) throws OnSaleException, InterruptedException {
+    CompletableFuture<MultiEventLoadRun.Result> result = multiEventLoadRun.start();
     String help = "k kills the leader of a shard   q quits";
     while (!result.isDone()) {
-      SaleProgress progress = sales.progress();
-      screen.show(progress, options.fans(), ClusterText.lines(cluster.view()), help);
+      SaleProgress progress = multiEventLoadRun.progress();
+      terminalDisplay.show(progress, options.fans(), ClusterStatusFormatter.lines(cluster.view()), help);
       boolean selling = progress.free() + progress.held() > 0;
-      act(keys.next(REDRAW_MILLIS), sales);
-      int due = selling && !quit ? plan.due(progress.elapsedMillis(), cluster.urls().size()) : -1;
+      act(keys.next(REDRAW_MILLIS), multiEventLoadRun);
+      int due = selling && !quit ? schedule.due(progress.elapsedMillis(), cluster.urls().size()) : -1;
       if (due >= 0) {
         kill(cluster.view().members().get(due), "");
       }
       if (quit) {
-        sales.stop();
+        multiEventLoadRun.stop();
       }
     }
     try {
@@ -225,13 +225,13 @@ final class ClusterDemo {
     }
   }
 
-  private void keepServing(Sales sales, Keys keys) throws OnSaleException, InterruptedException {
+  private void keepServing(MultiEventLoadRun multiEventLoadRun, Keys keys) throws OnSaleException, InterruptedException {
     while (!quit) {
-      act(keys.next(REDRAW_MILLIS), sales);
+      act(keys.next(REDRAW_MILLIS), multiEventLoadRun);
     }
   }
 
-  private void act(char key, Sales sales) throws OnSaleException, InterruptedException {
+  private void act(char key, MultiEventLoadRun multiEventLoadRun) throws OnSaleException, InterruptedException {
     if (key == 'q') {
       quit = true;
     } else if (key == 'k') {
@@ -241,12 +241,12 @@ final class ClusterDemo {
     if (gone == null) {
       return;
     }
-    Optional<ClusterView.Member> member = cluster.view().member(gone.name());
+    Optional<LocalClusterStatus.Member> member = cluster.view().member(gone.name());
     boolean back =
         member.filter(m -> m.health().ready() && m.process().pid() != gone.pid()).isPresent();
     if (back) {
       killed = null;
-      tellBack(gone, sales);
+      tellBack(gone, multiEventLoadRun);
     }
   }
 
@@ -255,33 +255,33 @@ final class ClusterDemo {
     List<String> shards = cluster.view().shards();
     for (int tried = 0; tried < shards.size(); tried++) {
       String shard = shards.get(turn++ % shards.size());
-      Optional<ClusterView.Member> leader = cluster.view().leader(shard);
+      Optional<LocalClusterStatus.Member> leader = cluster.view().leader(shard);
       if (leader.isPresent() && kill(leader.get(), ", which led " + shard + ",")) {
         return;
       }
     }
   }
 
-  private boolean kill(ClusterView.Member member, String which) {
+  private boolean kill(LocalClusterStatus.Member member, String which) {
     long pid = cluster.supervisor(member.name()).kill();
     if (pid == 0) {
       return false;
     }
     kills++;
     killed = new Killed(member.name(), pid, System.nanoTime());
-    screen.say(
+    terminalDisplay.say(
         "Killed " + member.name() + which + " process " + pid + ", with SIGKILL. It starts again.");
     return true;
   }
 
-  private void tellBack(Killed gone, Sales sales) throws OnSaleException, InterruptedException {
+  private void tellBack(Killed gone, MultiEventLoadRun multiEventLoadRun) throws OnSaleException, InterruptedException {
     double seconds = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - gone.nanos()) / 1000.0;
     if (options.killEverySeconds() > 0) {
-      screen.say(String.format(Locale.ROOT, "%s is back after %.1f s.", gone.name(), seconds));
+      terminalDisplay.say(String.format(Locale.ROOT, "%s is back after %.1f s.", gone.name(), seconds));
       return;
     }
-    SaleCount count = sales.check();
-    screen.say(
+    SaleConsistencyCount count = multiEventLoadRun.check();
+    terminalDisplay.say(
         String.format(
             Locale.ROOT,
             "%s is back after %.1f s: %,d orders acknowledged so far, %,d of them lost, %,d seats"
@@ -292,6 +292,6 @@ final class ClusterDemo {
             count.lostAcks(),
             count.doubleSold(),
             count.ok() ? "every sale is still there" : "NOT WELL"));
-    count.faults().forEach(fault -> screen.say("  - " + fault));
+    count.faults().forEach(fault -> terminalDisplay.say("  - " + fault));
   }
 }

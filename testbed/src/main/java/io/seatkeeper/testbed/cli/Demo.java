@@ -3,16 +3,16 @@ package io.seatkeeper.testbed.cli;
 import io.seatkeeper.server.cli.CommandException;
 import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.NodeProcess;
-import io.seatkeeper.testbed.bench.DiskProbe;
-import io.seatkeeper.testbed.bench.OutsideCount;
+import io.seatkeeper.testbed.bench.FsyncProbe;
+import io.seatkeeper.testbed.bench.ContinuousSaleVerifier;
 import io.seatkeeper.testbed.cluster.KeysFile;
 import io.seatkeeper.testbed.cluster.TemporaryFolder;
 import io.seatkeeper.testbed.load.EventSetup;
 import io.seatkeeper.testbed.load.LoadReport;
-import io.seatkeeper.testbed.load.OnSale;
+import io.seatkeeper.testbed.load.OnSaleLoadRun;
 import io.seatkeeper.testbed.load.OnSaleException;
 import io.seatkeeper.testbed.load.OnSaleOptions;
-import io.seatkeeper.testbed.load.SaleCount;
+import io.seatkeeper.testbed.load.SaleConsistencyCount;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -39,7 +39,7 @@ final class Demo {
   private final Path data;
   private final Path keysFile;
   private final Path log;
-  private final Screen screen = new Screen(System.out, KeyPresses.onTerminal());
+  private final TerminalDisplay terminalDisplay = new TerminalDisplay(System.out, TerminalKeyReader.onTerminal());
   private volatile @Nullable NodeProcess node;
   private boolean quit;
 
@@ -100,11 +100,11 @@ final class Demo {
   }
 
   private int run() throws OnSaleException, IOException, InterruptedException {
-    screen.say(
+    terminalDisplay.say(
         String.format(
             Locale.ROOT,
             "Starting a node ... (its disk makes %,d small writes a second durable)",
-            DiskProbe.durableWritesPerSecond(keysFile.resolveSibling(""))));
+            FsyncProbe.durableWritesPerSecond(keysFile.resolveSibling(""))));
     URI url = startNode().url();
     String key = KeysFile.secretKey(keysFile);
     String event;
@@ -119,30 +119,30 @@ final class Demo {
             options.fans(),
             options.exitWhenSoldOut() ? options.seconds() : options.seconds() + SLACK_SECONDS,
             options.exitWhenSoldOut() ? 0 : options.seconds(),
-            options.waitingRoom() ? DemoRoom.CONNECTIONS : OnSaleOptions.ONE_EACH,
+            options.waitingRoom() ? DemoWaitingRoom.CONNECTIONS : OnSaleOptions.ONE_EACH,
             1,
             options.history());
-    try (KeyPresses keys = KeyPresses.read();
-        OnSale onSale = OnSale.open(sale)) {
-      screen.say("Watch it sell out: " + url + "/e/" + event + "#fans=" + options.fans());
+    try (TerminalKeyReader keys = TerminalKeyReader.read();
+        OnSaleLoadRun onSaleLoadRun = OnSaleLoadRun.open(sale)) {
+      terminalDisplay.say("Watch it sell out: " + url + "/e/" + event + "#fans=" + options.fans());
       if (options.waitingRoom()) {
-        screen.say(DemoRoom.invitation(options.fans()));
+        terminalDisplay.say(DemoWaitingRoom.invitation(options.fans()));
       } else if (!options.exitWhenSoldOut()) {
         try (EventSetup setup = new EventSetup(url, key)) {
           openDoors(setup, url, event, keys);
         }
       }
-      LoadReport report = watch(onSale, keys);
+      LoadReport report = watch(onSaleLoadRun, keys);
       if (options.exitWhenSoldOut()) {
         report = report.demandingAll();
       }
-      screen.say(ReportText.of(report));
+      terminalDisplay.say(LoadReportFormatter.of(report));
       if (options.exitWhenSoldOut()) {
-        screen.say(report.json());
+        terminalDisplay.say(report.json());
       } else if (!quit) {
-        screen.say("The node keeps serving " + url + "/e/" + event);
-        screen.say("k kills it and starts it again, q quits.");
-        keepServing(onSale, keys);
+        terminalDisplay.say("The node keeps serving " + url + "/e/" + event);
+        terminalDisplay.say("k kills it and starts it again, q quits.");
+        keepServing(onSaleLoadRun, keys);
       }
       return report.ok() ? ExitCode.WELL : ExitCode.NOT_VERIFIED;
     }
@@ -157,7 +157,7 @@ final class Demo {
       if (setup.createEvent(event, CHART, "Demo night " + number, draft)) {
         setup.setPrices(event);
         if (options.waitingRoom()) {
-          DemoRoom.open(setup, event, options.exitWhenSoldOut());
+          DemoWaitingRoom.open(setup, event, options.exitWhenSoldOut());
         }
         return event;
       }
@@ -166,15 +166,15 @@ final class Demo {
   }
 
   /** Announces the sale, and waits before the closed doors like everybody else. */
-  private void openDoors(EventSetup setup, URI url, String event, KeyPresses keys)
+  private void openDoors(EventSetup setup, URI url, String event, TerminalKeyReader keys)
       throws OnSaleException, InterruptedException {
-    screen.say(
+    terminalDisplay.say(
         String.format(
             Locale.ROOT,
             "The doors open in %d seconds: can you win two seats against %,d fans?",
             DOORS_CLOSED.toSeconds(),
             options.fans()));
-    screen.say("The box office: " + url + "/admin (the secret key is in " + keysFile + ")");
+    terminalDisplay.say("The box office: " + url + "/admin (the secret key is in " + keysFile + ")");
     setup.announce(event, Instant.now().plus(DOORS_CLOSED));
     while (!quit && !setup.onSale(event)) {
       quit = keys.next(REDRAW_MILLIS) == 'q';
@@ -182,13 +182,13 @@ final class Demo {
   }
 
   /** Shows the sale until it has been counted, doing what keys say. */
-  private LoadReport watch(OnSale sale, KeyPresses keys)
+  private LoadReport watch(OnSaleLoadRun sale, TerminalKeyReader keys)
       throws OnSaleException, IOException, InterruptedException {
     CompletableFuture<LoadReport> result = sale.start();
-    String help = KeyPresses.onTerminal() ? "k kills the node and starts it again   q quits" : "";
-    OutsideCount count = new OutsideCount(sale::check);
+    String help = TerminalKeyReader.onTerminal() ? "k kills the node and starts it again   q quits" : "";
+    ContinuousSaleVerifier count = new ContinuousSaleVerifier(sale::check);
     while (!result.isDone()) {
-      screen.show(sale.progress(), options.fans(), lines(sale, count), help);
+      terminalDisplay.show(sale.progress(), options.fans(), lines(sale, count), help);
       act(keys.next(REDRAW_MILLIS), sale);
       if (quit) {
         sale.stop();
@@ -201,19 +201,19 @@ final class Demo {
     }
   }
 
-  private static List<String> lines(OnSale sale, OutsideCount count) {
+  private static List<String> lines(OnSaleLoadRun sale, ContinuousSaleVerifier count) {
     String line = sale.lineWords();
     return line.isEmpty() ? List.of(count.line()) : List.of("  " + line, count.line());
   }
 
-  private void keepServing(OnSale sale, KeyPresses keys)
+  private void keepServing(OnSaleLoadRun sale, TerminalKeyReader keys)
       throws OnSaleException, IOException, InterruptedException {
     while (!quit) {
       act(keys.next(REDRAW_MILLIS), sale);
     }
   }
 
-  private void act(char key, OnSale sale)
+  private void act(char key, OnSaleLoadRun sale)
       throws OnSaleException, IOException, InterruptedException {
     if (key == 'q') {
       quit = true;
@@ -226,7 +226,7 @@ final class Demo {
     }
   }
 
-  private void killAndRestart(OnSale sale)
+  private void killAndRestart(OnSaleLoadRun sale)
       throws OnSaleException, IOException, InterruptedException {
     NodeProcess running = node;
     if (running == null) {
@@ -234,12 +234,12 @@ final class Demo {
     }
     long killedNanos = System.nanoTime();
     running.kill();
-    screen.say(
+    terminalDisplay.say(
         "Killed the node, process " + running.pid() + ", with SIGKILL. Starting it again ...");
     startNode();
     double seconds = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - killedNanos) / 1000.0;
-    SaleCount count = sale.check();
-    screen.say(
+    SaleConsistencyCount count = sale.check();
+    terminalDisplay.say(
         String.format(
             Locale.ROOT,
             "Back after %.1f s: %,d orders acknowledged so far, %,d of them lost, %,d seats sold"
@@ -249,7 +249,7 @@ final class Demo {
             count.lostAcks(),
             count.doubleSold(),
             count.ok() ? "every sale is still there" : "NOT WELL"));
-    count.faults().forEach(fault -> screen.say("  - " + fault));
+    count.faults().forEach(fault -> terminalDisplay.say("  - " + fault));
   }
 
   private NodeProcess startNode() throws IOException, InterruptedException {

@@ -123,7 +123,7 @@ public final class DemoCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    int crowd = fans != null ? fans : waitingRoom ? DemoRoom.USUAL_FANS : USUAL_FANS;
+    int crowd = fans != null ? fans : waitingRoom ? DemoWaitingRoom.USUAL_FANS : USUAL_FANS;
     NumberBounds.check("--fans", crowd, 1, 100_000);
     NumberBounds.check("--port", port == null ? USUAL_PORT : port, 1, 65_535);
     long limit = exitWhenSoldOut ? LONGEST_SECONDS : PACE_SECONDS;

@@ -6,7 +6,7 @@ import io.seatkeeper.server.cli.NumberBounds;
 import io.seatkeeper.testbed.load.LoadReport;
 import io.seatkeeper.testbed.load.OnSaleException;
 import io.seatkeeper.testbed.load.OnSaleOptions;
-import io.seatkeeper.testbed.load.Sales;
+import io.seatkeeper.testbed.load.MultiEventLoadRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -103,12 +103,12 @@ public final class OnsaleCommand implements Callable<Integer> {
             connections == null ? OnSaleOptions.ONE_EACH : connections,
             seed,
             history);
-    try (Sales sales = Sales.open(options, events)) {
-      Sales.Result result = run(sales);
+    try (MultiEventLoadRun multiEventLoadRun = MultiEventLoadRun.open(options, events)) {
+      MultiEventLoadRun.Result result = run(multiEventLoadRun);
       LoadReport report = result.total();
-      System.out.println(ReportText.of(report));
+      System.out.println(LoadReportFormatter.of(report));
       if (events.size() > 1) {
-        System.out.println(ReportText.byEvent(result.byEvent()));
+        System.out.println(LoadReportFormatter.byEvent(result.byEvent()));
       }
       if (json != null) {
         Files.writeString(json, report.json() + System.lineSeparator());
@@ -122,9 +122,9 @@ public final class OnsaleCommand implements Callable<Integer> {
     }
   }
 
-  private static Sales.Result run(Sales sales) throws OnSaleException, InterruptedException {
-    try (ProgressLines _ = ProgressLines.start(sales)) {
-      return sales.run();
+  private static MultiEventLoadRun.Result run(MultiEventLoadRun multiEventLoadRun) throws OnSaleException, InterruptedException {
+    try (SaleProgressPrinter _ = SaleProgressPrinter.start(multiEventLoadRun)) {
+      return multiEventLoadRun.run();
     }
   }
 }

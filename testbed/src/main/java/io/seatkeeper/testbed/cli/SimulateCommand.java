@@ -3,15 +3,15 @@ package io.seatkeeper.testbed.cli;
 import io.seatkeeper.server.cli.CommandException;
 import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.NumberBounds;
-import io.seatkeeper.simulation.broken.BrokenEngine;
-import io.seatkeeper.simulation.broken.BrokenHunt;
-import io.seatkeeper.simulation.broken.Hunt;
-import io.seatkeeper.simulation.cluster.Explanation;
-import io.seatkeeper.simulation.cluster.Happening;
+import io.seatkeeper.simulation.mutation.EngineMutant;
+import io.seatkeeper.simulation.mutation.MutantRunner;
+import io.seatkeeper.simulation.mutation.MutantSearch;
+import io.seatkeeper.simulation.cluster.FailureReport;
+import io.seatkeeper.simulation.cluster.SimulationEvent;
 import io.seatkeeper.simulation.cluster.SeedSearch;
-import io.seatkeeper.simulation.cluster.Totals;
-import io.seatkeeper.simulation.cluster.World.Options;
-import io.seatkeeper.simulation.cluster.World.Result;
+import io.seatkeeper.simulation.cluster.SimulationTotals;
+import io.seatkeeper.simulation.cluster.SimulatedCluster.Options;
+import io.seatkeeper.simulation.cluster.SimulatedCluster.Result;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -101,7 +101,7 @@ public final class SimulateCommand implements Callable<Integer> {
     long started = System.nanoTime();
     long end = minutes == null ? Long.MAX_VALUE : minutes * MILLIS_A_MINUTE * NANOS_A_MILLI;
     Result failed;
-    try (SeedProgress _ = SeedProgress.start(search.totals(), count)) {
+    try (SeedProgressBar _ = SeedProgressBar.start(search.totals(), count)) {
       failed = search.run(first, count, () -> System.nanoTime() - started > end);
     }
     double seconds = (System.nanoTime() - started) / 1e9;
@@ -109,7 +109,7 @@ public final class SimulateCommand implements Callable<Integer> {
       System.out.println(well(search.totals(), seconds));
       return ExitCode.WELL;
     }
-    System.out.println(Explanation.of(failed, replay(failed.seed())));
+    System.out.println(FailureReport.of(failed, replay(failed.seed())));
     return ExitCode.NOT_VERIFIED;
   }
 
@@ -138,7 +138,7 @@ public final class SimulateCommand implements Callable<Integer> {
     return command.toString();
   }
 
-  private String well(Totals totals, double seconds) {
+  private String well(SimulationTotals totals, double seconds) {
     return String.format(
         Locale.ROOT,
         """
@@ -152,40 +152,40 @@ public final class SimulateCommand implements Callable<Integer> {
         replicas,
         totals.fewestObjects(),
         seconds,
-        totals.of(Happening.ELECTION),
-        totals.of(Happening.ENTRY_LOST),
-        totals.of(Happening.DEATH),
-        totals.of(Happening.RESTART),
-        totals.of(Happening.EMPTY_DISK),
-        totals.of(Happening.CLOCK_JUMP),
-        totals.of(Happening.UPGRADE),
-        totals.of(Happening.RETRY),
-        totals.of(Happening.REPEATED),
-        totals.of(Happening.MOVE),
-        totals.of(Happening.MOVE_ABANDONED));
+        totals.of(SimulationEvent.ELECTION),
+        totals.of(SimulationEvent.ENTRY_LOST),
+        totals.of(SimulationEvent.DEATH),
+        totals.of(SimulationEvent.RESTART),
+        totals.of(SimulationEvent.EMPTY_DISK),
+        totals.of(SimulationEvent.CLOCK_JUMP),
+        totals.of(SimulationEvent.UPGRADE),
+        totals.of(SimulationEvent.RETRY),
+        totals.of(SimulationEvent.REPEATED),
+        totals.of(SimulationEvent.MOVE),
+        totals.of(SimulationEvent.MOVE_ABANDONED));
   }
 
   private static int hunt(String name) throws InterruptedException {
-    List<BrokenEngine> engines;
+    List<EngineMutant> engines;
     try {
-      engines = name.equals("all") ? BrokenEngine.all() : List.of(BrokenEngine.named(name));
-      BrokenEngine.coreSources();
+      engines = name.equals("all") ? EngineMutant.all() : List.of(EngineMutant.named(name));
+      EngineMutant.coreSources();
     } catch (IllegalArgumentException | IllegalStateException e) {
       throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
     }
     int escaped = 0;
     int cores = Runtime.getRuntime().availableProcessors();
     try (ExecutorService workers = Executors.newFixedThreadPool(cores)) {
-      List<Future<Hunt.@Nullable Catch>> hunts = new ArrayList<>();
-      for (BrokenEngine engine : engines) {
-        hunts.add(workers.submit(() -> BrokenHunt.hunt(engine, engine.seeds())));
+      List<Future<MutantSearch.@Nullable Catch>> hunts = new ArrayList<>();
+      for (EngineMutant mutant : engines) {
+        hunts.add(workers.submit(() -> MutantRunner.hunt(mutant, mutant.seeds())));
       }
       for (int at = 0; at < hunts.size(); at++) {
-        Hunt.Catch caught = hunts.get(at).get();
+        MutantSearch.Catch caught = hunts.get(at).get();
         System.out.println(line(engines.get(at), caught));
         escaped += caught == null ? 1 : 0;
         if (caught != null && engines.size() == 1) {
-          System.out.println(BrokenHunt.explain(engines.getFirst(), caught.seed()));
+          System.out.println(MutantRunner.explain(engines.getFirst(), caught.seed()));
         }
       }
     } catch (ExecutionException e) {
@@ -196,17 +196,17 @@ public final class SimulateCommand implements Callable<Integer> {
     return escaped == 0 ? ExitCode.WELL : ExitCode.NOT_VERIFIED;
   }
 
-  private static String line(BrokenEngine engine, Hunt.@Nullable Catch caught) {
+  private static String line(EngineMutant mutant, MutantSearch.@Nullable Catch caught) {
     return caught == null
-        ? "%s (%s) ESCAPED in %d seeds".formatted(engine.name(), engine.what(), engine.seeds())
+        ? "%s (%s) ESCAPED in %d seeds".formatted(mutant.name(), mutant.what(), mutant.seeds())
         : String.format(
             Locale.ROOT,
             "%s (%s)%n  caught at step %,d of seed %d (within %d): %s",
-            engine.name(),
-            engine.what(),
+            mutant.name(),
+            mutant.what(),
             caught.step(),
             caught.seed(),
-            engine.seeds(),
+            mutant.seeds(),
             caught.fault());
   }
 }

@@ -17,7 +17,7 @@ import java.util.Queue;
 import java.util.concurrent.ArrayBlockingQueue;
 
 /** Takes what Alertmanager sends to a webhook, and puts it into words. */
-public final class AlertReceiver implements OrderlyEnd.Part {
+public final class AlertReceiver implements ShutdownCleanup.Part {
   private static final int MOST_BYTES = 1 << 20;
   private static final int MOST_LINES = 1_000;
 

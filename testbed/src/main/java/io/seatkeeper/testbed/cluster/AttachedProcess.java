@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
  * Somebody else's program that ends with this one, however this one ends: a shell beside it waits
  * for the end of a pipe that this program holds.
  */
-public final class AttachedProcess implements ProcessSupervisor.Child, OrderlyEnd.Part {
+public final class AttachedProcess implements ProcessSupervisor.Child, ShutdownCleanup.Part {
   private static final long END_SECONDS = 5;
   private static final String SCRIPT =
       """

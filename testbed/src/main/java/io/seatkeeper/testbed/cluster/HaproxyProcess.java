@@ -11,7 +11,7 @@ final class HaproxyProcess {
 
   /** The program, where it is installed. */
   static Optional<Path> program() {
-    return InstalledProgram.find("haproxy");
+    return ExecutableFinder.find("haproxy");
   }
 
   /**

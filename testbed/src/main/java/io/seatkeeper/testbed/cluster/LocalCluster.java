@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Its folder holds all of it: a folder a node, the keys, HAProxy's configuration. What is
  * started on a folder that was used before is the same cluster again.
  */
-public final class LocalCluster implements OrderlyEnd.Part {
+public final class LocalCluster implements ShutdownCleanup.Part {
   private static final long READY_MILLIS = 120_000;
   private static final long JOIN_MILLIS = 90_000;
   private static final long JOIN_AGAIN_MILLIS = 250;
@@ -37,12 +37,12 @@ public final class LocalCluster implements OrderlyEnd.Part {
   private static final List<String> ENTER = List.of("--seconds", "20");
 
   private final Options options;
-  private final ClusterProgram program;
+  private final ClusterProcessFactory factory;
   private final Consumer<String> log;
   private final List<LocalNode> nodes;
   private final Map<String, ProcessSupervisor> supervisors = new LinkedHashMap<>();
-  private final ClusterWatch watch;
-  private final BuildWatch builds = new BuildWatch(this::supervisorOrNull);
+  private final LocalClusterPoller poller;
+  private final NodeBuildWatcher builds = new NodeBuildWatcher(this::supervisorOrNull);
   private @Nullable ProcessSupervisor balancer;
   private String alerts = "";
   private boolean closed;
@@ -64,14 +64,14 @@ public final class LocalCluster implements OrderlyEnd.Part {
     }
   }
 
-  private LocalCluster(Options options, ClusterProgram program, Consumer<String> log)
+  private LocalCluster(Options options, ClusterProcessFactory factory, Consumer<String> log)
       throws IOException {
     this.options = options;
-    this.program = program;
+    this.factory = factory;
     this.log = log;
     Files.createDirectories(options.folder());
-    this.nodes = LocalNode.plan(options.folder(), options.nodes(), options.port(), program::host);
-    this.watch = ClusterWatch.start(nodes, this::supervisorOrNull);
+    this.nodes = LocalNode.plan(options.folder(), options.nodes(), options.port(), factory::host);
+    this.poller = LocalClusterPoller.start(nodes, this::supervisorOrNull);
   }
 
   /**
@@ -82,13 +82,13 @@ public final class LocalCluster implements OrderlyEnd.Part {
    * @throws IOException when the folder cannot be used
    */
   public static LocalCluster in(Options options, Consumer<String> log) throws IOException {
-    return in(options, ClusterProgram.PROCESSES, log);
+    return in(options, ClusterProcessFactory.PROCESSES, log);
   }
 
   /** {@link #in(Options, Consumer)}, made of something else. */
-  public static LocalCluster in(Options options, ClusterProgram program, Consumer<String> log)
+  public static LocalCluster in(Options options, ClusterProcessFactory factory, Consumer<String> log)
       throws IOException {
-    return new LocalCluster(options, program, log);
+    return new LocalCluster(options, factory, log);
   }
 
   /**
@@ -99,7 +99,7 @@ public final class LocalCluster implements OrderlyEnd.Part {
    */
   public void start() throws IOException, InterruptedException {
     for (LocalNode node : nodes) {
-      node.configure(nodes, program.settings() + alerts);
+      node.configure(nodes, factory.settings() + alerts);
       ProgramBuild build = node.build();
       if (!build.classPath().isEmpty()) {
         log.accept(node.name() + " runs " + build.words() + ": " + node.buildFile() + " says so.");
@@ -157,12 +157,12 @@ public final class LocalCluster implements OrderlyEnd.Part {
       throws IOException, InterruptedException {
     long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(JOIN_MILLIS);
     while (true) {
-      AdminCall call = call(node, verb, rest);
-      if (call.ok()) {
+      AdminCommandResult result = call(node, verb, rest);
+      if (result.ok()) {
         return;
       }
-      if (call.exitCode() != ExitCode.NOT_VERIFIED || System.nanoTime() - deadlineNanos > 0) {
-        throw new IOException(node.name() + " could not join. " + call.words());
+      if (result.exitCode() != ExitCode.NOT_VERIFIED || System.nanoTime() - deadlineNanos > 0) {
+        throw new IOException(node.name() + " could not join. " + result.words());
       }
       Thread.sleep(JOIN_AGAIN_MILLIS);
     }
@@ -170,18 +170,18 @@ public final class LocalCluster implements OrderlyEnd.Part {
 
   private void admin(LocalNode node, String verb, List<String> rest)
       throws IOException, InterruptedException {
-    AdminCall call = call(node, verb, rest);
-    if (!call.ok()) {
+    AdminCommandResult result = call(node, verb, rest);
+    if (!result.ok()) {
       throw new IOException(
-          "'admin " + verb + "' failed with exit code " + call.exitCode() + ". " + call.words());
+          "'admin " + verb + "' failed with exit code " + result.exitCode() + ". " + result.words());
     }
   }
 
-  private AdminCall call(LocalNode node, String verb, List<String> rest)
+  private AdminCommandResult call(LocalNode node, String verb, List<String> rest)
       throws IOException, InterruptedException {
     List<String> arguments = new ArrayList<>(List.of(verb, "--config", node.config().toString()));
     arguments.addAll(rest);
-    return program.admin(options.folder(), node.build(), arguments);
+    return factory.admin(options.folder(), node.build(), arguments);
   }
 
   private void supervise(LocalNode node) throws IOException {
@@ -197,7 +197,7 @@ public final class LocalCluster implements OrderlyEnd.Part {
           node.name(),
           ProcessSupervisor.start(
               node.name(),
-              () -> program.serve(node, builds.taken(node), serve),
+              () -> factory.serve(node, builds.taken(node), serve),
               options.restarts()));
     }
     builds.watch(node);
@@ -220,7 +220,7 @@ public final class LocalCluster implements OrderlyEnd.Part {
   }
 
   private void startBalancer() throws IOException {
-    Optional<Path> haproxy = program.haproxy();
+    Optional<Path> haproxy = factory.haproxy();
     if (!options.front() || haproxy.isEmpty()) {
       return;
     }
@@ -238,7 +238,7 @@ public final class LocalCluster implements OrderlyEnd.Part {
 
   private void awaitReady(List<LocalNode> wanted) throws IOException, InterruptedException {
     boolean ready =
-        watch.await(
+        poller.await(
             READY_MILLIS,
             now ->
                 wanted.stream()
@@ -247,7 +247,7 @@ public final class LocalCluster implements OrderlyEnd.Part {
                             now.member(node.name()).filter(m -> m.health().ready()).isPresent()));
     if (!ready) {
       StringBuilder words = new StringBuilder();
-      for (ClusterView.Member member : view().members()) {
+      for (LocalClusterStatus.Member member : view().members()) {
         words.append(" ").append(member.name()).append(" is ").append(member.process().state());
         words.append(". ").append(member.process().lastWords());
       }
@@ -257,13 +257,13 @@ public final class LocalCluster implements OrderlyEnd.Part {
   }
 
   /** How the cluster looked a moment ago. */
-  public ClusterView view() {
-    return watch.view();
+  public LocalClusterStatus view() {
+    return poller.view();
   }
 
   /** Waits until it looks as wanted; false when it does not in time. */
-  public boolean await(long millis, Predicate<ClusterView> wanted) throws InterruptedException {
-    return watch.await(millis, wanted);
+  public boolean await(long millis, Predicate<LocalClusterStatus> wanted) throws InterruptedException {
+    return poller.await(millis, wanted);
   }
 
   /** Its nodes, the first one first. */
@@ -330,7 +330,7 @@ public final class LocalCluster implements OrderlyEnd.Part {
       ending.addAll(List.copyOf(supervisors.values()).reversed());
     }
     builds.close();
-    watch.close();
+    poller.close();
     ending.forEach(ProcessSupervisor::close);
   }
 }

@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
  * Prometheus and Alertmanager beside a cluster on this machine, each under a {@link
  * ProcessSupervisor}, with the alert rules that operators get. Only this machine reaches them.
  */
-public final class LocalMonitoring implements OrderlyEnd.Part {
+public final class LocalMonitoring implements ShutdownCleanup.Part {
   private static final String HOST = "127.0.0.1";
   private static final int USUAL_PROMETHEUS = 9090;
   private static final int USUAL_ALERTMANAGER = 9093;
@@ -47,8 +47,8 @@ public final class LocalMonitoring implements OrderlyEnd.Part {
      */
     public static Programs find() {
       return of(
-          InstalledProgram.find("prometheus"),
-          InstalledProgram.find("prometheus-alertmanager", "alertmanager"));
+          ExecutableFinder.find("prometheus"),
+          ExecutableFinder.find("prometheus-alertmanager", "alertmanager"));
     }
 
     static Programs of(Optional<Path> prometheus, Optional<Path> alertmanager) {

@@ -12,7 +12,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import org.jspecify.annotations.Nullable;
 
 /** A folder that is deleted with everything in it when it is closed. */
-public record TemporaryFolder(Path path) implements OrderlyEnd.Part {
+public record TemporaryFolder(Path path) implements ShutdownCleanup.Part {
 
   public static TemporaryFolder create(String prefix) {
     try {

@@ -82,7 +82,7 @@ public final class CheckDrawCommand implements Callable<Integer> {
       names = "--least-steps",
       paramLabel = "STEPS",
       description = "The work that you ask of a seed without a beacon (${DEFAULT-VALUE}).")
-  private long leastSteps = ChanceCheck.LEAST_STEPS;
+  private long leastSteps = SeedFairnessCheck.LEAST_STEPS;
 
   @Option(
       names = "--beacon-key",
@@ -144,7 +144,7 @@ public final class CheckDrawCommand implements Callable<Integer> {
             : new PublicDraw.Place(
                 hash("--slip", own.slip), own.batch, own.leaf, bytes("--path", own.path));
     DrawCheck check =
-        new DrawCheck(new ChanceCheck(leastSteps, beaconKeys), kept, place, receipt());
+        new DrawCheck(new SeedFairnessCheck(leastSteps, beaconKeys), kept, place, receipt());
     CommandLine commandLine = Objects.requireNonNull(spec).commandLine();
     PrintWriter output = commandLine.getOut();
     PrintWriter talk = json ? commandLine.getErr() : output;
@@ -167,11 +167,11 @@ public final class CheckDrawCommand implements Callable<Integer> {
     }
   }
 
-  private @Nullable OwnReceipt receipt() {
+  private @Nullable QueueJoinReceipt receipt() {
     if (own == null || own.receipt == null) {
       return null;
     }
-    OwnReceipt receipt = OwnReceipt.of(own.receipt);
+    QueueJoinReceipt receipt = QueueJoinReceipt.of(own.receipt);
     if (receipt == null) {
       throw wrong("--receipt is none: give it as your page shows it");
     }
@@ -192,9 +192,9 @@ public final class CheckDrawCommand implements Callable<Integer> {
     if (from != null || node == null || event == null) {
       throw wrong("Say either NODE_URL and EVENT, or --from FILE.");
     }
-    try (DrawReader reader = new DrawReader(node, event)) {
-      JsonObject seen = watch ? new DrawWatch(reader, talk::println).watch(this::keep) : null;
-      return seen == null ? reader.read() : reader.read().put(WITNESS, seen);
+    try (PublicDrawClient client = new PublicDrawClient(node, event)) {
+      JsonObject seen = watch ? new DrawRecorder(client, talk::println).watch(this::keep) : null;
+      return seen == null ? client.read() : client.read().put(WITNESS, seen);
     }
   }
 
@@ -234,7 +234,7 @@ public final class CheckDrawCommand implements Callable<Integer> {
 
   private Bytes bytes(String option, String text) {
     try {
-      return HashText.bytes(text);
+      return HashEncoding.bytes(text);
     } catch (IllegalArgumentException _) {
       throw wrong(option + " is neither base64url nor hexadecimal: give it as you got it");
     }

@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
  * @param receipt for that place; null for none
  */
 record DrawCheck(
-    ChanceCheck chance,
+    SeedFairnessCheck chance,
     @Nullable Bytes kept,
     PublicDraw.@Nullable Place own,
-    @Nullable OwnReceipt receipt) {
+    @Nullable QueueJoinReceipt receipt) {
 
   /**
    * Checks a draw.
@@ -38,12 +38,12 @@ record DrawCheck(
       compare(kept, shown, verdict);
     }
     if (witness != null) {
-      new WitnessCheck(witness, shown, verdict).check();
+      new RecordedDrawCheck(witness, shown, verdict).check();
     }
-    LinePlaces places = new LinePlaces(shown);
-    new EntryCheck(shown, places).check(verdict);
+    QueuePositions positions = new QueuePositions(shown);
+    new AdmissionOrderCheck(shown, positions).check(verdict);
     if (own != null) {
-      tell(own, shown, places, verdict);
+      tell(own, shown, positions, verdict);
     }
     if (own != null && receipt != null) {
       receipt.check(shown, own, verdict);
@@ -70,7 +70,7 @@ record DrawCheck(
             "A draw begins with batch " + draw.firstBatch() + ", which is in the draw before it.");
       }
       end = draw.batches();
-      new LineCheck(shown, draw, verdict).check(progress);
+      new DrawParticipantsCheck(shown, draw, verdict).check(progress);
       chance.check(shown, draw, verdict);
     }
   }
@@ -87,8 +87,8 @@ record DrawCheck(
   }
 
   private static void tell(
-      PublicDraw.Place own, PublicDraw shown, LinePlaces places, DrawVerdict verdict) {
-    long position = places.position(own);
+      PublicDraw.Place own, PublicDraw shown, QueuePositions positions, DrawVerdict verdict) {
+    long position = positions.position(own);
     if (position < 0) {
       verdict.wrong("own", "Your slip is not in line, or not where you say.");
     } else if (!shown.isDecided(own.batch())) {
@@ -101,7 +101,7 @@ record DrawCheck(
               Locale.ROOT,
               "Your place is %,d of %,d; %,d are called.",
               position + 1,
-              places.people(),
+              positions.people(),
               shown.called()));
     }
   }

@@ -41,7 +41,7 @@ final class DrawFields {
   }
 
   static Bytes hash(JsonObject from, String field) {
-    return HashText.bytes(text(from, field), DrawHashes.BYTES);
+    return HashEncoding.bytes(text(from, field), DrawHashes.BYTES);
   }
 
   /** Bytes in base64url; none where the field is left out. */

@@ -137,7 +137,7 @@ record PublicDraw(
       }
       return new PublicDraw(
           text(data, "event"),
-          HashText.bytes(text(shown, "puzzle"), DrawHashes.SECRET_BYTES),
+          HashEncoding.bytes(text(shown, "puzzle"), DrawHashes.SECRET_BYTES),
           number(shown, "chainSteps", Limits.CHAIN_STEPS),
           bytes(shown, "key"),
           draws(shown),
@@ -168,7 +168,7 @@ record PublicDraw(
         hash(draw, "line"),
         draw.getValue("milestones") == null
             ? Bytes.EMPTY
-            : HashText.bytes(text(draw, "milestones"), DrawSeedChain.MILESTONES * DrawHashes.BYTES),
+            : HashEncoding.bytes(text(draw, "milestones"), DrawSeedChain.MILESTONES * DrawHashes.BYTES),
         draw.getValue("closedAtMillis") == null ? 0 : millis(draw, "closedAtMillis"),
         draw.getValue("mixed") == null ? null : mixed(object(draw, "mixed")));
   }
@@ -192,6 +192,6 @@ record PublicDraw(
             hash(entry, "slip"),
             (int) number(entry, "batch", Integer.MAX_VALUE),
             (int) number(entry, "leaf", Integer.MAX_VALUE),
-            HashText.bytes(text(entry, "path")));
+            HashEncoding.bytes(text(entry, "path")));
   }
 }

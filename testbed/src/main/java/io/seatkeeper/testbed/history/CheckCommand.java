@@ -34,9 +34,9 @@ public final class CheckCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     long startNanos = System.nanoTime();
-    Verdict verdict;
+    LinearizabilityResult verdict;
     try {
-      verdict = HistoryCheck.check(files);
+      verdict = LinearizabilityChecker.check(files);
     } catch (HistoryException e) {
       throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
     }
@@ -51,7 +51,7 @@ public final class CheckCommand implements Callable<Integer> {
     return verdict.ok() ? ExitCode.WELL : ExitCode.NOT_VERIFIED;
   }
 
-  private static String summary(Verdict verdict) {
+  private static String summary(LinearizabilityResult verdict) {
     if (verdict.ok()) {
       return "linearizable, and every session saw its own changes and nothing older than before";
     }

@@ -25,7 +25,7 @@ record HistoryFile(
     String event,
     Map<String, Integer> areas,
     Map<String, String> tokenNames,
-    List<Entry> entries) {
+    List<HistoryEntry> entries) {
   /** The format that is read, and written by {@code onsale --history}. */
   static final int FORMAT = 2;
 
@@ -63,7 +63,7 @@ record HistoryFile(
     private final Path path;
     private final BufferedReader reader;
     private final Map<String, String> tokenNames = new HashMap<>();
-    private final List<Entry> entries = new ArrayList<>();
+    private final List<HistoryEntry> entries = new ArrayList<>();
     private int number;
 
     Lines(Path path, BufferedReader reader) {
@@ -106,9 +106,9 @@ record HistoryFile(
               + " it come to its end.");
     }
 
-    private Entry entry(JsonObject fields) throws HistoryException {
+    private HistoryEntry entry(JsonObject fields) throws HistoryException {
       try {
-        return LineReader.entry(number, fields, tokenNames);
+        return HistoryEntryParser.entry(number, fields, tokenNames);
       } catch (ClassCastException | IllegalArgumentException | NullPointerException e) {
         throw new HistoryException(
             path

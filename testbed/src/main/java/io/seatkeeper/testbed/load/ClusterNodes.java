@@ -8,7 +8,7 @@ import java.util.List;
 
 /** The nodes of one cluster, and how a client with a key asks them. */
 final class ClusterNodes {
-  private final List<NodeLink> nodes;
+  private final List<NodeEndpointHealth> nodes;
   private final String key;
 
   /**
@@ -22,20 +22,20 @@ final class ClusterNodes {
     if (urls.isEmpty()) {
       throw new IllegalArgumentException("a client needs the URL of a node");
     }
-    this.nodes = urls.stream().map(NodeLink::new).toList();
+    this.nodes = urls.stream().map(NodeEndpointHealth::new).toList();
     this.key = key;
   }
 
   /** From home on those that are not avoided, then the others, the soonest first. */
-  List<NodeLink> inOrder(int home) {
+  List<NodeEndpointHealth> inOrder(int home) {
     if (nodes.size() == 1) {
       return nodes;
     }
     long nowNanos = System.nanoTime();
-    record Ranked(NodeLink node, long avoidedNanos) {}
+    record Ranked(NodeEndpointHealth node, long avoidedNanos) {}
     List<Ranked> ranked = new ArrayList<>(nodes.size());
     for (int offset = 0; offset < nodes.size(); offset++) {
-      NodeLink node = nodes.get((home + offset) % nodes.size());
+      NodeEndpointHealth node = nodes.get((home + offset) % nodes.size());
       ranked.add(new Ranked(node, Math.max(0, node.avoidedNanos(nowNanos))));
     }
     ranked.sort((one, other) -> Long.compare(one.avoidedNanos(), other.avoidedNanos()));
@@ -43,18 +43,18 @@ final class ClusterNodes {
   }
 
   /** A request as it goes over the wire. */
-  byte[] wire(HttpAsk ask, String host) {
-    StringBuilder text = new StringBuilder(256 + ask.body().length());
-    text.append(ask.method()).append(' ').append(ask.path()).append(" HTTP/1.1\r\nhost: ");
+  byte[] wire(LoadHttpRequest loadHttpRequest, String host) {
+    StringBuilder text = new StringBuilder(256 + loadHttpRequest.body().length());
+    text.append(loadHttpRequest.method()).append(' ').append(loadHttpRequest.path()).append(" HTTP/1.1\r\nhost: ");
     text.append(host).append("\r\n");
     if (!key.isEmpty()) {
       text.append("authorization: Bearer ").append(key).append("\r\n");
       text.append("seatkeeper-simulation: fans\r\n");
     }
-    header(text, "idempotency-key", ask.idempotencyKey());
-    header(text, "if-none-match", ask.entityTag());
-    header(text, "seatkeeper-token", ask.causalToken());
-    byte[] body = ask.body().getBytes(UTF_8);
+    header(text, "idempotency-key", loadHttpRequest.idempotencyKey());
+    header(text, "if-none-match", loadHttpRequest.entityTag());
+    header(text, "seatkeeper-token", loadHttpRequest.causalToken());
+    byte[] body = loadHttpRequest.body().getBytes(UTF_8);
     if (body.length > 0) {
       text.append("content-type: application/json\r\ncontent-length: ");
       text.append(body.length).append("\r\n");

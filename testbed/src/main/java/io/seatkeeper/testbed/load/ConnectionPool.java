@@ -10,13 +10,13 @@ import java.util.concurrent.Semaphore;
  * At most so many keep-alive connections, spread over the nodes of one cluster and lent to one
  * exchange at a time, in turn: a request that is asked again most likely goes to another node.
  */
-final class ConnectionPool implements Line, AutoCloseable {
+final class ConnectionPool implements ClusterTransport, AutoCloseable {
   private static final int CONNECT_MILLIS = 2_000;
 
   private final Semaphore permits;
 
   /** Those that nobody uses now: at least as many as there are permits. */
-  private final ConcurrentLinkedQueue<OwnConnection> unused = new ConcurrentLinkedQueue<>();
+  private final ConcurrentLinkedQueue<DedicatedConnection> unused = new ConcurrentLinkedQueue<>();
 
   /** {@link #ConnectionPool(List, String, int)} for one node. */
   ConnectionPool(URI url, String key, int size) {
@@ -34,17 +34,17 @@ final class ConnectionPool implements Line, AutoCloseable {
     ClusterNodes nodes = new ClusterNodes(urls, key);
     this.permits = new Semaphore(size, true);
     for (int number = 0; number < size; number++) {
-      unused.add(new OwnConnection(nodes, number % urls.size(), CONNECT_MILLIS));
+      unused.add(new DedicatedConnection(nodes, number % urls.size(), CONNECT_MILLIS));
     }
   }
 
   /** Waits for a connection first. */
   @Override
-  public Timed exchange(HttpAsk ask) throws IOException, InterruptedException {
+  public Timed exchange(LoadHttpRequest request) throws IOException, InterruptedException {
     permits.acquire();
-    OwnConnection connection = unused.remove();
+    DedicatedConnection connection = unused.remove();
     try {
-      return connection.exchange(ask);
+      return connection.exchange(request);
     } finally {
       unused.add(connection);
       permits.release();
@@ -56,7 +56,7 @@ final class ConnectionPool implements Line, AutoCloseable {
   public void close() {
     int free = permits.drainPermits();
     for (int closed = 0; closed < free; closed++) {
-      OwnConnection connection = unused.remove();
+      DedicatedConnection connection = unused.remove();
       connection.close();
       unused.add(connection);
     }

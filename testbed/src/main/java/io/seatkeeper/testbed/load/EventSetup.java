@@ -50,7 +50,7 @@ public final class EventSetup implements AutoCloseable {
     this.urls = List.copyOf(urls);
     this.secretKey = secretKey;
     this.pool = new ConnectionPool(urls, secretKey, 1);
-    this.caller = new RetryingCaller(pool, RetryPolicy.PATIENT, new LoadFigures());
+    this.caller = new RetryingCaller(pool, RetryPolicy.PATIENT, new LoadStatistics());
   }
 
   /**
@@ -109,7 +109,7 @@ public final class EventSetup implements AutoCloseable {
     JsonObject settings = new JsonObject().put("maxHoldMillis", most.toMillis());
     String path = "/v1/events/" + event;
     String body = new JsonObject().put("settings", settings).encode();
-    FinalReply reply = caller.call(HttpAsk.patch(path, randomKey(), body), () -> 0.5);
+    FinalReply reply = caller.call(LoadHttpRequest.patch(path, randomKey(), body), () -> 0.5);
     if (!reply.ok()) {
       throw new OnSaleException("The event's rules were refused: " + explain(reply));
     }
@@ -122,7 +122,7 @@ public final class EventSetup implements AutoCloseable {
    */
   public void setPrices(String event) throws OnSaleException, InterruptedException {
     String path = "/v1/events/" + event;
-    FinalReply chart = caller.call(HttpAsk.get(path + "/chart"), () -> 0.5);
+    FinalReply chart = caller.call(LoadHttpRequest.get(path + "/chart"), () -> 0.5);
     if (!chart.ok()) {
       throw new OnSaleException("The drawing cannot be read: " + explain(chart));
     }
@@ -191,8 +191,8 @@ public final class EventSetup implements AutoCloseable {
     String token = put(path, room).causalToken();
     for (URI url : urls) {
       try (ConnectionPool node = new ConnectionPool(url, secretKey, 1)) {
-        new RetryingCaller(node, RetryPolicy.PATIENT, new LoadFigures())
-            .call(HttpAsk.get(path).notBefore(token), () -> 0.5);
+        new RetryingCaller(node, RetryPolicy.PATIENT, new LoadStatistics())
+            .call(LoadHttpRequest.get(path).notBefore(token), () -> 0.5);
       }
     }
   }
@@ -214,7 +214,7 @@ public final class EventSetup implements AutoCloseable {
    * @throws OnSaleException when the server does not say
    */
   public boolean onSale(String event) throws OnSaleException, InterruptedException {
-    FinalReply reply = caller.call(HttpAsk.get("/v1/events/" + event + "/sale"), () -> 0.5);
+    FinalReply reply = caller.call(LoadHttpRequest.get("/v1/events/" + event + "/sale"), () -> 0.5);
     if (!reply.ok()) {
       throw new OnSaleException("The sale's state cannot be read: " + explain(reply));
     }
@@ -264,7 +264,7 @@ public final class EventSetup implements AutoCloseable {
   private static boolean shows(ConnectionPool node, String event) throws InterruptedException {
     try {
       String path = "/v1/events/" + event + "/owners?limit=1";
-      return node.exchange(HttpAsk.get(path)).answer().status() == 200;
+      return node.exchange(LoadHttpRequest.get(path)).answer().status() == 200;
     } catch (IOException _) {
       return false;
     }
@@ -272,7 +272,7 @@ public final class EventSetup implements AutoCloseable {
 
   private FinalReply put(String path, JsonObject body)
       throws OnSaleException, InterruptedException {
-    FinalReply reply = caller.call(HttpAsk.put(path, body.encode()), () -> 0.5);
+    FinalReply reply = caller.call(LoadHttpRequest.put(path, body.encode()), () -> 0.5);
     if (!reply.ok()) {
       throw new OnSaleException(path + " was refused: " + explain(reply));
     }
@@ -280,7 +280,7 @@ public final class EventSetup implements AutoCloseable {
   }
 
   private FinalReply post(String path, String body) throws InterruptedException {
-    return caller.call(HttpAsk.post(path, randomKey(), body), () -> 0.5);
+    return caller.call(LoadHttpRequest.post(path, randomKey(), body), () -> 0.5);
   }
 
   private static String randomKey() {

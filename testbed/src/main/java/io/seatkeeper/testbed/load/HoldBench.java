@@ -117,29 +117,29 @@ public final class HoldBench {
 
   private List<String> freeSeats(ConnectionPool pool)
       throws IOException, OnSaleException, InterruptedException {
-    House house = ChartReader.read(body(pool, HttpAsk.get(event + "/chart")));
-    MapView map = MapView.parse(house, body(pool, HttpAsk.get(event + "/objects")));
+    ClientVenueModel venue = ChartResponseParser.read(body(pool, LoadHttpRequest.get(event + "/chart")));
+    SeatMapSnapshot map = SeatMapSnapshot.parse(venue, body(pool, LoadHttpRequest.get(event + "/objects")));
     List<String> seats = new ArrayList<>();
     for (int rank = 0; rank < map.freeObjects(); rank++) {
-      seats.add(house.label(map.freeObject(rank)));
+      seats.add(venue.label(map.freeObject(rank)));
     }
     return seats;
   }
 
-  private static String body(ConnectionPool pool, HttpAsk ask)
+  private static String body(ConnectionPool pool, LoadHttpRequest request)
       throws IOException, OnSaleException, InterruptedException {
-    HttpAnswer answer = pool.exchange(ask).answer();
-    if (answer.status() >= 300) {
+    LoadHttpResponse response = pool.exchange(request).answer();
+    if (response.status() >= 300) {
       throw new OnSaleException(
-          ask.method()
+          request.method()
               + " "
-              + ask.path()
+              + request.path()
               + " was answered "
-              + answer.status()
+              + response.status()
               + " "
-              + answer.body());
+              + response.body());
     }
-    return answer.body();
+    return response.body();
   }
 
   /** Holds and releases the same two seats until the time is up. */
@@ -163,7 +163,7 @@ public final class HoldBench {
             new JsonObject()
                 .put("holdToken", token)
                 .put(
-                    "objects", Place.json(seats.stream().map(seat -> new Place(seat, 1)).toList()));
+                    "objects", ObjectQuantity.json(seats.stream().map(seat -> new ObjectQuantity(seat, 1)).toList()));
         String release = body.encode();
         String hold = body.put("ignoreChannels", true).encode();
         while (failure.get() == null && System.nanoTime() < endNanos) {
@@ -179,14 +179,14 @@ public final class HoldBench {
 
     private String token() throws IOException, OnSaleException, InterruptedException {
       String asked = new JsonObject().put("holdMillis", HOLD_MILLIS).encode();
-      String made = body(pool, HttpAsk.post("/v1/hold-tokens", nextKey(), asked));
+      String made = body(pool, LoadHttpRequest.post("/v1/hold-tokens", nextKey(), asked));
       return new JsonObject(made).getString("holdToken");
     }
 
     private void timed(String path, String asked)
         throws IOException, OnSaleException, InterruptedException {
       long startNanos = System.nanoTime();
-      body(pool, HttpAsk.post(event + path, nextKey(), asked));
+      body(pool, LoadHttpRequest.post(event + path, nextKey(), asked));
       long nowNanos = System.nanoTime();
       if (startNanos >= measureFromNanos && nowNanos <= endNanos) {
         requests.increment();

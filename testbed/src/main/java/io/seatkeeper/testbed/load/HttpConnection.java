@@ -93,7 +93,7 @@ final class HttpConnection implements AutoCloseable {
    * @param request head and body as they go over the wire
    * @throws IOException when the connection breaks: the server may or may not have acted
    */
-  HttpAnswer exchange(byte[] request) throws IOException {
+  LoadHttpResponse exchange(byte[] request) throws IOException {
     reusable = false;
     output.write(request);
     String[] head = readHead();
@@ -124,7 +124,7 @@ final class HttpConnection implements AutoCloseable {
     }
     byte[] body = readBody(status, length, chunked);
     reusable = !close;
-    return new HttpAnswer(
+    return new LoadHttpResponse(
         status, entityTag, causalToken, retryAfterMillis, new String(body, UTF_8));
   }
 

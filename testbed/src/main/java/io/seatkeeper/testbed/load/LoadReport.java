@@ -42,7 +42,7 @@ public record LoadReport(
     double holdWireP99Millis,
     Map<String, Long> refusals,
     List<String> faults,
-    Strain strain,
+    LoadGeneratorUsage strain,
     long askedToWait,
     double longestPauseSeconds) {
   public LoadReport {

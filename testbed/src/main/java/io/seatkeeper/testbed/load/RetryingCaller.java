@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  * next, after 503, 504 and a broken connection.
  */
 final class RetryingCaller {
-  private final Line line;
+  private final ClusterTransport transport;
   private final RetryPolicy retries;
-  private final LoadFigures figures;
+  private final LoadStatistics statistics;
   private final Pause pause;
 
   /** What a caller does before a request is sent again. */
@@ -33,21 +33,21 @@ final class RetryingCaller {
   }
 
   /** A caller who sleeps as long as the policy says. */
-  RetryingCaller(Line line, RetryPolicy retries, LoadFigures figures) {
+  RetryingCaller(ClusterTransport transport, RetryPolicy retries, LoadStatistics statistics) {
     this(
-        line,
+        transport,
         retries,
-        figures,
+        statistics,
         (sends, askedMillis, _, random) -> {
           Thread.sleep(retries.pauseMillis(sends, askedMillis, random));
           return true;
         });
   }
 
-  RetryingCaller(Line line, RetryPolicy retries, LoadFigures figures, Pause pause) {
-    this.line = line;
+  RetryingCaller(ClusterTransport transport, RetryPolicy retries, LoadStatistics statistics, Pause pause) {
+    this.transport = transport;
     this.retries = retries;
-    this.figures = figures;
+    this.statistics = statistics;
     this.pause = pause;
   }
 
@@ -56,36 +56,36 @@ final class RetryingCaller {
    *
    * @param random spreads the retries, from 0 to below 1
    */
-  FinalReply call(HttpAsk ask, DoubleSupplier random) throws InterruptedException {
+  FinalReply call(LoadHttpRequest request, DoubleSupplier random) throws InterruptedException {
     long startNanos = System.nanoTime();
     boolean maybeDone = false;
     for (int sends = 1; ; sends++) {
-      HttpAnswer answer = null;
+      LoadHttpResponse response = null;
       long wireNanos = 0;
       try {
-        Line.Timed timed = line.exchange(ask);
-        answer = timed.answer();
+        ClusterTransport.Timed timed = transport.exchange(request);
+        response = timed.answer();
         wireNanos = timed.wireNanos();
       } catch (NotSentException _) {
-        figures.connectionLost();
+        statistics.connectionLost();
       } catch (IOException _) {
-        figures.connectionLost();
+        statistics.connectionLost();
         maybeDone = true;
       }
-      if (answer != null && !worthRetrying(answer.status())) {
-        return reply(answer, maybeDone, sends, startNanos, wireNanos);
+      if (response != null && !worthRetrying(response.status())) {
+        return reply(response, maybeDone, sends, startNanos, wireNanos);
       }
-      maybeDone |= answer != null && answer.status() != 503 && answer.status() != 429;
+      maybeDone |= response != null && response.status() != 503 && response.status() != 429;
       long elapsedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
-      long askedMillis = answer == null ? 0 : answer.retryAfterMillis();
+      long askedMillis = response == null ? 0 : response.retryAfterMillis();
       if (askedMillis > 0) {
-        figures.askedToWait();
+        statistics.askedToWait();
       }
       if (!retries.allows(elapsedMillis)
           || !pause.before(sends, askedMillis, maybeDone, random.getAsDouble())) {
-        return givenUp(answer, maybeDone, sends, startNanos, wireNanos);
+        return givenUp(response, maybeDone, sends, startNanos, wireNanos);
       }
-      figures.retried();
+      statistics.retried();
     }
   }
 
@@ -94,14 +94,14 @@ final class RetryingCaller {
   }
 
   private static FinalReply reply(
-      HttpAnswer answer, boolean maybeDone, int sends, long startNanos, long wireNanos) {
-    boolean ok = answer.status() < 400;
+      LoadHttpResponse response, boolean maybeDone, int sends, long startNanos, long wireNanos) {
+    boolean ok = response.status() < 400;
     return new FinalReply(
         ok ? FinalReply.Verdict.OK : FinalReply.Verdict.FAILED,
-        answer.status(),
-        ok ? "" : code(answer),
-        answer.body(),
-        answer.causalToken(),
+        response.status(),
+        ok ? "" : code(response),
+        response.body(),
+        response.causalToken(),
         sends,
         startNanos,
         System.nanoTime(),
@@ -110,12 +110,12 @@ final class RetryingCaller {
   }
 
   private static FinalReply givenUp(
-      @Nullable HttpAnswer answer, boolean maybeDone, int sends, long startNanos, long wireNanos) {
+      @Nullable LoadHttpResponse response, boolean maybeDone, int sends, long startNanos, long wireNanos) {
     return new FinalReply(
         maybeDone ? FinalReply.Verdict.UNKNOWN : FinalReply.Verdict.FAILED,
-        answer == null ? 0 : answer.status(),
-        answer == null ? "" : code(answer),
-        answer == null ? "" : answer.body(),
+        response == null ? 0 : response.status(),
+        response == null ? "" : code(response),
+        response == null ? "" : response.body(),
         "",
         sends,
         startNanos,
@@ -125,11 +125,11 @@ final class RetryingCaller {
   }
 
   /** The problem's code, or the bare status where there is none. */
-  private static String code(HttpAnswer answer) {
+  private static String code(LoadHttpResponse response) {
     try {
-      return new JsonObject(answer.body()).getString("code", "HTTP_" + answer.status());
+      return new JsonObject(response.body()).getString("code", "HTTP_" + response.status());
     } catch (DecodeException | ClassCastException _) {
-      return "HTTP_" + answer.status();
+      return "HTTP_" + response.status();
     }
   }
 }

@@ -34,21 +34,21 @@ public record SaleProgress(
   /**
    * Several sales that go on at once, as one.
    *
-   * @param figures theirs, summed
+   * @param statistics theirs, summed
    */
-  static SaleProgress sum(List<SaleProgress> sales, LoadFigures figures) {
+  static SaleProgress sum(List<SaleProgress> sales, LoadStatistics statistics) {
     return new SaleProgress(
         sales.stream().mapToLong(SaleProgress::elapsedMillis).max().orElse(0),
         sales.stream().mapToLong(SaleProgress::seats).sum(),
         sales.stream().mapToLong(SaleProgress::free).sum(),
         sales.stream().mapToLong(SaleProgress::held).sum(),
         sales.stream().mapToLong(SaleProgress::booked).sum(),
-        figures.attempts(),
-        figures.holds(),
-        figures.bookings(),
-        figures.refusalCount(),
-        figures.retries(),
-        figures.holdMillis(50),
-        figures.holdMillis(99));
+        statistics.attempts(),
+        statistics.holds(),
+        statistics.bookings(),
+        statistics.refusalCount(),
+        statistics.retries(),
+        statistics.holdMillis(50),
+        statistics.holdMillis(99));
   }
 }

@@ -56,31 +56,31 @@ public final class NightCommand implements Callable<Integer> {
       names = "--looks",
       paramLabel = "PER-SECOND",
       description = "Looks that one node answers; see bench line (default: ${DEFAULT-VALUE}).")
-  private int looks = Machines.USUAL.looks();
+  private int looks = ClusterCapacityModel.USUAL.looks();
 
   @Option(
       names = "--joins",
       paramLabel = "PER-SECOND",
       description = "People who join at one node (default: ${DEFAULT-VALUE}).")
-  private int joins = Machines.USUAL.joins();
+  private int joins = ClusterCapacityModel.USUAL.joins();
 
   @Option(
       names = "--handshakes",
       paramLabel = "PER-SECOND",
       description = "TLS handshakes of one node (default: ${DEFAULT-VALUE}, assumed).")
-  private int handshakes = Machines.USUAL.handshakes();
+  private int handshakes = ClusterCapacityModel.USUAL.handshakes();
 
   @Option(
       names = "--gigabits",
       paramLabel = "PER-SECOND",
       description = "What one node's network sends (default: ${DEFAULT-VALUE}).")
-  private int gigabits = Machines.USUAL.gigabits();
+  private int gigabits = ClusterCapacityModel.USUAL.gigabits();
 
   @Option(
       names = "--payments",
       paramLabel = "PER-SECOND",
       description = "Payments that the provider takes (default: ${DEFAULT-VALUE}).")
-  private int payments = Machines.USUAL.payments();
+  private int payments = ClusterCapacityModel.USUAL.payments();
 
   @Option(names = "--seed", defaultValue = "1", description = "The same seed is the same night.")
   private long seed;
@@ -96,11 +96,11 @@ public final class NightCommand implements Callable<Integer> {
     NumberBounds.check("--handshakes", handshakes, 1, 100_000_000);
     NumberBounds.check("--gigabits", gigabits, 1, 10_000);
     NumberBounds.check("--payments", payments, 1, 1_000_000);
-    Machines machines = new Machines(looks, joins, handshakes, gigabits, payments);
-    Night night =
-        new Night(
-            new Night.Options(people, seats, answers, nodes, seed, machines), System.out::println);
-    NightReport report = night.run();
+    ClusterCapacityModel capacityModel = new ClusterCapacityModel(looks, joins, handshakes, gigabits, payments);
+    OnSaleNightSimulation simulation =
+        new OnSaleNightSimulation(
+            new OnSaleNightSimulation.Options(people, seats, answers, nodes, seed, capacityModel), System.out::println);
+    NightReport report = simulation.run();
     System.out.println(report.text());
     System.out.println(report.json());
     return report.ok() ? ExitCode.WELL : ExitCode.NOT_VERIFIED;

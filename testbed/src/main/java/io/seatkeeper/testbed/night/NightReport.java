@@ -18,7 +18,7 @@ import java.util.Locale;
  * @param faults what should not have happened
  */
 record NightReport(
-    Night.Options options,
+    OnSaleNightSimulation.Options options,
     long joined,
     long mostJoined,
     long batches,
@@ -39,7 +39,7 @@ record NightReport(
 
   /** Whether the house sold out, nobody overtook anybody, and holds were quick. */
   boolean ok() {
-    return unsold == 0 && faults.isEmpty() && slowMillis <= Service.GOAL_MILLIS;
+    return unsold == 0 && faults.isEmpty() && slowMillis <= ResponseTimeModel.GOAL_MILLIS;
   }
 
   String text() {
@@ -67,7 +67,7 @@ record NightReport(
             kills,
             medianMillis,
             slowMillis,
-            Service.GOAL_MILLIS));
+            ResponseTimeModel.GOAL_MILLIS));
     text.append(traffic.text());
     faults.stream().limit(10).forEach(fault -> text.append("WRONG: ").append(fault).append('\n'));
     return text.append(ok() ? "Nobody overtook anybody." : "Not as it should be.").toString();

@@ -13,22 +13,22 @@ import org.jspecify.annotations.Nullable;
  *
  * @param gaveUp who closed the page before being called
  */
-record TrafficReport(List<PageTraffic.Second> seconds, long gaveUp, Machines machines, int nodes) {
+record TrafficReport(List<QueueTrafficModel.Second> seconds, long gaveUp, ClusterCapacityModel machines, int nodes) {
 
   /** The most in one second. */
-  long most(ToDoubleFunction<PageTraffic.Second> what) {
+  long most(ToDoubleFunction<QueueTrafficModel.Second> what) {
     return Math.round(seconds.stream().mapToDouble(what).max().orElse(0));
   }
 
-  private long all(ToDoubleFunction<PageTraffic.Second> what) {
+  private long all(ToDoubleFunction<QueueTrafficModel.Second> what) {
     return Math.round(seconds.stream().mapToDouble(what).sum());
   }
 
   /** Null where all hold. */
-  Machines.@Nullable Load firstToBreak(boolean cdn) {
+  ClusterCapacityModel.@Nullable Load firstToBreak(boolean cdn) {
     return machines.loads(seconds, nodes, cdn).stream()
         .filter(load -> load.overSeconds() >= 0)
-        .min(Comparator.comparingInt(Machines.Load::overSeconds))
+        .min(Comparator.comparingInt(ClusterCapacityModel.Load::overSeconds))
         .orElse(null);
   }
 
@@ -41,14 +41,14 @@ record TrafficReport(List<PageTraffic.Second> seconds, long gaveUp, Machines mac
         without a CDN: %s
         behind a CDN: %s
         """,
-        all(PageTraffic.Second::looks),
-        all(PageTraffic.Second::pages),
+        all(QueueTrafficModel.Second::looks),
+        all(QueueTrafficModel.Second::pages),
         gaveUp,
-        most(PageTraffic.Second::looks),
-        most(PageTraffic.Second::pages),
-        most(PageTraffic.Second::joins),
-        most(PageTraffic.Second::payments),
-        most(Machines::bytes) * 8 / 1e9,
+        most(QueueTrafficModel.Second::looks),
+        most(QueueTrafficModel.Second::pages),
+        most(QueueTrafficModel.Second::joins),
+        most(QueueTrafficModel.Second::payments),
+        most(ClusterCapacityModel::bytes) * 8 / 1e9,
         verdict(false),
         verdict(true));
   }
@@ -58,11 +58,11 @@ record TrafficReport(List<PageTraffic.Second> seconds, long gaveUp, Machines mac
         machines.loads(seconds, nodes, cdn).stream()
             .map(load -> String.format(Locale.ROOT, "%s %,.0f %%", load.what(), 100 * load.share()))
             .collect(Collectors.joining(", "));
-    Machines.Load first = firstToBreak(cdn);
+    ClusterCapacityModel.Load first = firstToBreak(cdn);
     if (first == null) {
       return shares + "\n  nothing breaks";
     }
-    long seconds = first.overSeconds() - NightHouse.OPENS_BEFORE_MILLIS / 1000;
+    long seconds = first.overSeconds() - SimulatedNightEvent.OPENS_BEFORE_MILLIS / 1000;
     return String.format(
         Locale.ROOT,
         "%s\n  first to break: %s, %d:%02d minutes %s the doors open",
@@ -73,19 +73,19 @@ record TrafficReport(List<PageTraffic.Second> seconds, long gaveUp, Machines mac
         seconds < 0 ? "before" : "after");
   }
 
-  private static @Nullable String nameOf(Machines.@Nullable Load load) {
+  private static @Nullable String nameOf(ClusterCapacityModel.@Nullable Load load) {
     return load == null ? null : load.what();
   }
 
   JsonObject json() {
     return new JsonObject()
-        .put("looks", all(PageTraffic.Second::looks))
-        .put("pages", all(PageTraffic.Second::pages))
+        .put("looks", all(QueueTrafficModel.Second::looks))
+        .put("pages", all(QueueTrafficModel.Second::pages))
         .put("gaveUp", gaveUp)
-        .put("mostLooks", most(PageTraffic.Second::looks))
-        .put("mostPages", most(PageTraffic.Second::pages))
-        .put("mostJoins", most(PageTraffic.Second::joins))
-        .put("mostPayments", most(PageTraffic.Second::payments))
+        .put("mostLooks", most(QueueTrafficModel.Second::looks))
+        .put("mostPages", most(QueueTrafficModel.Second::pages))
+        .put("mostJoins", most(QueueTrafficModel.Second::joins))
+        .put("mostPayments", most(QueueTrafficModel.Second::payments))
         .put("breaksFirst", nameOf(firstToBreak(false)))
         .put("breaksFirstBehindCdn", nameOf(firstToBreak(true)));
   }

@@ -1,12 +1,12 @@
 package io.seatkeeper.testbed.rehearsal;
 
 import io.seatkeeper.server.charts.BenchmarkVenue;
-import io.seatkeeper.testbed.load.CardCount;
+import io.seatkeeper.testbed.load.CardPaymentAudit;
 import io.seatkeeper.testbed.load.EventSetup;
 import io.seatkeeper.testbed.load.LoadReport;
 import io.seatkeeper.testbed.load.OnSaleException;
 import io.seatkeeper.testbed.load.OnSaleOptions;
-import io.seatkeeper.testbed.load.Sales;
+import io.seatkeeper.testbed.load.MultiEventLoadRun;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -54,16 +54,16 @@ public final class Rehearsal {
   private static final long COUNT_SECONDS = 240;
 
   private final Options options;
-  private final Stage stage;
-  private final Labs labs;
+  private final RehearsalTarget rehearsalTarget;
+  private final FaultCapabilities faultCapabilities;
   private final Consumer<String> progress;
   private final long startNanos = System.nanoTime();
   private final Instant start = Instant.now();
-  private final List<Injected> faults = new ArrayList<>();
+  private final List<InjectedFault> faults = new ArrayList<>();
   private final List<String> reasons = new ArrayList<>();
-  private final OwnEnds ownEnds;
+  private final UnexpectedNodeExits unexpectedNodeExits;
   private @Nullable LoadReport sale;
-  private @Nullable CardCount money;
+  private @Nullable CardPaymentAudit money;
   private long sellsFromMillis;
   private long sellsUntilMillis;
 
@@ -103,11 +103,11 @@ public final class Rehearsal {
     String carryOut() throws InterruptedException;
   }
 
-  private Rehearsal(Options options, Stage stage, Labs labs, Consumer<String> progress) {
+  private Rehearsal(Options options, RehearsalTarget rehearsalTarget, FaultCapabilities faultCapabilities, Consumer<String> progress) {
     this.options = options;
-    this.stage = stage;
-    this.labs = labs;
-    this.ownEnds = new OwnEnds(stage, labs.diskNode());
+    this.rehearsalTarget = rehearsalTarget;
+    this.faultCapabilities = faultCapabilities;
+    this.unexpectedNodeExits = new UnexpectedNodeExits(rehearsalTarget, faultCapabilities.diskNode());
     this.progress = progress;
   }
 
@@ -120,21 +120,21 @@ public final class Rehearsal {
    */
   public static RehearsalReport run(
       Options options,
-      Stage stage,
-      Labs labs,
+      RehearsalTarget rehearsalTarget,
+      FaultCapabilities faultCapabilities,
       HistoryVerdict.Check check,
       Consumer<String> progress)
       throws OnSaleException, IOException, InterruptedException {
-    Rehearsal rehearsal = new Rehearsal(options, stage, labs, progress);
+    Rehearsal rehearsal = new Rehearsal(options, rehearsalTarget, faultCapabilities, progress);
     rehearsal.sell();
     return rehearsal.look(check);
   }
 
   private void sell() throws OnSaleException, IOException, InterruptedException {
-    String key = stage.secretKey();
+    String key = rehearsalTarget.secretKey();
     long lasts = options.seconds() + SLACK_SECONDS;
     int places = (int) Math.min(MOST_PLACES, PLACES_A_SECOND * lasts);
-    try (EventSetup setup = new EventSetup(stage.urls(), key)) {
+    try (EventSetup setup = new EventSetup(rehearsalTarget.urls(), key)) {
       setup.importDrawing(EVENT, BenchmarkVenue.drawing("Rehearsal", places));
       setup.createEvent(EVENT, EVENT, "Rehearsal");
       setup.awaitEverywhere(EVENT);
@@ -146,7 +146,7 @@ public final class Rehearsal {
     }
     OnSaleOptions sale =
         new OnSaleOptions(
-            stage.urls(),
+            rehearsalTarget.urls(),
             EVENT,
             key,
             options.fans(),
@@ -156,14 +156,14 @@ public final class Rehearsal {
             options.setting().seed(),
             options.history(),
             FAVOUR);
-    try (Sales sales = Sales.open(sale, List.of(EVENT))) {
-      CompletableFuture<Sales.Result> result = sales.start();
+    try (MultiEventLoadRun multiEventLoadRun = MultiEventLoadRun.open(sale, List.of(EVENT))) {
+      CompletableFuture<MultiEventLoadRun.Result> result = multiEventLoadRun.start();
       if (options.payments() != null) {
-        options.payments().begin(stage);
+        options.payments().begin(rehearsalTarget);
       }
       sellsFromMillis = elapsedMillis();
-      befall(sales);
-      sales.stop();
+      befall(multiEventLoadRun);
+      multiEventLoadRun.stop();
       sellsUntilMillis = elapsedMillis();
       if (options.payments() != null) {
         progress.accept("Waiting until all payments are over ...");
@@ -174,7 +174,7 @@ public final class Rehearsal {
     } catch (ExecutionException e) {
       reasons.add("The sale broke off: " + message(e));
     } catch (TimeoutException _) {
-      reasons.add("The sale was not counted within " + COUNT_SECONDS + " s. " + stage.words());
+      reasons.add("The sale was not counted within " + COUNT_SECONDS + " s. " + rehearsalTarget.words());
     }
   }
 
@@ -184,13 +184,13 @@ public final class Rehearsal {
   }
 
   /** Brings faults over the nodes for as long as is sold; in the end all are well. */
-  private void befall(Sales sales) throws InterruptedException {
-    FaultPlan plan = new FaultPlan(options.setting().seed(), labs.possible());
-    Injector injector = new Injector(stage, labs, this::elapsedMillis);
+  private void befall(MultiEventLoadRun multiEventLoadRun) throws InterruptedException {
+    FaultPlan plan = new FaultPlan(options.setting().seed(), faultCapabilities.possible());
+    FaultInjector injector = new FaultInjector(rehearsalTarget, faultCapabilities, this::elapsedMillis);
     long endMillis = elapsedMillis() + TimeUnit.SECONDS.toMillis(options.seconds());
     Thread.sleep(WARM_MILLIS);
     String why = options.undertaking().carryOut();
-    List<String> ends = ownEnds.look();
+    List<String> ends = unexpectedNodeExits.look();
     // What did not go as it should tells of its nodes itself.
     reasons.addAll(why.isEmpty() ? ends : List.of(why));
     int misfits = plan.isEmpty() ? MISFITS : 0;
@@ -200,48 +200,48 @@ public final class Rehearsal {
       if (elapsedMillis() + fault.way().wholeMillis() > endMillis + overtime) {
         misfits++;
       } else {
-        inject(injector, fault, sales);
+        inject(injector, fault, multiEventLoadRun);
       }
     }
     Thread.sleep(Math.max(0, endMillis - elapsedMillis()));
-    reasons.addAll(ownEnds.look());
-    if (faults.isEmpty() && labs.wanted() && reasons.isEmpty()) {
+    reasons.addAll(unexpectedNodeExits.look());
+    if (faults.isEmpty() && faultCapabilities.wanted() && reasons.isEmpty()) {
       reasons.add(
           "No fault befell any node: give it more time with --seconds, or ask for faults that can"
               + " be had here.");
     }
-    if (!stage.awaitWhole(WHOLE_MILLIS) && reasons.isEmpty()) {
-      reasons.add("In the end not all nodes were well. " + stage.words());
+    if (!rehearsalTarget.awaitWhole(WHOLE_MILLIS) && reasons.isEmpty()) {
+      reasons.add("In the end not all nodes were well. " + rehearsalTarget.words());
     }
   }
 
-  private void inject(Injector injector, RehearsedFault fault, Sales sales)
+  private void inject(FaultInjector injector, RehearsedFault fault, MultiEventLoadRun multiEventLoadRun)
       throws InterruptedException {
     try {
-      Injected injected = injector.inject(fault);
-      faults.add(injected);
-      reasons.addAll(ownEnds.look());
+      InjectedFault injectedFault = injector.inject(fault);
+      faults.add(injectedFault);
+      reasons.addAll(unexpectedNodeExits.look());
       progress.accept(
           String.format(
               Locale.ROOT,
               "%4d s  %,6d sold  %s%s %s",
-              injected.startMillis() / 1000,
-              sales.progress().booked(),
-              injected.node(),
-              injected.led() ? " (leader)" : "",
-              injected.what()));
-      if (injected.wholeMillis() < 0) {
+              injectedFault.startMillis() / 1000,
+              multiEventLoadRun.progress().booked(),
+              injectedFault.node(),
+              injectedFault.led() ? " (leader)" : "",
+              injectedFault.what()));
+      if (injectedFault.wholeMillis() < 0) {
         reasons.add(
             "After "
-                + injected.node()
+                + injectedFault.node()
                 + " "
-                + injected.what()
+                + injectedFault.what()
                 + ", the cluster was not whole again in time. "
-                + stage.words());
+                + rehearsalTarget.words());
       }
       Thread.sleep(fault.calmMillis());
     } catch (IOException e) {
-      reasons.add("A fault could not be undone: " + e.getMessage() + " " + stage.words());
+      reasons.add("A fault could not be undone: " + e.getMessage() + " " + rehearsalTarget.words());
     }
   }
 
@@ -252,15 +252,15 @@ public final class Rehearsal {
     if (sale != null && sale.bookings() == 0) {
       reasons.add("Nobody was sold anything.");
     }
-    String differences = stage.awaitAgreement(AGREEMENT_MILLIS);
+    String differences = rehearsalTarget.awaitAgreement(AGREEMENT_MILLIS);
     if (!differences.isEmpty()) {
       reasons.add(differences);
     }
-    reasons.addAll(ownEnds.look());
+    reasons.addAll(unexpectedNodeExits.look());
     HistoryVerdict verdict = null;
-    SaleLine line = new SaleLine(List.of());
+    SaleTimeline timeline = new SaleTimeline(List.of());
     try {
-      line = SaleLine.read(List.of(options.history()), start);
+      timeline = SaleTimeline.read(List.of(options.history()), start);
       progress.accept("Checking the history ...");
       verdict = check.check(List.of(options.history()));
       if (!verdict.ok()) {
@@ -273,23 +273,23 @@ public final class Rehearsal {
     } catch (IOException e) {
       reasons.add("The history cannot be checked: " + e.getMessage());
     }
-    SaleLine.Gap gap = line.longestGap(0, sellsUntilMillis);
+    SaleTimeline.Gap gap = timeline.longestGap(0, sellsUntilMillis);
     if (gap.millis() > MOST_GAP_MILLIS) {
       reasons.add(
           "For "
               + gap.millis() / 1000
               + " s nobody was acknowledged anything although somebody asked.");
     }
-    SaleLine seen = line;
+    SaleTimeline seen = timeline;
     RehearsalReport report =
         new RehearsalReport(
             options.setting(),
             faults.stream().map(fault -> fault.seenBy(seen, sellsUntilMillis)).toList(),
-            labs.leftOut(),
+            faultCapabilities.leftOut(),
             sale,
             verdict,
             (sellsUntilMillis - sellsFromMillis) / 1000.0,
-            line.seconds(sellsUntilMillis),
+            timeline.seconds(sellsUntilMillis),
             gap,
             reasons);
     return money == null ? report : report.with(money);

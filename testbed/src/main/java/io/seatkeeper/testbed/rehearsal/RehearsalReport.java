@@ -1,6 +1,6 @@
 package io.seatkeeper.testbed.rehearsal;
 
-import io.seatkeeper.testbed.load.CardCount;
+import io.seatkeeper.testbed.load.CardPaymentAudit;
 import io.seatkeeper.testbed.load.LoadReport;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -26,15 +26,15 @@ import org.jspecify.annotations.Nullable;
  */
 public record RehearsalReport(
     Setting setting,
-    List<Injected> faults,
+    List<InjectedFault> faults,
     List<String> leftOut,
     @Nullable LoadReport sale,
     @Nullable HistoryVerdict history,
     double seconds,
-    List<SaleLine.Second> line,
-    SaleLine.Gap gap,
+    List<SaleTimeline.Second> line,
+    SaleTimeline.Gap gap,
     List<String> reasons,
-    @Nullable CardCount money) {
+    @Nullable CardPaymentAudit money) {
   /**
    * What was rehearsed on.
    *
@@ -47,13 +47,13 @@ public record RehearsalReport(
   /** A report of a rehearsal without money. */
   RehearsalReport(
       Setting setting,
-      List<Injected> faults,
+      List<InjectedFault> faults,
       List<String> leftOut,
       @Nullable LoadReport sale,
       @Nullable HistoryVerdict history,
       double seconds,
-      List<SaleLine.Second> line,
-      SaleLine.Gap gap,
+      List<SaleTimeline.Second> line,
+      SaleTimeline.Gap gap,
       List<String> reasons) {
     this(setting, faults, leftOut, sale, history, seconds, line, gap, reasons, null);
   }
@@ -66,7 +66,7 @@ public record RehearsalReport(
   }
 
   /** The same with what became of money. */
-  RehearsalReport with(CardCount counted) {
+  RehearsalReport with(CardPaymentAudit counted) {
     List<String> all = new ArrayList<>(reasons);
     all.addAll(counted.faults());
     return new RehearsalReport(
@@ -91,7 +91,7 @@ public record RehearsalReport(
   }
 
   double soldPerSecond() {
-    long sold = line.stream().mapToLong(SaleLine.Second::sold).sum();
+    long sold = line.stream().mapToLong(SaleTimeline.Second::sold).sum();
     return Math.round(sold / Math.max(1, seconds) * 10) / 10.0;
   }
 
@@ -145,7 +145,7 @@ public record RehearsalReport(
             soldPerSecond(),
             gap.millis() / 1000.0));
     faults.stream()
-        .max(Comparator.comparingLong(Injected::gapMillis))
+        .max(Comparator.comparingLong(InjectedFault::gapMillis))
         .filter(fault -> fault.gapMillis() > 0)
         .ifPresent(
             fault ->

@@ -5,13 +5,13 @@ import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.FreePort;
 import io.seatkeeper.server.cli.NumberBounds;
 import io.seatkeeper.server.cli.ProgramBuild;
-import io.seatkeeper.testbed.bench.DiskProbe;
+import io.seatkeeper.testbed.bench.FsyncProbe;
 import io.seatkeeper.testbed.cluster.LocalCluster;
-import io.seatkeeper.testbed.cluster.OrderlyEnd;
+import io.seatkeeper.testbed.cluster.ShutdownCleanup;
 import io.seatkeeper.testbed.cluster.TemporaryFolder;
-import io.seatkeeper.testbed.history.HistoryCheck;
+import io.seatkeeper.testbed.history.LinearizabilityChecker;
 import io.seatkeeper.testbed.history.HistoryException;
-import io.seatkeeper.testbed.history.Verdict;
+import io.seatkeeper.testbed.history.LinearizabilityResult;
 import io.seatkeeper.testbed.load.OnSaleException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -143,13 +143,13 @@ public final class RehearseCommand implements Callable<Integer> {
     NumberBounds.check("--least-faults", leastFaults, 0, 1_000);
     NumberBounds.check("--fans", fans, 10, 1_000);
     Set<FaultKind> kinds = kinds();
-    try (OrderlyEnd end = OrderlyEnd.atExit()) {
+    try (ShutdownCleanup cleanup = ShutdownCleanup.atExit()) {
       Path folder =
           data == null
-              ? end.add(TemporaryFolder.create("seatkeeper-rehearsal-")).path()
+              ? cleanup.add(TemporaryFolder.create("seatkeeper-rehearsal-")).path()
               : emptyFolder(data.toAbsolutePath());
       RehearsedUpgrade upgrade = upgrade(folder);
-      RehearsalReport result = rehearse(kinds, folder, upgrade, end);
+      RehearsalReport result = rehearse(kinds, folder, upgrade, cleanup);
       System.out.println(result.text());
       write(result, upgrade);
       return result.ok() ? ExitCode.WELL : ExitCode.NOT_VERIFIED;
@@ -201,31 +201,31 @@ public final class RehearseCommand implements Callable<Integer> {
   }
 
   private RehearsalReport rehearse(
-      Set<FaultKind> kinds, Path folder, RehearsedUpgrade upgrade, OrderlyEnd end)
+      Set<FaultKind> kinds, Path folder, RehearsedUpgrade upgrade, ShutdownCleanup cleanup)
       throws OnSaleException, IOException, InterruptedException {
     long drawn = seed == null ? System.nanoTime() & 0xffff_ffffL : seed;
-    long diskWritesPerSecond = DiskProbe.durableWritesPerSecond(folder);
+    long diskWritesPerSecond = FsyncProbe.durableWritesPerSecond(folder);
     List<String> names = IntStream.rangeClosed(1, nodes).mapToObj(node -> "n" + node).toList();
-    Labs labs = Labs.open(kinds, names, node -> folder.resolve(node).resolve("data"), folder);
-    end.add((OrderlyEnd.Part) labs::close);
-    labs.leftOut().forEach(left -> System.out.println("left out: " + left));
+    FaultCapabilities faultCapabilities = FaultCapabilities.open(kinds, names, node -> folder.resolve(node).resolve("data"), folder);
+    cleanup.add((ShutdownCleanup.Part) faultCapabilities::close);
+    faultCapabilities.leftOut().forEach(left -> System.out.println("left out: " + left));
     RehearsedPayments payments =
         kinds.contains(FaultKind.PAYMENT)
-            ? end.add(RehearsedPayments.prepare(folder, drawn))
+            ? cleanup.add(RehearsedPayments.prepare(folder, drawn))
             : null;
     LocalCluster cluster =
-        end.add(
+        cleanup.add(
             LocalCluster.in(
                 new LocalCluster.Options(nodes, 1, false, FreePort.any(), folder),
-                new RehearsalProgram(
-                    labs,
+                new RehearsalProcessFactory(
+                    faultCapabilities,
                     classes == null ? List.of() : List.of(classes),
                     payments == null ? "" : payments.settings()),
                 System.out::println));
     System.out.println("Starting " + nodes + " nodes (seed " + drawn + ") ...");
     cluster.runs(upgrade.from());
     cluster.start();
-    RehearsedCluster stage = end.add(new RehearsedCluster(cluster, names));
+    RehearsedCluster stage = cleanup.add(new RehearsedCluster(cluster, names));
     return Rehearsal.run(
         new Rehearsal.Options(
             seconds,
@@ -238,14 +238,14 @@ public final class RehearseCommand implements Callable<Integer> {
             waitingRoom,
             payments),
         stage,
-        labs,
+        faultCapabilities,
         RehearseCommand::check,
         System.out::println);
   }
 
   private static HistoryVerdict check(List<Path> histories) throws IOException {
     try {
-      Verdict verdict = HistoryCheck.check(histories);
+      LinearizabilityResult verdict = LinearizabilityChecker.check(histories);
       return new HistoryVerdict(
           verdict.linearizable(),
           verdict.sessionsHold(),
@@ -263,7 +263,7 @@ public final class RehearseCommand implements Callable<Integer> {
     }
     Path page = report != null || json == null ? report : json.resolveSibling("rehearsal.html");
     if (page != null) {
-      Files.writeString(page, RehearsalPage.html(result));
+      Files.writeString(page, RehearsalHtmlReport.html(result));
       System.out.println("The report is " + page + ".");
     }
   }

@@ -6,10 +6,10 @@ import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
 import io.seatkeeper.server.cli.Configuration;
 import io.seatkeeper.server.cli.NodeReadiness;
-import io.seatkeeper.testbed.cluster.ClusterView;
+import io.seatkeeper.testbed.cluster.LocalClusterStatus;
 import io.seatkeeper.testbed.cluster.LocalCluster;
-import io.seatkeeper.testbed.cluster.OrderlyEnd;
-import io.seatkeeper.testbed.lab.PausedProcess;
+import io.seatkeeper.testbed.cluster.ShutdownCleanup;
+import io.seatkeeper.testbed.faults.PausedProcess;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /** A cluster on this machine as a rehearsal's stage. */
-final class RehearsedCluster implements Stage, OrderlyEnd.Part {
+final class RehearsedCluster implements RehearsalTarget, ShutdownCleanup.Part {
   private static final String SHARD = "main";
   private static final int MOST_VOTERS = 3;
   private static final long LOOK_MILLIS = 50;
@@ -63,7 +63,7 @@ final class RehearsedCluster implements Stage, OrderlyEnd.Part {
 
   @Override
   public Optional<String> leader() {
-    return cluster.view().leader(SHARD).map(ClusterView.Member::name);
+    return cluster.view().leader(SHARD).map(LocalClusterStatus.Member::name);
   }
 
   @Override
@@ -252,7 +252,7 @@ final class RehearsedCluster implements Stage, OrderlyEnd.Part {
   @Override
   public String words() {
     List<String> ill = new ArrayList<>();
-    for (ClusterView.Member member : cluster.view().members()) {
+    for (LocalClusterStatus.Member member : cluster.view().members()) {
       if (!member.health().ready()) {
         ill.add(member.name() + " is not ready (" + why(member) + ")");
       }
@@ -270,7 +270,7 @@ final class RehearsedCluster implements Stage, OrderlyEnd.Part {
   }
 
   /** What a node says itself, or what was seen of its process last. */
-  private String why(ClusterView.Member member) {
+  private String why(LocalClusterStatus.Member member) {
     String reason = member.health().reason();
     String words = reason.isEmpty() ? lastWords(member.name()) : reason;
     return member.process().state().toString().toLowerCase(Locale.ROOT)

@@ -3,15 +3,15 @@ package io.seatkeeper.testbed.rehearsal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.server.charts.BenchmarkVenue;
-import io.seatkeeper.testbed.cluster.OrderlyEnd;
-import io.seatkeeper.testbed.load.CardBuyers;
-import io.seatkeeper.testbed.load.CardCount;
-import io.seatkeeper.testbed.load.CardCount.Money;
+import io.seatkeeper.testbed.cluster.ShutdownCleanup;
+import io.seatkeeper.testbed.load.SimulatedCardBuyers;
+import io.seatkeeper.testbed.load.CardPaymentAudit;
+import io.seatkeeper.testbed.load.CardPaymentAudit.Money;
 import io.seatkeeper.testbed.load.EventSetup;
 import io.seatkeeper.testbed.load.OnSaleException;
-import io.seatkeeper.testbed.stripe.StandInCard;
-import io.seatkeeper.testbed.stripe.StandInStripe;
-import io.seatkeeper.testbed.stripe.StandInStripe.Mood;
+import io.seatkeeper.testbed.stripe.FakeStripeCard;
+import io.seatkeeper.testbed.stripe.FakeStripeServer;
+import io.seatkeeper.testbed.stripe.FakeStripeServer.Mood;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +22,7 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /** People who pay by card while nodes are killed, and a provider that misbehaves all the time. */
-public final class RehearsedPayments implements OrderlyEnd.Part {
+public final class RehearsedPayments implements ShutdownCleanup.Part {
   private static final String EVENT = "paid";
   private static final int PLACES = 20_000;
   private static final int PEOPLE = 12;
@@ -41,14 +41,14 @@ public final class RehearsedPayments implements OrderlyEnd.Part {
 
   private static final List<Mood> MOODS = List.of(Mood.values());
 
-  private final StandInStripe stripe;
+  private final FakeStripeServer fakeStripeServer;
   private final Path keys;
   private final long seed;
   private final SplittableRandom random;
-  private @Nullable CardBuyers buyers;
+  private @Nullable SimulatedCardBuyers buyers;
 
-  private RehearsedPayments(StandInStripe stripe, Path keys, long seed) {
-    this.stripe = stripe;
+  private RehearsedPayments(FakeStripeServer fakeStripeServer, Path keys, long seed) {
+    this.fakeStripeServer = fakeStripeServer;
     this.keys = keys;
     this.seed = seed;
     this.random = new SplittableRandom(seed);
@@ -62,12 +62,12 @@ public final class RehearsedPayments implements OrderlyEnd.Part {
   static RehearsedPayments prepare(Path folder, long seed) throws IOException {
     Path keys = folder.resolve("stripe.keys");
     Files.writeString(keys, "secret: " + SECRET + "\npublishable: pk_test_rehearsal\n", UTF_8);
-    return new RehearsedPayments(new StandInStripe(SECRET), keys, seed);
+    return new RehearsedPayments(new FakeStripeServer(SECRET), keys, seed);
   }
 
   /** The lines by which nodes take money there. */
   String settings() {
-    return "payments: {stripe-keys: '%s', stripe-stand-in: '%s'}%n".formatted(keys, stripe.url());
+    return "payments: {stripe-keys: '%s', stripe-stand-in: '%s'}%n".formatted(keys, fakeStripeServer.url());
   }
 
   private synchronized Optional<Mood> mood() {
@@ -81,49 +81,49 @@ public final class RehearsedPayments implements OrderlyEnd.Part {
   }
 
   /** Puts an event with prices on sale, and lets people buy. */
-  void begin(Stage stage) throws OnSaleException, IOException, InterruptedException {
-    try (EventSetup setup = new EventSetup(stage.urls(), stage.secretKey())) {
+  void begin(RehearsalTarget rehearsalTarget) throws OnSaleException, IOException, InterruptedException {
+    try (EventSetup setup = new EventSetup(rehearsalTarget.urls(), rehearsalTarget.secretKey())) {
       setup.importDrawing(EVENT, BenchmarkVenue.drawing("Paid", PLACES));
       setup.createEvent(EVENT, EVENT, "Paid");
       setup.limitHolds(EVENT, ORDER);
       setup.setPrices(EVENT);
       setup.awaitEverywhere(EVENT);
     }
-    stripe.draw(this::mood);
-    buyers = new CardBuyers(stage.urls(), stage.secretKey(), EVENT, cards(), seed);
+    fakeStripeServer.draw(this::mood);
+    buyers = new SimulatedCardBuyers(rehearsalTarget.urls(), rehearsalTarget.secretKey(), EVENT, cards(), seed);
     buyers.begin(PEOPLE);
   }
 
-  private CardBuyers.Cards cards() {
-    List<StandInCard> cards = List.of(StandInCard.values());
-    return new CardBuyers.Cards() {
+  private SimulatedCardBuyers.Cards cards() {
+    List<FakeStripeCard> cards = List.of(FakeStripeCard.values());
+    return new SimulatedCardBuyers.Cards() {
       @Override
       public String token(long drawn) {
         boolean usual = drawn % 2 == 0;
-        return stripe.token(
-            usual ? StandInCard.GOOD : cards.get(Math.floorMod(drawn / 2, cards.size())));
+        return fakeStripeServer.token(
+            usual ? FakeStripeCard.GOOD : cards.get(Math.floorMod(drawn / 2, cards.size())));
       }
 
       @Override
       public void answer(String approval) {
         if (!isForgotten()) {
-          stripe.approve(approval, true);
+          fakeStripeServer.approve(approval, true);
         }
       }
     };
   }
 
   /** Lets everybody finish, with a provider that behaves, and counts. */
-  CardCount end() throws InterruptedException {
+  CardPaymentAudit end() throws InterruptedException {
     if (buyers == null) {
       throw new IllegalStateException("nobody has begun to buy");
     }
     List<String> orders = buyers.end();
-    stripe.calm();
-    return CardCount.of(
+    fakeStripeServer.calm();
+    return CardPaymentAudit.of(
         buyers,
         orders,
-        order -> new Money(stripe.reserved(order), stripe.taken(order)),
+        order -> new Money(fakeStripeServer.reserved(order), fakeStripeServer.taken(order)),
         REST.toMillis());
   }
 
@@ -132,6 +132,6 @@ public final class RehearsedPayments implements OrderlyEnd.Part {
     if (buyers != null) {
       buyers.close();
     }
-    stripe.close();
+    fakeStripeServer.close();
   }
 }

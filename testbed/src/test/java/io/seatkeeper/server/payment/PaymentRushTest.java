@@ -9,8 +9,8 @@ import io.seatkeeper.server.payment.stripe.StripeKeys;
 import io.seatkeeper.server.payment.stripe.StripeProvider;
 import io.seatkeeper.server.payment.stripe.StripeSettings;
 import io.seatkeeper.server.problem.ProblemException;
-import io.seatkeeper.testbed.stripe.StandInCard;
-import io.seatkeeper.testbed.stripe.StandInStripe;
+import io.seatkeeper.testbed.stripe.FakeStripeCard;
+import io.seatkeeper.testbed.stripe.FakeStripeServer;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -55,7 +55,7 @@ class PaymentRushTest {
   private final OrderHouse house = new OrderHouse();
   private final List<PaymentProcessor> nodes = new ArrayList<>();
   private final AtomicInteger told = new AtomicInteger();
-  private StandInStripe stripe;
+  private FakeStripeServer fakeStripeServer;
   private Thread time;
 
   /** A buyer's end. */
@@ -63,11 +63,11 @@ class PaymentRushTest {
 
   @BeforeEach
   void start() throws IOException {
-    stripe = new StandInStripe(KEYS.secret());
-    stripe.limit(CALLS_PER_SECOND, CLOCK::nanos);
+    fakeStripeServer = new FakeStripeServer(KEYS.secret());
+    fakeStripeServer.limit(CALLS_PER_SECOND, CLOCK::nanos);
     StripeSettings settings =
         StripeSettings.of(KEYS)
-            .at(stripe.url(), stripe.url())
+            .at(fakeStripeServer.url(), fakeStripeServer.url())
             .asking(CALLS_PER_SECOND, Duration.ofMinutes(1));
     for (int node = 0; node < NODES; node++) {
       Providers providers =
@@ -85,14 +85,14 @@ class PaymentRushTest {
     time.interrupt();
     time.join();
     nodes.forEach(PaymentProcessor::close);
-    stripe.close();
+    fakeStripeServer.close();
   }
 
   /** The first payments of a process take long: time runs too fast for them. */
   private void warmUp() {
     for (int payment = 0; payment < WARM; payment++) {
       OrderName order = house.openFor(PAY_MILLIS, 1_000_000 + payment, house.firstEvent());
-      nodes.get(payment % NODES).pay(order, new Card(stripe.token(StandInCard.GOOD))).join();
+      nodes.get(payment % NODES).pay(order, new Card(fakeStripeServer.token(FakeStripeCard.GOOD))).join();
     }
   }
 
@@ -119,7 +119,7 @@ class PaymentRushTest {
     List<Bought> all = rush();
 
     assertThat(all).allMatch(bought -> bought.state == OrderState.CAPTURED);
-    Map<String, Long> taken = stripe.taken();
+    Map<String, Long> taken = fakeStripeServer.taken();
     assertThat(taken).hasSize(all.size() + WARM).doesNotContainValue(0L);
     assertThat(taken.values()).allMatch(amount -> amount == TOTAL);
     long longest = all.stream().mapToLong(Bought::waitedMillis).max().orElseThrow();
@@ -148,8 +148,8 @@ class PaymentRushTest {
         SECONDS,
         all.stream().collect(Collectors.groupingBy(Bought::state, Collectors.counting())),
         all.stream().mapToLong(Bought::waitedMillis).max().orElseThrow() / 1000,
-        stripe.calls().size(),
-        stripe.refusals(),
+        fakeStripeServer.calls().size(),
+        fakeStripeServer.refusals(),
         told.get());
     return all;
   }
@@ -159,7 +159,7 @@ class PaymentRushTest {
     SplittableRandom random = new SplittableRandom(number);
     CLOCK.pause(TimeUnit.MILLISECONDS.toNanos(atMillis - millis()));
     OrderName order = house.openFor(PAY_MILLIS, number + 1, house.firstEvent());
-    Card card = new Card(stripe.token(StandInCard.GOOD));
+    Card card = new Card(fakeStripeServer.token(FakeStripeCard.GOOD));
     long startMillis = millis();
     OrderState state = house.order(order).state();
     while (state == OrderState.OPEN) {

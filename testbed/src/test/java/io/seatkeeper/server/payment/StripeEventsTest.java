@@ -14,9 +14,9 @@ import io.seatkeeper.server.payment.stripe.StripeKeys;
 import io.seatkeeper.server.payment.stripe.StripeProvider;
 import io.seatkeeper.server.payment.stripe.StripeSettings;
 import io.seatkeeper.server.problem.ProblemException;
-import io.seatkeeper.testbed.stripe.StandInCard;
-import io.seatkeeper.testbed.stripe.StandInStripe;
-import io.seatkeeper.testbed.stripe.StandInStripe.Delivery;
+import io.seatkeeper.testbed.stripe.FakeStripeCard;
+import io.seatkeeper.testbed.stripe.FakeStripeServer;
+import io.seatkeeper.testbed.stripe.FakeStripeServer.Delivery;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
 import java.time.Duration;
@@ -39,20 +39,20 @@ class StripeEventsTest {
 
   private final OrderHouse house = new OrderHouse();
   private final Map<String, Dispute> disputes = new ConcurrentHashMap<>();
-  private StandInStripe stripe;
+  private FakeStripeServer fakeStripeServer;
   private Node node;
 
   @BeforeEach
   void start() throws IOException {
-    stripe = new StandInStripe(KEYS.secret());
+    fakeStripeServer = new FakeStripeServer(KEYS.secret());
     node = new Node(NEVER);
-    stripe.tell((signature, body) -> node.hear(signature, body), SECRET);
+    fakeStripeServer.tell((signature, body) -> node.hear(signature, body), SECRET);
   }
 
   @AfterEach
   void stop() {
     node.close();
-    stripe.close();
+    fakeStripeServer.close();
   }
 
   /** A node that knows nothing of what others did, and looks for nothing but events. */
@@ -65,7 +65,7 @@ class StripeEventsTest {
       PaymentSettings settings =
           StripeProvider.settings(
               StripeSettings.of(KEYS)
-                  .at(stripe.url(), stripe.url())
+                  .at(fakeStripeServer.url(), fakeStripeServer.url())
                   .asking(100_000, NEVER)
                   .readingEvents(eventsEvery),
               new Scheduler(TimeSource.SYSTEM));
@@ -86,8 +86,8 @@ class StripeEventsTest {
       return fault == null ? 200 : 400;
     }
 
-    private Standing pay(OrderName order, StandInCard card) {
-      return payments.pay(order, new Card(stripe.token(card))).join();
+    private Standing pay(OrderName order, FakeStripeCard card) {
+      return payments.pay(order, new Card(fakeStripeServer.token(card))).join();
     }
 
     @Override
@@ -97,7 +97,7 @@ class StripeEventsTest {
     }
   }
 
-  private OrderView paid(OrderName order, StandInCard card) {
+  private OrderView paid(OrderName order, FakeStripeCard card) {
     node.pay(order, card);
     assertThat(house.order(order).state()).isEqualTo(OrderState.CAPTURED);
     return house.order(order);
@@ -116,9 +116,9 @@ class StripeEventsTest {
   @Test
   void shouldBookWhatWasApprovedAfterTheBuyerLeftThePage() {
     OrderName order = house.open(1);
-    AwaitsBuyer asked = (AwaitsBuyer) node.pay(order, StandInCard.APPROVED);
+    AwaitsBuyer asked = (AwaitsBuyer) node.pay(order, FakeStripeCard.APPROVED);
 
-    stripe.approve(asked.secret(), true);
+    fakeStripeServer.approve(asked.secret(), true);
 
     Until.holds("the places are booked and paid", () -> state(order) == OrderState.CAPTURED);
   }
@@ -126,44 +126,44 @@ class StripeEventsTest {
   @Test
   void shouldFreePlacesWhoseReservationEndedElsewhere() throws InterruptedException {
     OrderName order = house.open(1);
-    AwaitsBuyer asked = (AwaitsBuyer) node.pay(order, StandInCard.APPROVED);
+    AwaitsBuyer asked = (AwaitsBuyer) node.pay(order, FakeStripeCard.APPROVED);
 
-    stripe.cancel(order.reference());
+    fakeStripeServer.cancel(order.reference());
 
     Until.holds("the order fails", () -> state(order) == OrderState.FAILED);
-    assertThat(stripe.approve(asked.secret(), true)).isFalse();
+    assertThat(fakeStripeServer.approve(asked.secret(), true)).isFalse();
   }
 
   @Test
   void shouldAskNothingWhenEventsOnlyRepeatWhatOrdersKnow() throws InterruptedException {
-    stripe.deliver(Delivery.TWICE);
-    paid(house.open(1), StandInCard.GOOD);
-    stripe.deliver(Delivery.HELD);
-    paid(house.open(2), StandInCard.GOOD);
+    fakeStripeServer.deliver(Delivery.TWICE);
+    paid(house.open(1), FakeStripeCard.GOOD);
+    fakeStripeServer.deliver(Delivery.HELD);
+    paid(house.open(2), FakeStripeCard.GOOD);
     node.close();
     node = new Node(NEVER);
-    List<String> before = stripe.calls();
+    List<String> before = fakeStripeServer.calls();
     // Reversed, and to a node that did not take part.
-    stripe.deliver(Delivery.ONCE);
+    fakeStripeServer.deliver(Delivery.ONCE);
 
     OrderName last = house.open(3);
-    AwaitsBuyer asked = (AwaitsBuyer) node.pay(last, StandInCard.APPROVED);
-    stripe.approve(asked.secret(), true);
+    AwaitsBuyer asked = (AwaitsBuyer) node.pay(last, FakeStripeCard.APPROVED);
+    fakeStripeServer.approve(asked.secret(), true);
     Until.holds("later events were followed up", () -> state(last) == OrderState.CAPTURED);
 
     String paid = "/v1/payment_intents/" + house.order(new OrderName("show", "order-2")).payment();
-    assertThat(stripe.calls().subList(before.size(), stripe.calls().size()))
+    assertThat(fakeStripeServer.calls().subList(before.size(), fakeStripeServer.calls().size()))
         .noneMatch(call -> call.endsWith(paid));
   }
 
   @Test
   void shouldHaveMoneyDueAgainWhoseRefundCameBack() throws InterruptedException {
     OrderName order = house.open(1);
-    paid(order, StandInCard.GOOD);
+    paid(order, FakeStripeCard.GOOD);
     refund(order);
     String first = house.order(order).refund();
 
-    stripe.sendBack(order.reference());
+    fakeStripeServer.sendBack(order.reference());
 
     Until.holds("the money is due", () -> state(order) == OrderState.REFUND_DUE);
     assertThat(house.order(order).marks().failedRefunds()).containsExactly(first);
@@ -173,27 +173,27 @@ class StripeEventsTest {
   @Test
   void shouldReturnMoneyAnewWhenSomebodyAsksForIt() throws InterruptedException {
     OrderName order = house.open(1);
-    paid(order, StandInCard.GOOD);
+    paid(order, FakeStripeCard.GOOD);
     refund(order);
-    stripe.sendBack(order.reference());
+    fakeStripeServer.sendBack(order.reference());
     Until.holds("the money is due", () -> state(order) == OrderState.REFUND_DUE);
 
     node.payments.refund(order);
 
     assertThat(state(order)).isEqualTo(OrderState.REFUNDED);
-    assertThat(stripe.taken(order.reference())).isZero();
+    assertThat(fakeStripeServer.taken(order.reference())).isZero();
   }
 
   @Test
   void shouldReadWhatNoWebhookBrought() throws InterruptedException {
     OrderName order = house.open(1);
-    paid(order, StandInCard.GOOD);
+    paid(order, FakeStripeCard.GOOD);
     refund(order);
-    stripe.deliver(Delivery.NEVER);
-    stripe.sendBack(order.reference());
+    fakeStripeServer.deliver(Delivery.NEVER);
+    fakeStripeServer.sendBack(order.reference());
     OrderName approved = house.open(2);
-    AwaitsBuyer asked = (AwaitsBuyer) node.pay(approved, StandInCard.APPROVED);
-    stripe.approve(asked.secret(), true);
+    AwaitsBuyer asked = (AwaitsBuyer) node.pay(approved, FakeStripeCard.APPROVED);
+    fakeStripeServer.approve(asked.secret(), true);
 
     try (Node other = new Node(NEVER)) {
       Until.holds("the money is due", () -> state(order) == OrderState.REFUND_DUE);
@@ -205,7 +205,7 @@ class StripeEventsTest {
   @Test
   void shouldNoteARefundThatWasUnderWay() throws InterruptedException {
     OrderName order = house.open(1);
-    paid(order, StandInCard.REFUNDED_LATER);
+    paid(order, FakeStripeCard.REFUNDED_LATER);
     house.take(order, CancelOrder::new);
     try {
       node.payments.refund(order);
@@ -213,7 +213,7 @@ class StripeEventsTest {
       assertThat(e.problem().code()).isEqualTo("REFUND_UNDER_WAY");
     }
 
-    stripe.settleRefunds(order.reference());
+    fakeStripeServer.settleRefunds(order.reference());
 
     Until.holds("the order knows of it", () -> state(order) == OrderState.REFUNDED);
   }
@@ -221,20 +221,20 @@ class StripeEventsTest {
   @Test
   void shouldReturnOnlyTheRestOfWhatSomebodyReturnedInPart() throws InterruptedException {
     OrderName order = house.open(1);
-    paid(order, StandInCard.GOOD);
-    stripe.refund(order.reference(), 1500);
+    paid(order, FakeStripeCard.GOOD);
+    fakeStripeServer.refund(order.reference(), 1500);
     house.take(order, CancelOrder::new);
 
     node.payments.refund(order);
 
     assertThat(state(order)).isEqualTo(OrderState.REFUNDED);
-    assertThat(stripe.taken(order.reference())).isZero();
+    assertThat(fakeStripeServer.taken(order.reference())).isZero();
   }
 
   @Test
   void shouldTellOfADisputeAndLeaveThePlaces() {
     OrderName order = house.open(1);
-    paid(order, StandInCard.DISPUTED);
+    paid(order, FakeStripeCard.DISPUTED);
 
     Until.holds("the organiser is told", () -> disputes.containsKey(order.reference()));
     Dispute open = Objects.requireNonNull(disputes.get(order.reference()));
@@ -242,7 +242,7 @@ class StripeEventsTest {
     assertThat(open.amount()).isEqualTo(5000);
     assertThat(open.answerByMillis()).isNotNull();
 
-    stripe.decide(order.reference(), false);
+    fakeStripeServer.decide(order.reference(), false);
 
     Until.holds(
         "it is lost",
@@ -254,7 +254,7 @@ class StripeEventsTest {
   @Test
   void shouldSayWhyADisputedPaymentCannotBeRefunded() {
     OrderName order = house.open(1);
-    paid(order, StandInCard.DISPUTED);
+    paid(order, FakeStripeCard.DISPUTED);
     house.take(order, CancelOrder::new);
 
     assertThatThrownBy(() -> node.payments.refund(order))
@@ -267,8 +267,8 @@ class StripeEventsTest {
     byte[] event = "{\"id\":\"evt_1\",\"type\":\"something.new\",\"data\":null}".getBytes(UTF_8);
 
     assertThat(node.hear("t=1,v1=00", event)).isEqualTo(400);
-    assertThat(node.hear(stripe.signature(SECRET, event), event)).isEqualTo(200);
-    assertThat(node.hear(stripe.signature(SECRET, new byte[] {1}), new byte[] {1})).isEqualTo(200);
+    assertThat(node.hear(fakeStripeServer.signature(SECRET, event), event)).isEqualTo(200);
+    assertThat(node.hear(fakeStripeServer.signature(SECRET, new byte[] {1}), new byte[] {1})).isEqualTo(200);
   }
 
   @Test
@@ -276,9 +276,9 @@ class StripeEventsTest {
     OrderName order = house.open(1);
     long before = house.order(order).payByLogMillis();
 
-    node.pay(order, StandInCard.APPROVED);
+    node.pay(order, FakeStripeCard.APPROVED);
     long after = house.order(order).payByLogMillis();
-    node.pay(order, StandInCard.GOOD);
+    node.pay(order, FakeStripeCard.GOOD);
 
     assertThat(after).isEqualTo(before - OrderHouse.PAY_MILLIS + ApprovalExtension.MOST_MILLIS);
     assertThat(house.order(order).payByLogMillis()).isEqualTo(after);
@@ -287,9 +287,9 @@ class StripeEventsTest {
   @Test
   void shouldTellBuyersWhenTheKeyWasRolledAndKeepTheirPlaces() {
     OrderName order = house.open(1);
-    stripe.roll("sk_test_another");
+    fakeStripeServer.roll("sk_test_another");
 
-    assertThat(node.payments.pay(order, new Card(stripe.token(StandInCard.GOOD))))
+    assertThat(node.payments.pay(order, new Card(fakeStripeServer.token(FakeStripeCard.GOOD))))
         .failsWithin(Duration.ofSeconds(60))
         .withThrowableThat()
         .withRootCauseInstanceOf(ProblemException.class)
@@ -297,8 +297,8 @@ class StripeEventsTest {
     assertThat(state(order)).isEqualTo(OrderState.OPEN);
     assertThat(node.payments.refused()).isPositive();
 
-    stripe.roll(KEYS.secret());
-    node.pay(order, StandInCard.GOOD);
+    fakeStripeServer.roll(KEYS.secret());
+    node.pay(order, FakeStripeCard.GOOD);
     assertThat(state(order)).isEqualTo(OrderState.CAPTURED);
   }
 
@@ -307,12 +307,12 @@ class StripeEventsTest {
     OrderName order = house.open(1);
     house.pass(OrderHouse.PAY_MILLIS - 5_000);
 
-    assertThat(node.payments.pay(order, new Card(stripe.token(StandInCard.GOOD))))
+    assertThat(node.payments.pay(order, new Card(fakeStripeServer.token(FakeStripeCard.GOOD))))
         .failsWithin(Duration.ofSeconds(60))
         .withThrowableThat()
         .withRootCauseInstanceOf(ProblemException.class)
         .withMessageContaining("too soon for a payment");
-    assertThat(stripe.reserved(order.reference())).isZero();
+    assertThat(fakeStripeServer.reserved(order.reference())).isZero();
     assertThat(state(order)).isEqualTo(OrderState.OPEN);
   }
 }

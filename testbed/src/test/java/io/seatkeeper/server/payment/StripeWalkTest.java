@@ -11,10 +11,10 @@ import io.seatkeeper.server.payment.stripe.StripeKeys;
 import io.seatkeeper.server.payment.stripe.StripeProvider;
 import io.seatkeeper.server.payment.stripe.StripeSettings;
 import io.seatkeeper.server.problem.ProblemException;
-import io.seatkeeper.testbed.stripe.StandInCard;
-import io.seatkeeper.testbed.stripe.StandInStripe;
-import io.seatkeeper.testbed.stripe.StandInStripe.Delivery;
-import io.seatkeeper.testbed.stripe.StandInStripe.Mood;
+import io.seatkeeper.testbed.stripe.FakeStripeCard;
+import io.seatkeeper.testbed.stripe.FakeStripeServer;
+import io.seatkeeper.testbed.stripe.FakeStripeServer.Delivery;
+import io.seatkeeper.testbed.stripe.FakeStripeServer.Mood;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
 import java.time.Duration;
@@ -43,7 +43,7 @@ class StripeWalkTest {
   private static final long SEED = Long.getLong("seatkeeper.seed", 1);
   private static final int WALKS = Integer.getInteger("seatkeeper.walks", 150);
   private static final int TOTAL = 5000;
-  private static final List<StandInCard> CARDS = List.of(StandInCard.values());
+  private static final List<FakeStripeCard> CARDS = List.of(FakeStripeCard.values());
   private static final List<Delivery> DELIVERIES = List.of(Delivery.values());
   private static final String SECRET = "whsec_standin";
   private static final StripeKeys KEYS = new StripeKeys("sk_test_a", "pk_test_b", List.of(SECRET));
@@ -51,7 +51,7 @@ class StripeWalkTest {
   private final OrderHouse house = new OrderHouse();
   private SplittableRandom random = new SplittableRandom(SEED);
   private final List<OrderName> returned = new ArrayList<>();
-  private StandInStripe stripe;
+  private FakeStripeServer fakeStripeServer;
   private volatile PaymentProvider provider;
   private PaymentProcessor node;
   private ProviderEventHandler handler;
@@ -59,23 +59,23 @@ class StripeWalkTest {
 
   @BeforeEach
   void start() throws IOException {
-    stripe = new StandInStripe(KEYS.secret());
+    fakeStripeServer = new FakeStripeServer(KEYS.secret());
     begin();
-    stripe.tell(
+    fakeStripeServer.tell(
         (signature, body) -> provider.hear(_ -> signature, body) == null ? 200 : 400, SECRET);
   }
 
   @AfterEach
   void stop() {
     end();
-    stripe.close();
+    fakeStripeServer.close();
   }
 
   /** Begins with a node that knows nothing of what others did. */
   private void begin() {
     StripeSettings settings =
         StripeSettings.of(KEYS)
-            .at(stripe.url(), stripe.url())
+            .at(fakeStripeServer.url(), fakeStripeServer.url())
             .asking(100_000, Duration.ofMillis(20))
             .readingEvents(Duration.ofMillis(50));
     PaymentSettings payments = StripeProvider.settings(settings, new Scheduler(TimeSource.SYSTEM));
@@ -101,7 +101,7 @@ class StripeWalkTest {
       for (int step = 0; step < 1 + random.nextInt(8); step++) {
         walk(order);
       }
-      stripe.calm();
+      fakeStripeServer.calm();
       house.pass(OrderHouse.LONGEST_MILLIS);
 
       String name = "purchase %d of -Dseatkeeper.seed=%d".formatted(walk, SEED);
@@ -129,17 +129,17 @@ class StripeWalkTest {
       node.refund(order);
     } catch (ProblemException e) {
       assertThat(e.problem().code()).isIn("REFUND_UNDER_WAY", "PAYMENT_DISPUTED");
-      stripe.decide(order.reference(), true);
+      fakeStripeServer.decide(order.reference(), true);
     } catch (InterruptedException e) {
       throw new AssertionError(e);
     }
     return house.order(order).state() == OrderState.REFUNDED
-        && stripe.taken(order.reference()) == 0;
+        && fakeStripeServer.taken(order.reference()) == 0;
   }
 
   /** Whether the order says truly whose the money is. */
   private boolean isOwned(OrderName order) {
-    return house.order(order).refundDue() == stripe.taken(order.reference());
+    return house.order(order).refundDue() == fakeStripeServer.taken(order.reference());
   }
 
   private void walk(OrderName order) throws InterruptedException {
@@ -148,19 +148,19 @@ class StripeWalkTest {
         end();
         begin();
       }
-      case 1 -> stripe.next(Mood.BROKEN);
-      case 2 -> stripe.next(Mood.CUT_LINE, Mood.CUT_LINE);
-      case 3 -> stripe.approve(approval, random.nextInt(4) > 0);
+      case 1 -> fakeStripeServer.next(Mood.BROKEN);
+      case 2 -> fakeStripeServer.next(Mood.CUT_LINE, Mood.CUT_LINE);
+      case 3 -> fakeStripeServer.approve(approval, random.nextInt(4) > 0);
       case 4 -> node.settle(order);
       case 5 -> {
         if (random.nextInt(3) == 0) {
           house.take(order, CancelOrder::new);
         }
       }
-      case 6 -> stripe.deliver(DELIVERIES.get(random.nextInt(DELIVERIES.size())));
+      case 6 -> fakeStripeServer.deliver(DELIVERIES.get(random.nextInt(DELIVERIES.size())));
       case 7 -> {
         if (random.nextInt(3) == 0) {
-          stripe.cancel(order.reference());
+          fakeStripeServer.cancel(order.reference());
         }
       }
       default -> pay(order);
@@ -168,9 +168,9 @@ class StripeWalkTest {
   }
 
   private void pay(OrderName order) {
-    StandInCard card = CARDS.get(random.nextInt(CARDS.size()));
+    FakeStripeCard card = CARDS.get(random.nextInt(CARDS.size()));
     try {
-      Standing standing = node.pay(order, new Card(stripe.token(card))).join();
+      Standing standing = node.pay(order, new Card(fakeStripeServer.token(card))).join();
       approval = standing instanceof AwaitsBuyer(String secret) ? secret : approval;
     } catch (CompletionException | ProblemException e) {
       throw new AssertionError("a payment broke", e);
@@ -185,9 +185,9 @@ class StripeWalkTest {
       throw new AssertionError(e);
     }
     OrderState state = house.order(order).state();
-    long taken = stripe.taken(order.reference());
+    long taken = fakeStripeServer.taken(order.reference());
     boolean ended = state != OrderState.OPEN && state != OrderState.CONFIRMED;
     boolean owned = state == OrderState.CAPTURED || state == OrderState.REFUND_DUE;
-    return ended && stripe.reserved(order.reference()) == 0 && taken == (owned ? TOTAL : 0);
+    return ended && fakeStripeServer.reserved(order.reference()) == 0 && taken == (owned ? TOTAL : 0);
   }
 }

@@ -2,12 +2,12 @@ package io.seatkeeper.testbed.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.testbed.load.SaleFigures;
-import io.seatkeeper.testbed.load.SaleFigures.Answers;
-import io.seatkeeper.testbed.load.SaleFigures.People;
-import io.seatkeeper.testbed.load.SaleFigures.Refusals;
-import io.seatkeeper.testbed.load.SaleFigures.Second;
-import io.seatkeeper.testbed.load.SaleFigures.Sender;
+import io.seatkeeper.testbed.load.OpenLoopStatistics;
+import io.seatkeeper.testbed.load.OpenLoopStatistics.Answers;
+import io.seatkeeper.testbed.load.OpenLoopStatistics.People;
+import io.seatkeeper.testbed.load.OpenLoopStatistics.Refusals;
+import io.seatkeeper.testbed.load.OpenLoopStatistics.Second;
+import io.seatkeeper.testbed.load.OpenLoopStatistics.Sender;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -18,7 +18,7 @@ class OverloadReportTest {
   private static final double BEST = 10_000;
   private static final long MEGABYTE = 1024 * 1024;
   private static final Second AS_ALWAYS = new Second(1_000, 0, 3);
-  private static final SaleFigures CALM = calm(Collections.nCopies(10, AS_ALWAYS));
+  private static final OpenLoopStatistics CALM = calm(Collections.nCopies(10, AS_ALWAYS));
   private static final Refusals QUICK = new Refusals(9_000, 90, 0, 0);
 
   @Test
@@ -56,7 +56,7 @@ class OverloadReportTest {
     Second refuses = new Second(1_000, 10, 3);
 
     for (Second second : List.of(nothing, refuses)) {
-      SaleFigures after = calm(Collections.nCopies(10, second));
+      OpenLoopStatistics after = calm(Collections.nCopies(10, second));
       OverloadReport report = report(storm(9_100, 900, QUICK), after, 100);
       assertThat(report.ok()).isFalse();
       assertThat(report.three().normalAfterSeconds()).isEqualTo(10);
@@ -78,7 +78,7 @@ class OverloadReportTest {
 
   @Test
   void shouldTellPeopleAndProgramsWhenTheLoadWasTheLimit() {
-    SaleFigures full = storm(9_100, 900, QUICK, 20_000);
+    OpenLoopStatistics full = storm(9_100, 900, QUICK, 20_000);
 
     OverloadReport report = report(full, CALM, 100);
 
@@ -90,31 +90,31 @@ class OverloadReportTest {
         .doesNotContain("it could not send more");
   }
 
-  private static OverloadReport report(SaleFigures during, SaleFigures after, long heapMegabytes) {
+  private static OverloadReport report(OpenLoopStatistics during, OpenLoopStatistics after, long heapMegabytes) {
     OverloadReport.Memory memory =
         new OverloadReport.Memory(MEGABYTE, heapMegabytes * MEGABYTE, MEGABYTE, MEGABYTE);
     OverloadReport.Storm storm = new OverloadReport.Storm(BEST, CALM, during, after, memory);
     return new OverloadReport(2, 0, storm, storm);
   }
 
-  private static SaleFigures calm(List<Second> seconds) {
+  private static OpenLoopStatistics calm(List<Second> seconds) {
     return figures(2_000, 3, new Refusals(0, 0, 0, 0), seconds, 1_000);
   }
 
-  private static SaleFigures storm(double seatsPerSecond, double holdP99, Refusals refusals) {
+  private static OpenLoopStatistics storm(double seatsPerSecond, double holdP99, Refusals refusals) {
     return storm(seatsPerSecond, holdP99, refusals, 15_000);
   }
 
-  private static SaleFigures storm(
+  private static OpenLoopStatistics storm(
       double seatsPerSecond, double holdP99, Refusals refusals, double due) {
     return figures(seatsPerSecond, holdP99, refusals, List.of(), due);
   }
 
-  private static SaleFigures figures(
+  private static OpenLoopStatistics figures(
       double seatsPerSecond, double holdP99, Refusals refusals, List<Second> seconds, double due) {
     double people = seatsPerSecond / 2;
     double came = Math.min(due, 15_000);
-    return new SaleFigures(
+    return new OpenLoopStatistics(
         seatsPerSecond,
         new People(due, came, (long) (20 * people), 0, 0, 0),
         new Answers(people, 1, holdP99),

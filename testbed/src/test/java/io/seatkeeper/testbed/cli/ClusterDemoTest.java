@@ -101,7 +101,7 @@ class ClusterDemoTest {
 
   private ClusterDemo demo(ClusterDemo.Options options) {
     return new ClusterDemo(
-        DRAWING, options, cluster, new Screen(new PrintStream(output, true, UTF_8), false));
+        DRAWING, options, cluster, new TerminalDisplay(new PrintStream(output, true, UTF_8), false));
   }
 
   private List<String> lines() {

@@ -32,7 +32,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * Nodes of one cluster in this process: doors to one {@link FakeNode}, which carry out nothing for
  * a while after their leader has changed.
  */
-public final class FakeCluster implements ClusterProgram, AutoCloseable {
+public final class FakeCluster implements ClusterProcessFactory, AutoCloseable {
   private final FakeNode state = new FakeNode(40, 0, FakeNode.Fault.NONE);
   private final long electionMillis;
   private final long transferMillis;
@@ -66,13 +66,13 @@ public final class FakeCluster implements ClusterProgram, AutoCloseable {
   }
 
   @Override
-  public AdminCall admin(Path folder, ProgramBuild build, List<String> arguments)
+  public AdminCommandResult admin(Path folder, ProgramBuild build, List<String> arguments)
       throws IOException {
     String verb = arguments.getFirst();
     String name = name(arguments);
     calls.add(verb + " " + name + rest(arguments.subList(3, arguments.size())));
     if (verb.equals("join") && joinFailures.getAndDecrement() > 0) {
-      return new AdminCall(joinExitCode, "nobody answers");
+      return new AdminCommandResult(joinExitCode, "nobody answers");
     }
     if (verb.equals("transfer")) {
       lead(arguments.getLast(), transferMillis);
@@ -82,7 +82,7 @@ public final class FakeCluster implements ClusterProgram, AutoCloseable {
       Files.createFile(
           Files.createDirectories(config.resolveSibling("data")).resolve("node.id.new"));
     }
-    return new AdminCall(ExitCode.WELL, "");
+    return new AdminCommandResult(ExitCode.WELL, "");
   }
 
   @Override

@@ -58,7 +58,7 @@ class LocalClusterTest {
       assertThat(said).containsExactly("Joining n2 ...", "Joining n3 ...");
       assertThat(cluster.secretKey()).isEqualTo(FakeNode.KEY);
       assertThat(cluster.view().ready()).isTrue();
-      assertThat(cluster.view().leader("main")).map(ClusterView.Member::name).hasValue("n1");
+      assertThat(cluster.view().leader("main")).map(LocalClusterStatus.Member::name).hasValue("n1");
       assertThat(cluster.urls()).hasSize(3).doesNotHaveDuplicates();
       assertThat(cluster.balanced()).isFalse();
       assertThat(cluster.front()).isEqualTo(cluster.urls().getFirst());
@@ -120,7 +120,7 @@ class LocalClusterTest {
                               .filter(m -> m.process().restarts() == 1)
                               .isPresent()))
           .isTrue();
-      assertThat(cluster.view().leader("main")).map(ClusterView.Member::name).hasValue("n2");
+      assertThat(cluster.view().leader("main")).map(LocalClusterStatus.Member::name).hasValue("n2");
       assertThat(program.calls()).endsWith("kill n1", "serve n1");
     }
   }

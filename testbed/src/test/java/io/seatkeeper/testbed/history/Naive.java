@@ -1,9 +1,9 @@
 package io.seatkeeper.testbed.history;
 
-import io.seatkeeper.testbed.history.Entry.Action;
-import io.seatkeeper.testbed.history.Entry.Ending;
-import io.seatkeeper.testbed.history.Entry.Part;
-import io.seatkeeper.testbed.history.Entry.Seen;
+import io.seatkeeper.testbed.history.HistoryEntry.Action;
+import io.seatkeeper.testbed.history.HistoryEntry.Ending;
+import io.seatkeeper.testbed.history.HistoryEntry.Part;
+import io.seatkeeper.testbed.history.HistoryEntry.Seen;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,7 +24,7 @@ final class Naive {
   private final List<Act> acts = new ArrayList<>();
 
   /** Something that happened, or may have. */
-  private record Act(@Nullable Entry entry, String expires, long start, long end, boolean must) {}
+  private record Act(@Nullable HistoryEntry entry, String expires, long start, long end, boolean must) {}
 
   /** Who has how much. */
   private record Owners(Map<String, Integer> held, Map<String, Integer> booked, Set<String> ended) {
@@ -47,19 +47,19 @@ final class Naive {
     this.area = file.isArea(label);
     this.sessions = sessions;
     Map<String, Long> deadlines = new HashMap<>();
-    for (Entry entry : file.entries()) {
+    for (HistoryEntry entry : file.entries()) {
       boolean known = entry.ending() != Ending.OPEN;
       boolean tells = entry.action().isRead() || entry.ending() == Ending.REFUSED;
       if (tells && !known) {
         continue;
       }
-      boolean session = entry.action().isRead() && entry.reading() == Entry.Reading.SESSION;
+      boolean session = entry.action().isRead() && entry.reading() == HistoryEntry.Reading.SESSION;
       if (!session || sessions) {
         long start = session ? Long.MIN_VALUE : entry.startMicros();
         acts.add(new Act(entry, "", start, known ? entry.endMicros() : Long.MAX_VALUE, known));
       }
       if (entry.action() == Action.HOLD) {
-        long soonest = entry.ok() ? ClockBounds.earliestEndMicros(entry) : Long.MIN_VALUE;
+        long soonest = entry.ok() ? HoldExpiryBounds.earliestEndMicros(entry) : Long.MIN_VALUE;
         deadlines.merge(entry.token(), soonest, Math::max);
       }
     }
@@ -98,13 +98,13 @@ final class Naive {
 
   /** A read waits for what its client was told before, up to the answer whose token it brings. */
   private boolean waits(Act act, Set<Act> left) {
-    Entry read = act.entry();
+    HistoryEntry read = act.entry();
     if (read == null || !read.action().isRead() || read.after().isEmpty()) {
       return false;
     }
     int upTo = 0;
     for (Act other : acts) {
-      Entry entry = other.entry();
+      HistoryEntry entry = other.entry();
       if (entry != null
           && entry.fan() == read.fan()
           && entry.line() < read.line()
@@ -113,7 +113,7 @@ final class Naive {
       }
     }
     for (Act other : left) {
-      Entry entry = other.entry();
+      HistoryEntry entry = other.entry();
       if (entry != null
           && entry.ok()
           && entry.fan() == read.fan()
@@ -130,7 +130,7 @@ final class Naive {
       owners.held().remove(act.expires());
       return owners.ended().add(act.expires());
     }
-    Entry entry = act.entry();
+    HistoryEntry entry = act.entry();
     if (entry.action().isRead()) {
       return shows(entry, owners);
     }
@@ -171,7 +171,7 @@ final class Naive {
     };
   }
 
-  private boolean shows(Entry entry, Owners owners) {
+  private boolean shows(HistoryEntry entry, Owners owners) {
     int held = 0;
     int booked = 0;
     for (Seen seen : entry.seen()) {

@@ -30,19 +30,19 @@ class SearchAgainstNaiveTest {
   @Test
   void shouldDecideAsTryingEveryOrderDoes() throws Exception {
     Path path = folder.resolve("history");
-    Map<PlaceCheck.Kind, Integer> kinds = new EnumMap<>(PlaceCheck.Kind.class);
+    Map<ObjectHistoryCheck.Kind, Integer> kinds = new EnumMap<>(ObjectHistoryCheck.Kind.class);
     for (long seed = SEED; seed < SEED + HISTORIES; seed++) {
       RandomHistory drawn = new RandomHistory(seed);
       HistoryFile file = HistoryFile.read(drawn.told().writeTo(path));
 
-      PlaceCheck.Kind decided = decide(file);
+      ObjectHistoryCheck.Kind decided = decide(file);
 
       boolean linearizable = Naive.explains(file, RandomHistory.LABEL, false);
       boolean all = linearizable && Naive.explains(file, RandomHistory.LABEL, true);
-      PlaceCheck.Kind expected =
+      ObjectHistoryCheck.Kind expected =
           all
-              ? PlaceCheck.Kind.WELL
-              : linearizable ? PlaceCheck.Kind.SESSION_BROKEN : PlaceCheck.Kind.NOT_LINEARIZABLE;
+              ? ObjectHistoryCheck.Kind.WELL
+              : linearizable ? ObjectHistoryCheck.Kind.SESSION_BROKEN : ObjectHistoryCheck.Kind.NOT_LINEARIZABLE;
       assertThat(decided)
           .as(
               "seed %d (-Dtest=SearchAgainstNaiveTest -Dseatkeeper.seed=%d):%n%s",
@@ -50,8 +50,8 @@ class SearchAgainstNaiveTest {
           .isEqualTo(expected);
       kinds.merge(decided, 1, Integer::sum);
     }
-    for (PlaceCheck.Kind kind : PlaceCheck.Kind.values()) {
-      if (kind != PlaceCheck.Kind.UNDECIDED) {
+    for (ObjectHistoryCheck.Kind kind : ObjectHistoryCheck.Kind.values()) {
+      if (kind != ObjectHistoryCheck.Kind.UNDECIDED) {
         assertThat(kinds.getOrDefault(kind, 0))
             .as("histories that are " + kind)
             .isGreaterThan(HISTORIES / 200);
@@ -59,13 +59,13 @@ class SearchAgainstNaiveTest {
     }
   }
 
-  private static PlaceCheck.Kind decide(HistoryFile file) {
-    List<PlaceHistory> places = Unfolding.of(file, new TokenLives(file));
+  private static ObjectHistoryCheck.Kind decide(HistoryFile file) {
+    List<ObjectHistory> places = HistoryPartitioner.of(file, new TokenLifetimes(file));
     return places.stream()
-        .map(place -> new PlaceCheck(place, Search.Bounds.USUAL, new Wording(file, false)).find())
-        .map(PlaceCheck.Finding::kind)
+        .map(place -> new ObjectHistoryCheck(place, LinearizationSearch.Bounds.USUAL, new ViolationFormatter(file, false)).find())
+        .map(ObjectHistoryCheck.Finding::kind)
         .findFirst()
-        .orElse(PlaceCheck.Kind.WELL);
+        .orElse(ObjectHistoryCheck.Kind.WELL);
   }
 
   /** Three fans and a reader at one object, each doing one thing after another. */

@@ -25,7 +25,7 @@ class CallerTest {
 
   private final Deque<Integer> statuses = new ArrayDeque<>();
   private final List<String> keys = Collections.synchronizedList(new ArrayList<>());
-  private final LoadFigures figures = new LoadFigures();
+  private final LoadStatistics statistics = new LoadStatistics();
   private HttpServer server;
   private ConnectionPool pool;
 
@@ -72,8 +72,8 @@ class CallerTest {
     assertThat(reply.verdict()).isEqualTo(FinalReply.Verdict.OK);
     assertThat(reply.sends()).isEqualTo(5);
     assertThat(keys).hasSize(5).containsOnly("the-key");
-    assertThat(figures.retries()).isEqualTo(4);
-    assertThat(figures.lostConnections()).isEqualTo(1);
+    assertThat(statistics.retries()).isEqualTo(4);
+    assertThat(statistics.lostConnections()).isEqualTo(1);
   }
 
   @Test
@@ -112,7 +112,7 @@ class CallerTest {
 
   private FinalReply call(RetryPolicy policy, Integer... answers) throws InterruptedException {
     statuses.addAll(Arrays.asList(answers));
-    return new RetryingCaller(pool, policy, figures)
-        .call(HttpAsk.post("/v1/x", "the-key", "{}"), () -> 0.5);
+    return new RetryingCaller(pool, policy, statistics)
+        .call(LoadHttpRequest.post("/v1/x", "the-key", "{}"), () -> 0.5);
   }
 }

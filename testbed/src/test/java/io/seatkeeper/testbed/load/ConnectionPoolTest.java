@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(180)
 class ConnectionPoolTest {
   private static final int CONNECTIONS = 4;
-  private static final HttpAsk ASK = HttpAsk.post("/", "the-key", "{}");
+  private static final LoadHttpRequest ASK = LoadHttpRequest.post("/", "the-key", "{}");
 
   @Test
   void shouldSpreadRequestsOverTheNodes() throws Exception {
@@ -59,8 +59,8 @@ class ConnectionPoolTest {
         Node other = new Node(0);
         ConnectionPool pool = pool(hangsUp, other)) {
       hangsUp.hangUp();
-      LoadFigures figures = new LoadFigures();
-      RetryingCaller caller = new RetryingCaller(pool, new RetryPolicy(1, 10, 5_000), figures);
+      LoadStatistics statistics = new LoadStatistics();
+      RetryingCaller caller = new RetryingCaller(pool, new RetryPolicy(1, 10, 5_000), statistics);
 
       for (int request = 0; request < 10 * CONNECTIONS; request++) {
         assertThat(caller.call(ASK, () -> 0.5).verdict()).isEqualTo(FinalReply.Verdict.OK);
@@ -68,7 +68,7 @@ class ConnectionPoolTest {
 
       assertThat(other.requests()).isEqualTo(10 * CONNECTIONS);
       assertThat(hangsUp.requests()).as("it is avoided").isPositive().isLessThan(CONNECTIONS * 5);
-      assertThat(figures.lostConnections()).isEqualTo(hangsUp.requests());
+      assertThat(statistics.lostConnections()).isEqualTo(hangsUp.requests());
     }
   }
 
@@ -109,7 +109,7 @@ class ConnectionPoolTest {
   void shouldSendTheCausalToken() throws Exception {
     try (Node one = new Node(0);
         ConnectionPool pool = new ConnectionPool(one.url(), "", 1)) {
-      assertThat(pool.exchange(HttpAsk.get("/").notBefore("1.main.0.z")).answer().body())
+      assertThat(pool.exchange(LoadHttpRequest.get("/").notBefore("1.main.0.z")).answer().body())
           .isEqualTo("1.main.0.z");
     }
   }

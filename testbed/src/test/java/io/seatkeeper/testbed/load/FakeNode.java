@@ -218,7 +218,7 @@ public final class FakeNode implements AutoCloseable {
     }
   }
 
-  private void release(String token, @Nullable List<Place> places) {
+  private void release(String token, @Nullable List<ObjectQuantity> places) {
     for (Map.Entry<String, List<Share>> entry : shares.entrySet()) {
       if (places == null || places.stream().anyMatch(p -> p.label().equals(entry.getKey()))) {
         entry.getValue().removeIf(share -> !share.booked() && share.owner().equals(token));
@@ -241,12 +241,12 @@ public final class FakeNode implements AutoCloseable {
       return refused(410, "TOKEN_EXPIRED");
     }
     JsonObject best = body.getJsonObject("bestAvailable");
-    List<Place> places =
-        best == null ? Place.parse(objects(body)) : firstFree(best.getInteger("count"));
+    List<ObjectQuantity> places =
+        best == null ? ObjectQuantity.parse(objects(body)) : firstFree(best.getInteger("count"));
     if (places.isEmpty()) {
       return refused(409, "NO_BEST_AVAILABLE");
     }
-    for (Place place : places) {
+    for (ObjectQuantity place : places) {
       if (fault != Fault.SELLS_TWICE && taken(place.label()) + place.quantity() > room(place)) {
         return refused(409, "OBJECT_NOT_FREE");
       }
@@ -260,8 +260,8 @@ public final class FakeNode implements AutoCloseable {
 
   private Given book(JsonObject body) {
     String token = body.getString("holdToken");
-    List<Place> places = Place.parse(objects(body));
-    for (Place place : places) {
+    List<ObjectQuantity> places = ObjectQuantity.parse(objects(body));
+    for (ObjectQuantity place : places) {
       if (!holds(token, place)) {
         return refused(409, "NOT_HELD_BY_TOKEN");
       }
@@ -278,8 +278,8 @@ public final class FakeNode implements AutoCloseable {
 
   private Given giveBack(JsonObject body) {
     String token = body.getString("holdToken");
-    List<Place> places = Place.parse(objects(body));
-    for (Place place : places) {
+    List<ObjectQuantity> places = ObjectQuantity.parse(objects(body));
+    for (ObjectQuantity place : places) {
       if (!holds(token, place)) {
         return refused(409, "NOT_HELD_BY_TOKEN");
       }
@@ -288,13 +288,13 @@ public final class FakeNode implements AutoCloseable {
     return new Given(200, "{\"released\":1}");
   }
 
-  private boolean holds(String token, Place place) {
+  private boolean holds(String token, ObjectQuantity place) {
     return shares.getOrDefault(place.label(), List.of()).stream()
         .anyMatch(share -> !share.booked() && share.owner().equals(token));
   }
 
-  private void add(List<Place> places, Share owner) {
-    for (Place place : places) {
+  private void add(List<ObjectQuantity> places, Share owner) {
+    for (ObjectQuantity place : places) {
       shares
           .computeIfAbsent(place.label(), _ -> new ArrayList<>())
           .add(new Share(owner.booked(), owner.owner(), place.quantity()));
@@ -302,11 +302,11 @@ public final class FakeNode implements AutoCloseable {
     version++;
   }
 
-  private List<Place> firstFree(int party) {
-    List<Place> free = new ArrayList<>();
+  private List<ObjectQuantity> firstFree(int party) {
+    List<ObjectQuantity> free = new ArrayList<>();
     for (int seat = 1; seat <= seats && free.size() < party; seat++) {
       if (taken("A-" + seat) == 0) {
-        free.add(new Place("A-" + seat, 1));
+        free.add(new ObjectQuantity("A-" + seat, 1));
       }
     }
     return free.size() < party ? List.of() : free;
@@ -323,7 +323,7 @@ public final class FakeNode implements AutoCloseable {
         .sum();
   }
 
-  private int room(Place place) {
+  private int room(ObjectQuantity place) {
     return place.label().equals("GA") ? areaCapacity : 1;
   }
 

@@ -57,13 +57,13 @@ class HttpConnectionTest {
             + "content-length: 0\r\n\r\n"
             + ("HTTP/1.1 200 OK\r\ncontent-length: 20000\r\nconnection: close\r\n\r\n" + longBody);
     try (HttpConnection connection = connectionThatReads(answers, piece)) {
-      HttpAnswer created = connection.exchange(new byte[1]);
-      assertThat(created).isEqualTo(new HttpAnswer(201, "\"t1\"", "", 0, "hällo"));
+      LoadHttpResponse created = connection.exchange(new byte[1]);
+      assertThat(created).isEqualTo(new LoadHttpResponse(201, "\"t1\"", "", 0, "hällo"));
       assertThat(connection.reusable()).isTrue();
       assertThat(connection.exchange(new byte[1]))
-          .isEqualTo(new HttpAnswer(304, "\"t2\"", "c1", 0, ""));
+          .isEqualTo(new LoadHttpResponse(304, "\"t2\"", "c1", 0, ""));
       assertThat(connection.exchange(new byte[1]).body()).isEqualTo("abc0123456789");
-      assertThat(connection.exchange(new byte[1])).isEqualTo(new HttpAnswer(503, "", "", 2000, ""));
+      assertThat(connection.exchange(new byte[1])).isEqualTo(new LoadHttpResponse(503, "", "", 2000, ""));
       assertThat(connection.exchange(new byte[1]).body()).isEqualTo(longBody);
       assertThat(connection.reusable()).isFalse();
     }

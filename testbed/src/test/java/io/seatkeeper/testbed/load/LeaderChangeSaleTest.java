@@ -32,14 +32,14 @@ class LeaderChangeSaleTest {
       OnSaleOptions options =
           new OnSaleOptions(nodes.urls(), EVENT, nodes.secretKey(), FANS, 240, 0, FANS, 1, null);
 
-      try (OnSale sale = OnSale.open(options)) {
-        CompletableFuture<LoadReport> selling = sale.start();
-        awaitBookings(sale);
+      try (OnSaleLoadRun run = OnSaleLoadRun.open(options)) {
+        CompletableFuture<LoadReport> selling = run.start();
+        awaitBookings(run);
         String successor = leads(operator, "n2") ? "n3" : "n2";
         operator.transfer(SHARD, successor);
         Until.holds(successor + " leads", () -> leads(operator, successor));
-        awaitBookings(sale);
-        sale.stop();
+        awaitBookings(run);
+        run.stop();
         LoadReport report = selling.get();
 
         assertThat(report.faults()).isEmpty();
@@ -50,9 +50,9 @@ class LeaderChangeSaleTest {
     }
   }
 
-  private static void awaitBookings(OnSale sale) {
-    long enough = sale.progress().bookings() + BOOKINGS_PER_LEADER;
-    Until.holds(enough + " bookings", () -> sale.progress().bookings() >= enough);
+  private static void awaitBookings(OnSaleLoadRun run) {
+    long enough = run.progress().bookings() + BOOKINGS_PER_LEADER;
+    Until.holds(enough + " bookings", () -> run.progress().bookings() >= enough);
   }
 
   private static boolean leads(ClusterSetup operator, String node) {

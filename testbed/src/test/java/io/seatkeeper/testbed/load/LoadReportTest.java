@@ -30,7 +30,7 @@ class LoadReportTest {
         2.0,
         Map.of("OBJECT_NOT_FREE", 100L, "AREA_FULL", 1L),
         List.of(),
-        new Strain(5.678, 0.3812, 12.3456, 0.9512),
+        new LoadGeneratorUsage(5.678, 0.3812, 12.3456, 0.9512),
         77,
         1.26);
   }

@@ -10,11 +10,11 @@ final class MapViews {
   private MapViews() {}
 
   /** A map where every object has a state, and each area the same numbers. */
-  static MapView of(House house, IntUnaryOperator states, MapView.AreaCount... areas) {
-    byte[] bytes = new byte[house.objectCount()];
+  static SeatMapSnapshot of(ClientVenueModel venue, IntUnaryOperator states, SeatMapSnapshot.AreaCount... areas) {
+    byte[] bytes = new byte[venue.objectCount()];
     JsonObject counts = new JsonObject();
     for (int object = 0; object < bytes.length; object++) {
-      if (house.area(object)) {
+      if (venue.area(object)) {
         counts.put(
             String.valueOf(object),
             new JsonObject()
@@ -26,8 +26,8 @@ final class MapViews {
         bytes[object] = (byte) states.applyAsInt(object);
       }
     }
-    return MapView.parse(
-        house,
+    return SeatMapSnapshot.parse(
+        venue,
         new JsonObject()
             .put("version", 1)
             .put("statuses", new JsonArray().add("free").add("held").add("booked"))

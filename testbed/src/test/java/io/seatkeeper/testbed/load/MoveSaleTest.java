@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.server.charts.BenchmarkVenue;
-import io.seatkeeper.testbed.cli.ReportText;
+import io.seatkeeper.testbed.cli.LoadReportFormatter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -33,8 +33,8 @@ class MoveSaleTest {
               nodes.urls(), EVENT, nodes.secretKey(), 60, 60, PACE_SECONDS, 16, 1, null);
       int moves = 0;
       LoadReport report;
-      try (Sales sales = Sales.open(options, List.of(EVENT))) {
-        CompletableFuture<Sales.Result> selling = sales.start();
+      try (MultiEventLoadRun multiEventLoadRun = MultiEventLoadRun.open(options, List.of(EVENT))) {
+        CompletableFuture<MultiEventLoadRun.Result> selling = multiEventLoadRun.start();
         while (moves < MOVES && !selling.isDone()) {
           String from = operator.placements().getFirst().shard();
           operator.move(EVENT, from.equals("s1") ? "s2" : "s1");
@@ -43,7 +43,7 @@ class MoveSaleTest {
         report = selling.join().total();
       }
 
-      System.out.println(moves + " moves; " + ReportText.of(report));
+      System.out.println(moves + " moves; " + LoadReportFormatter.of(report));
       assertThat(moves).isGreaterThan(1);
       assertThat(report.faults()).isEmpty();
       assertThat(report.doubleSold()).isZero();

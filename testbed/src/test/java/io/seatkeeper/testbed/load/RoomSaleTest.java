@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.server.charts.BenchmarkVenue;
 import io.seatkeeper.server.http.SeatkeeperServer;
 import io.seatkeeper.server.http.ServerConfig;
-import io.seatkeeper.testbed.history.HistoryCheck;
-import io.seatkeeper.testbed.history.Verdict;
+import io.seatkeeper.testbed.history.LinearizabilityChecker;
+import io.seatkeeper.testbed.history.LinearizabilityResult;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,15 +44,15 @@ class RoomSaleTest {
       Path history = folder.resolve("history");
       OnSaleOptions options = new OnSaleOptions(url, EVENT, key, 60, 60, 0, 16, 1, history);
 
-      try (OnSale sale = OnSale.open(options)) {
-        LoadReport report = sale.run();
+      try (OnSaleLoadRun run = OnSaleLoadRun.open(options)) {
+        LoadReport report = run.run();
 
         assertThat(report.faults()).isEmpty();
         assertThat(report.soldOut()).isTrue();
-        assertThat(sale.lineWords())
+        assertThat(run.lineWords())
             .matches("waiting room: (moving|sold-out), .* [1-9][0-9]* called");
       }
-      Verdict verdict = HistoryCheck.check(List.of(history));
+      LinearizabilityResult verdict = LinearizabilityChecker.check(List.of(history));
       assertThat(verdict.clashes()).isEmpty();
       assertThat(verdict.ok()).isTrue();
     }

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Nodes that are none, of which the second leads. */
-final class FakeStage implements Stage {
+final class FakeStage implements RehearsalTarget {
   final List<String> calls = new ArrayList<>();
   final Map<String, String> lastWords = new HashMap<>();
   boolean whole = true;

@@ -12,15 +12,15 @@ import org.xml.sax.InputSource;
 class RehearsalReportTest {
   private static final RehearsalReport.Setting SETTING =
       new RehearsalReport.Setting(3, 42, 2, 5_000);
-  private static final Injected KILL =
-      new Injected(1, "kill", "killed <hard> & \"fast\"", "n2", true, 1_000, 2_000, 5_000, 1_500);
-  private static final Injected LOST =
-      new Injected(2, "disk", "lost its data directory", "n3", false, 6_000, 7_000, -1, 0);
-  private static final List<SaleLine.Second> LINE =
+  private static final InjectedFault KILL =
+      new InjectedFault(1, "kill", "killed <hard> & \"fast\"", "n2", true, 1_000, 2_000, 5_000, 1_500);
+  private static final InjectedFault LOST =
+      new InjectedFault(2, "disk", "lost its data directory", "n3", false, 6_000, 7_000, -1, 0);
+  private static final List<SaleTimeline.Second> LINE =
       List.of(
-          new SaleLine.Second(10, 4, 3.5, 20),
-          new SaleLine.Second(0, 0, -1, -1),
-          new SaleLine.Second(20, 8, 4, 1_200));
+          new SaleTimeline.Second(10, 4, 3.5, 20),
+          new SaleTimeline.Second(0, 0, -1, -1),
+          new SaleTimeline.Second(20, 8, 4, 1_200));
 
   @Test
   void shouldBeginWithWhatMachinesCompare() {
@@ -51,7 +51,7 @@ class RehearsalReportTest {
     assertThat(report.text()).contains("1.5 s, while n2 (leader) killed");
     JsonObject fault = new JsonObject(report.json()).getJsonArray("faultList").getJsonObject(0);
     assertThat(fault.getLong("gapMs")).isEqualTo(1_500);
-    assertThat(RehearsalPage.html(report)).contains("<td>1.5 s</td>");
+    assertThat(RehearsalHtmlReport.html(report)).contains("<td>1.5 s</td>");
   }
 
   @Test
@@ -67,7 +67,7 @@ class RehearsalReportTest {
 
   @Test
   void shouldDrawAPageThatNeedsNothingElse() throws Exception {
-    String page = RehearsalPage.html(report(List.of("n1 <went> away")));
+    String page = RehearsalHtmlReport.html(report(List.of("n1 <went> away")));
 
     assertThat(page)
         .contains(
@@ -95,10 +95,10 @@ class RehearsalReportTest {
             null,
             0,
             List.of(),
-            new SaleLine.Gap(0, 0),
+            new SaleTimeline.Gap(0, 0),
             List.of("It did not begin."));
 
-    assertThat(RehearsalPage.html(report)).contains("It did not begin.").doesNotContain("NaN");
+    assertThat(RehearsalHtmlReport.html(report)).contains("It did not begin.").doesNotContain("NaN");
   }
 
   private static RehearsalReport report(List<String> reasons) {
@@ -110,7 +110,7 @@ class RehearsalReportTest {
         new HistoryVerdict(true, true, 100, 20, List.of()),
         3,
         LINE,
-        new SaleLine.Gap(500, 2_000),
+        new SaleTimeline.Gap(500, 2_000),
         reasons);
   }
 }

@@ -25,7 +25,7 @@ import io.seatkeeper.server.payment.UnansweredException;
 import io.seatkeeper.server.payment.stripe.StripeKeys;
 import io.seatkeeper.server.payment.stripe.StripeProvider;
 import io.seatkeeper.server.payment.stripe.StripeSettings;
-import io.seatkeeper.testbed.stripe.StandInStripe.Mood;
+import io.seatkeeper.testbed.stripe.FakeStripeServer.Mood;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -41,18 +41,18 @@ class StripeProviderTest {
   private static final String ORDER = "K7Q2-9XFD";
   private static final StripeKeys KEYS = new StripeKeys("sk_live_standin", "pk_live_standin");
 
-  private StandInStripe stripe;
+  private FakeStripeServer fakeStripeServer;
   private StripeProvider provider;
 
   @BeforeEach
   void start() throws IOException {
-    stripe = new StandInStripe(KEYS.secret());
+    fakeStripeServer = new FakeStripeServer(KEYS.secret());
     provider = node();
   }
 
   @AfterEach
   void stop() {
-    stripe.close();
+    fakeStripeServer.close();
   }
 
   /** A node that knows nothing of what others did. */
@@ -61,7 +61,7 @@ class StripeProviderTest {
   }
 
   private StripeSettings settings() {
-    return StripeSettings.of(KEYS).at(stripe.url(), stripe.url());
+    return StripeSettings.of(KEYS).at(fakeStripeServer.url(), fakeStripeServer.url());
   }
 
   private static Charge charge(String payment) {
@@ -69,32 +69,32 @@ class StripeProviderTest {
         new OrderName("gala", ORDER), Mode.LIVE, "id-of-" + ORDER, "EUR", 4500, payment, 60_000);
   }
 
-  private Standing pay(StandInCard card) throws InterruptedException {
-    return provider.authorise(charge(""), new Card(stripe.token(card)));
+  private Standing pay(FakeStripeCard card) throws InterruptedException {
+    return provider.authorise(charge(""), new Card(fakeStripeServer.token(card)));
   }
 
   private String reserved() throws InterruptedException {
-    return ((Authorised) pay(StandInCard.GOOD)).payment();
+    return ((Authorised) pay(FakeStripeCard.GOOD)).payment();
   }
 
   @Test
   void shouldReserveTakeAndReturnMoney() throws InterruptedException {
     String payment = reserved();
-    assertThat(stripe.reserved(ORDER)).isEqualTo(4500);
+    assertThat(fakeStripeServer.reserved(ORDER)).isEqualTo(4500);
 
     assertThat(provider.capture(charge(payment))).isEqualTo(new Taken(payment));
-    assertThat(stripe.taken(ORDER)).isEqualTo(4500);
+    assertThat(fakeStripeServer.taken(ORDER)).isEqualTo(4500);
 
     assertThat(provider.refund(charge(payment))).isInstanceOf(Returned.class);
     assertThat(provider.refund(charge(payment))).isInstanceOf(Returned.class);
-    assertThat(stripe.taken(ORDER)).isZero();
+    assertThat(fakeStripeServer.taken(ORDER)).isZero();
   }
 
   @Test
   void shouldLeaveNothingThatCouldBePaidAfterADeclinedCard() throws InterruptedException {
-    assertThat(pay(StandInCard.DECLINED)).isEqualTo(new Declined());
+    assertThat(pay(FakeStripeCard.DECLINED)).isEqualTo(new Declined());
 
-    assertThat(stripe.calls().getLast()).endsWith("/cancel");
+    assertThat(fakeStripeServer.calls().getLast()).endsWith("/cancel");
     assertThat(provider.find(charge(""))).isEqualTo(new Declined());
   }
 
@@ -102,31 +102,31 @@ class StripeProviderTest {
   void shouldReserveOnceForTwoNodesAndTwoCards() throws InterruptedException {
     String payment = reserved();
 
-    Standing other = node().authorise(charge(""), new Card(stripe.token(StandInCard.GOOD)));
+    Standing other = node().authorise(charge(""), new Card(fakeStripeServer.token(FakeStripeCard.GOOD)));
 
     assertThat(other).isEqualTo(new Authorised(payment));
-    assertThat(stripe.reserved(ORDER)).isEqualTo(4500);
+    assertThat(fakeStripeServer.reserved(ORDER)).isEqualTo(4500);
   }
 
   @Test
   void shouldGoOnWhenTheBuyerHasApproved() throws InterruptedException {
-    Card card = new Card(stripe.token(StandInCard.APPROVED));
+    Card card = new Card(fakeStripeServer.token(FakeStripeCard.APPROVED));
     Standing asked = provider.authorise(charge(""), card);
     assertThat(asked).isInstanceOf(AwaitsBuyer.class);
     assertThat(asked.toString()).doesNotContain("secret");
 
-    assertThat(stripe.approve(((AwaitsBuyer) asked).secret(), true)).isTrue();
+    assertThat(fakeStripeServer.approve(((AwaitsBuyer) asked).secret(), true)).isTrue();
 
     assertThat(provider.authorise(charge(""), card)).isInstanceOf(Authorised.class);
   }
 
   @Test
   void shouldEndAnApprovalThatIsTooLate() throws InterruptedException {
-    AwaitsBuyer asked = (AwaitsBuyer) pay(StandInCard.APPROVED);
+    AwaitsBuyer asked = (AwaitsBuyer) pay(FakeStripeCard.APPROVED);
 
     assertThat(provider.giveUp(charge(""))).isInstanceOf(GivenUp.class);
 
-    assertThat(stripe.approve(asked.secret(), true)).isFalse();
+    assertThat(fakeStripeServer.approve(asked.secret(), true)).isFalse();
   }
 
   @ParameterizedTest
@@ -136,20 +136,20 @@ class StripeProviderTest {
   void shouldFindOutWhatCameOfACallWithoutAnAnswer(Mood mood) throws InterruptedException {
     String payment = reserved();
     // A call whose line is cut is repeated once by the JDK itself.
-    stripe.next(mood, mood);
+    fakeStripeServer.next(mood, mood);
 
     assertThatThrownBy(() -> provider.capture(charge(payment)))
         .isInstanceOf(UnansweredException.class);
 
     assertThat(provider.find(charge(payment))).isEqualTo(new Taken(payment));
-    assertThat(stripe.taken(ORDER)).isEqualTo(4500);
+    assertThat(fakeStripeServer.taken(ORDER)).isEqualTo(4500);
   }
 
   @Test
   void shouldComeAgainWhenStripeIsTooBusy() throws InterruptedException {
-    stripe.next(Mood.TOO_BUSY, Mood.TOO_BUSY);
+    fakeStripeServer.next(Mood.TOO_BUSY, Mood.TOO_BUSY);
 
-    assertThat(pay(StandInCard.GOOD)).isInstanceOf(Authorised.class);
+    assertThat(pay(FakeStripeCard.GOOD)).isInstanceOf(Authorised.class);
   }
 
   @Test
@@ -171,12 +171,12 @@ class StripeProviderTest {
 
     assertThat(lost).isEqualTo(first).isEqualTo(new PartRefund(first.refund(), 1000, true));
     assertThat(second.refund()).isNotEqualTo(first.refund());
-    assertThat(stripe.taken(ORDER)).isEqualTo(3000);
+    assertThat(fakeStripeServer.taken(ORDER)).isEqualTo(3000);
   }
 
   @Test
   void shouldSayThatARefundIsUnderWay() throws InterruptedException {
-    String payment = ((Authorised) pay(StandInCard.REFUNDED_LATER)).payment();
+    String payment = ((Authorised) pay(FakeStripeCard.REFUNDED_LATER)).payment();
     provider.capture(charge(payment));
 
     assertThat(provider.refund(charge(payment))).isEqualTo(new Taken(payment));
@@ -188,25 +188,25 @@ class StripeProviderTest {
   @Test
   void shouldTakeTheSamePaymentOnEveryNodeAfterAFaultThatStripeRepeats()
       throws InterruptedException {
-    stripe.next(Mood.FAULTY);
-    assertThatThrownBy(() -> pay(StandInCard.GOOD)).isInstanceOf(UnansweredException.class);
+    fakeStripeServer.next(Mood.FAULTY);
+    assertThatThrownBy(() -> pay(FakeStripeCard.GOOD)).isInstanceOf(UnansweredException.class);
 
     String payment = reserved();
 
-    Standing other = node().authorise(charge(""), new Card(stripe.token(StandInCard.GOOD)));
+    Standing other = node().authorise(charge(""), new Card(fakeStripeServer.token(FakeStripeCard.GOOD)));
     assertThat(other).isEqualTo(new Authorised(payment));
-    assertThat(stripe.reserved(ORDER)).isEqualTo(4500);
+    assertThat(fakeStripeServer.reserved(ORDER)).isEqualTo(4500);
   }
 
   @Test
   void shouldReturnAllAfterAFaultThatStripeRepeats() throws InterruptedException {
     Charge charge = charge(reserved());
     provider.capture(charge);
-    stripe.next(Mood.FAULTY);
+    fakeStripeServer.next(Mood.FAULTY);
     assertThatThrownBy(() -> provider.refund(charge)).isInstanceOf(UnansweredException.class);
 
     assertThat(provider.refund(charge)).isInstanceOf(Returned.class);
-    assertThat(stripe.taken(ORDER)).isZero();
+    assertThat(fakeStripeServer.taken(ORDER)).isZero();
   }
 
   @Test
@@ -218,7 +218,7 @@ class StripeProviderTest {
             settings(),
             new Scheduler(TimeSource.SYSTEM),
             new PaymentClock(TimeSource.SYSTEM, 1_000_000));
-    stripe.next(Mood.FAULTY);
+    fakeStripeServer.next(Mood.FAULTY);
 
     for (StripeProvider node : List.of(provider, provider, later)) {
       assertThatThrownBy(() -> node.refundPart(charge, 1000, Set.of()))
@@ -226,7 +226,7 @@ class StripeProviderTest {
     }
 
     assertThat(later.refundPart(charge, 1000, Set.of())).isNotNull();
-    assertThat(stripe.taken(ORDER)).isEqualTo(3500);
+    assertThat(fakeStripeServer.taken(ORDER)).isEqualTo(3500);
   }
 
   @Test
@@ -239,10 +239,10 @@ class StripeProviderTest {
     Duration pace = node.pace();
 
     for (int number = 0; number < 3; number++) {
-      stripe.next(Mood.LOCKED, Mood.LOCKED, Mood.LOCKED, Mood.LOCKED);
+      fakeStripeServer.next(Mood.LOCKED, Mood.LOCKED, Mood.LOCKED, Mood.LOCKED);
       OrderName name = new OrderName("gala", "order-" + number);
       Charge charge = new Charge(name, Mode.LIVE, "id-" + number, "EUR", 4500, "", 60_000);
-      assertThat(node.authorise(charge, new Card(stripe.token(StandInCard.GOOD))))
+      assertThat(node.authorise(charge, new Card(fakeStripeServer.token(FakeStripeCard.GOOD))))
           .isInstanceOf(Authorised.class);
     }
 
@@ -251,9 +251,9 @@ class StripeProviderTest {
 
   @Test
   void shouldRefuseAtOnceOnceTheKeyWasRolled() throws InterruptedException {
-    stripe.roll("sk_live_another");
+    fakeStripeServer.roll("sk_live_another");
 
-    assertThatThrownBy(() -> pay(StandInCard.GOOD))
+    assertThatThrownBy(() -> pay(FakeStripeCard.GOOD))
         .isInstanceOf(NotDoneException.class)
         .hasMessageContaining("moved no money");
 
@@ -264,19 +264,19 @@ class StripeProviderTest {
   void shouldReturnNothingWithAKeyThatLacksTheRight() throws InterruptedException {
     String payment = reserved();
     provider.capture(charge(payment));
-    stripe.restrict(true);
+    fakeStripeServer.restrict(true);
 
     assertThatThrownBy(() -> provider.refund(charge(payment))).isInstanceOf(NotDoneException.class);
 
-    stripe.restrict(false);
+    fakeStripeServer.restrict(false);
     assertThat(provider.refund(charge(payment))).isInstanceOf(Returned.class);
   }
 
   @Test
   void shouldRefuseAnAmountThatTheAccountDoesNotTakeAndDeclineNoCard() {
-    stripe.least(5000);
+    fakeStripeServer.least(5000);
 
-    assertThatThrownBy(() -> pay(StandInCard.GOOD)).isInstanceOf(NotDoneException.class);
+    assertThatThrownBy(() -> pay(FakeStripeCard.GOOD)).isInstanceOf(NotDoneException.class);
 
     assertThat(provider.refused()).isEqualTo(1);
   }
@@ -284,6 +284,6 @@ class StripeProviderTest {
   @Test
   void shouldKnowNothingOfWhatTheShopTook() throws InterruptedException {
     assertThat(provider.find(charge("charge-17"))).isEqualTo(new Unknown());
-    assertThat(stripe.calls()).isEmpty();
+    assertThat(fakeStripeServer.calls()).isEmpty();
   }
 }

@@ -39,10 +39,10 @@ class StripeReadsTest {
   private record Duty(boolean isOnDuty, boolean isBusy) implements Lookout {}
 
   /** A node with an account of its own, so that one can tell who asks. */
-  private record Node(StandInStripe stripe, Listening sweep, Listening events)
+  private record Node(FakeStripeServer stripe, Listening sweep, Listening events)
       implements AutoCloseable {
     static Node start(Duty duty) throws IOException {
-      StandInStripe stripe = new StandInStripe(KEYS.secret());
+      FakeStripeServer stripe = new FakeStripeServer(KEYS.secret());
       StripeProvider provider =
           new StripeProvider(
               StripeSettings.of(KEYS)

@@ -39,47 +39,47 @@ class StripeRushTest {
    */
   @BeforeAll
   static void warmUp() throws Exception {
-    try (StandInStripe stripe = new StandInStripe(KEYS.secret())) {
-      StripeProvider node = node(stripe);
+    try (FakeStripeServer fakeStripeServer = new FakeStripeServer(KEYS.secret())) {
+      StripeProvider node = node(fakeStripeServer);
       for (int buyer = 0; buyer < EARLY_BUYERS; buyer++) {
-        buy(stripe, node, "early-" + buyer);
+        buy(fakeStripeServer, node, "early-" + buyer);
       }
     }
   }
 
   @Test
   void shouldServeEverybodyInARush() throws Exception {
-    try (StandInStripe stripe = new StandInStripe(KEYS.secret());
+    try (FakeStripeServer fakeStripeServer = new FakeStripeServer(KEYS.secret());
         ExecutorService buyers = Executors.newVirtualThreadPerTaskExecutor()) {
-      stripe.limit(CALLS_PER_SECOND);
-      List<StripeProvider> nodes = List.of(node(stripe), node(stripe));
+      fakeStripeServer.limit(CALLS_PER_SECOND);
+      List<StripeProvider> nodes = List.of(node(fakeStripeServer), node(fakeStripeServer));
       List<Future<Standing>> payments = new ArrayList<>();
       for (int buyer = 0; buyer < BUYERS; buyer++) {
         StripeProvider node = nodes.get(buyer % nodes.size());
         String order = "order-" + buyer;
-        payments.add(buyers.submit(() -> buy(stripe, node, order)));
+        payments.add(buyers.submit(() -> buy(fakeStripeServer, node, order)));
       }
 
       for (Future<Standing> payment : payments) {
         assertThat(payment.get()).isInstanceOf(Taken.class);
       }
       long needed = 3L * BUYERS;
-      assertThat(stripe.calls().size() - needed).as("refused calls").isLessThan(needed / 2);
+      assertThat(fakeStripeServer.calls().size() - needed).as("refused calls").isLessThan(needed / 2);
     }
   }
 
-  private static StripeProvider node(StandInStripe stripe) {
+  private static StripeProvider node(FakeStripeServer fakeStripeServer) {
     return new StripeProvider(
         StripeSettings.of(KEYS)
-            .at(stripe.url(), stripe.url())
+            .at(fakeStripeServer.url(), fakeStripeServer.url())
             .asking(CALLS_PER_SECOND, Duration.ofMinutes(1)),
         new Scheduler(TimeSource.SYSTEM));
   }
 
   /** As the order's page does: it asks again in a moment while nothing is decided. */
-  private static Standing buy(StandInStripe stripe, StripeProvider node, String order)
+  private static Standing buy(FakeStripeServer fakeStripeServer, StripeProvider node, String order)
       throws InterruptedException {
-    Card card = new Card(stripe.token(StandInCard.GOOD));
+    Card card = new Card(fakeStripeServer.token(FakeStripeCard.GOOD));
     Standing standing = node.authorise(charge(order, ""), card);
     while (standing instanceof Pending) {
       TimeUnit.MILLISECONDS.sleep(100);

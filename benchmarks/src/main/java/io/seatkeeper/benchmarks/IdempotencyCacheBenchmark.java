@@ -1,0 +1,85 @@
+package io.seatkeeper.benchmarks;
+
+import io.seatkeeper.core.command.ChannelAccess;
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.command.Selection;
+import io.seatkeeper.core.command.TokenLease;
+import io.seatkeeper.core.engine.SeatEngine;
+import io.seatkeeper.core.outcome.Outcome;
+import java.util.Arrays;
+import java.util.List;
+import java.util.SplittableRandom;
+
+/**
+ * What it costs a shard to remember the outcomes of holds of two seats: heap for each, the longest
+ * command until the memory is full and for a quarter longer, and the time of an image.
+ *
+ * <p>All is done several times, and each command counts with its shortest time: pauses of the
+ * machine and of the collector come at another command each time. Argument: how many outcomes.
+ */
+public final class IdempotencyCacheBenchmark {
+  private static final int TIMES = 4;
+  private static final int SEATS = 10_000;
+  private static final int TOKENS = 10_000;
+  private static final int COMMANDS_A_MILLISECOND = 27;
+
+  private final BenchmarkEngine benchmarkEngine = new BenchmarkEngine(1, SEATS);
+  private final SplittableRandom random = new SplittableRandom(42);
+  private final int[] shortestNanos;
+
+  private IdempotencyCacheBenchmark(int[] shortestNanos) {
+    this.shortestNanos = shortestNanos;
+  }
+
+  /** Prints the figures. */
+  public static void main(String[] arguments) {
+    int outcomes = arguments.length == 0 ? 8_000_000 : Integer.parseInt(arguments[0]);
+    int[] shortestNanos = new int[outcomes + outcomes / 4];
+    Arrays.fill(shortestNanos, Integer.MAX_VALUE);
+    for (int time = 0; time < TIMES; time++) {
+      new IdempotencyCacheBenchmark(shortestNanos).run(outcomes);
+    }
+    Arrays.sort(shortestNanos);
+    for (int behind : new int[] {0, 9, 99, shortestNanos.length / 1000, shortestNanos.length / 2}) {
+      System.out.printf(
+          "longer than all but %,d holds: %,d us%n",
+          behind, shortestNanos[shortestNanos.length - 1 - behind] / 1000);
+    }
+  }
+
+  private void run(int outcomes) {
+    benchmarkEngine.applyOrFail(new Command.SwitchBehaviour(SeatEngine.NEWEST_BEHAVIOUR));
+    benchmarkEngine.applyOrFail(new Command.ConfigureShard(outcomes, 86_400_000));
+    holds(0, TOKENS);
+    long before = BenchmarkEngine.usedBytes();
+    holds(TOKENS, outcomes);
+    System.out.printf(
+        "bytes for each: %d%n", (BenchmarkEngine.usedBytes() - before) / (outcomes - TOKENS));
+    System.out.printf("an image: %,d us%n", benchmarkEngine.shortestImageNanos() / 1000);
+    holds(outcomes, shortestNanos.length);
+  }
+
+  private void holds(int from, int to) {
+    for (int at = from; at < to; at++) {
+      int seat = random.nextInt(SEATS - 1);
+      List<Selection> seats = List.of(Selection.of(benchmarkEngine.event(0), seat, seat + 1));
+      TokenLease lease =
+          new TokenLease(1 + random.nextInt(TOKENS), BenchmarkEngine.WORKSPACE, 80_000_000, "");
+      Command hold = new Command.HoldObjects(lease, seats, ChannelAccess.GENERAL);
+      RequestKey key = new RequestKey(random.nextLong(), random.nextLong(), random.nextLong(), at);
+      Request request = new Request(hold, key);
+      long started = System.nanoTime();
+      Outcome held = benchmarkEngine.apply(request).outcome();
+      shortestNanos[at] = (int) Math.min(shortestNanos[at], System.nanoTime() - started);
+      if (!(held instanceof Outcome.ObjectsHeld)) {
+        throw new IllegalStateException("not held: " + held);
+      }
+      benchmarkEngine.applyOrFail(new Command.ReleaseObjects(lease.token(), "", seats));
+      if (at % COMMANDS_A_MILLISECOND == 0) {
+        benchmarkEngine.advanceMillis(1);
+      }
+    }
+  }
+}

@@ -1,0 +1,113 @@
+package io.seatkeeper.benchmarks;
+
+import io.seatkeeper.core.command.Caller;
+import io.seatkeeper.core.command.ChannelAccess;
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
+import io.seatkeeper.core.command.OrderCommand.OpenOrder;
+import io.seatkeeper.core.command.Selection;
+import io.seatkeeper.core.command.TokenLease;
+import io.seatkeeper.core.engine.SeatEngine;
+import java.util.Arrays;
+import java.util.List;
+import java.util.SplittableRandom;
+
+/**
+ * What a shard's engine needs as a seat, an idle hold and an order become ten and a hundred times
+ * as many: heap for each, the time of a hold and its release meanwhile, and that of an image, for
+ * which the log stands still.
+ */
+public final class StateGrowthBenchmark {
+  private static final int HOUSE = 20_000;
+
+  /** Two seats at the end of each house stay free. */
+  private static final int PAIRS = HOUSE / 2 - 1;
+
+  private static final int MEASURED = 20_000;
+  private static final long DEADLINE = 86_400_000;
+
+  /** Somebody orders each millisecond: so many hold seats at a time. */
+  private static final long BUYING_MILLIS = 5_000;
+
+  private final SplittableRandom random = new SplittableRandom(42);
+  private final int events;
+  private final BenchmarkEngine benchmarkEngine;
+
+  private StateGrowthBenchmark(int events) {
+    this.events = events;
+    this.benchmarkEngine = new BenchmarkEngine(events, HOUSE);
+    benchmarkEngine.applyOrFail(new Command.SwitchBehaviour(SeatEngine.NEWEST_BEHAVIOUR));
+  }
+
+  /** Prints the figures. */
+  public static void main(String[] arguments) {
+    new StateGrowthBenchmark(1).holdsAndReleases();
+    System.out.println("                   heap each   hold and release   image");
+    for (int times : new int[] {1, 10, 100}) {
+      long before = BenchmarkEngine.usedBytes();
+      StateGrowthBenchmark seats = new StateGrowthBenchmark(times);
+      seats.print("seats", times * HOUSE, before);
+    }
+    for (int holds : new int[] {1_000, 10_000, 100_000}) {
+      StateGrowthBenchmark shop = new StateGrowthBenchmark(100);
+      long before = BenchmarkEngine.usedBytes();
+      for (int hold = 0; hold < holds; hold++) {
+        shop.hold(hold, DEADLINE);
+      }
+      shop.print("idle holds", holds, before);
+    }
+    for (int orders : new int[] {9_000, 90_000, 900_000}) {
+      StateGrowthBenchmark shop = new StateGrowthBenchmark(100);
+      long before = BenchmarkEngine.usedBytes();
+      for (int order = 0; order < orders; order++) {
+        shop.order(order);
+      }
+      shop.print("orders", orders, before);
+    }
+  }
+
+  private void print(String what, int number, long before) {
+    long each = (BenchmarkEngine.usedBytes() - before) / number;
+    System.out.printf(
+        "%,9d %-10s %,6d B %,15d ns %,8d us%n",
+        number, what, each, holdsAndReleases(), benchmarkEngine.shortestImageNanos() / 1000);
+  }
+
+  private TokenLease hold(int number, long deadline) {
+    int event = benchmarkEngine.event(number / PAIRS);
+    int seat = 2 * (number % PAIRS);
+    TokenLease lease = new TokenLease(1L + number, BenchmarkEngine.WORKSPACE, deadline, "");
+    benchmarkEngine.applyOrFail(
+        new Command.HoldObjects(
+            lease, List.of(Selection.of(event, seat, seat + 1)), ChannelAccess.GENERAL));
+    return lease;
+  }
+
+  private void order(int number) {
+    int event = benchmarkEngine.event(number / PAIRS);
+    long soon = benchmarkEngine.logMillis() + BUYING_MILLIS;
+    TokenLease lease = hold(number, soon);
+    String order = "order-" + number;
+    benchmarkEngine.applyOrFail(
+        new OpenOrder(event, order, lease.token(), List.of(), soon, "", Caller.ORGANISER));
+    benchmarkEngine.applyOrFail(new ConfirmOrder(event, order, ""));
+    benchmarkEngine.advanceMillis(1);
+  }
+
+  /** The median of both together, of two seats at the end of any house. */
+  private long holdsAndReleases() {
+    long[] nanos = new long[MEASURED];
+    for (int at = 0; at < MEASURED; at++) {
+      int event = benchmarkEngine.event(random.nextInt(events));
+      List<Selection> seats = List.of(Selection.of(event, HOUSE - 2, HOUSE - 1));
+      TokenLease lease = new TokenLease(-1L - at, BenchmarkEngine.WORKSPACE, DEADLINE, "");
+      long began = System.nanoTime();
+      benchmarkEngine.applyOrFail(new Command.HoldObjects(lease, seats, ChannelAccess.GENERAL));
+      benchmarkEngine.applyOrFail(new Command.ReleaseObjects(lease.token(), "", seats));
+      nanos[at] = System.nanoTime() - began;
+      benchmarkEngine.applyOrFail(new Command.EndToken(lease));
+    }
+    Arrays.sort(nanos);
+    return nanos[MEASURED / 2];
+  }
+}

@@ -1,0 +1,249 @@
+package io.seatkeeper.simulation.check;
+
+import io.seatkeeper.core.command.Command.BookObjects;
+import io.seatkeeper.core.command.Command.ChangeObjectStatus;
+import io.seatkeeper.core.command.Command.ChangePlaces;
+import io.seatkeeper.core.command.Command.ReleaseObjects;
+import io.seatkeeper.core.command.ObjectStatusStep;
+import io.seatkeeper.core.command.OrderCommand;
+import io.seatkeeper.core.command.OrderCommand.CancelOrder;
+import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
+import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
+import io.seatkeeper.core.command.OrderCommand.VoidOrder;
+import io.seatkeeper.core.command.OrderItem;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.Selection;
+import io.seatkeeper.core.outcome.ApplyResult;
+import io.seatkeeper.core.outcome.Change.ObjectChanged;
+import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.core.outcome.Outcome.ObjectsBooked;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.EventView.AreaShareView;
+import io.seatkeeper.core.state.OrderLine;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The bookings that were acknowledged to callers, written down by somebody who saw only requests
+ * and answers: I3, nothing acknowledged is lost and nothing is done twice.
+ */
+final class AcknowledgedBookings {
+  private final Map<HeldObjectRef, Map<String, Integer>> booked = new LinkedHashMap<>();
+  private final Set<HeldObjectRef> touched = new LinkedHashSet<>();
+
+  /** Takes note of an answer that is not repeated. */
+  void note(Request request, ApplyResult applied, ShardView view, List<String> faults) {
+    if (request.command() instanceof BookObjects book
+        && applied.outcome() instanceof ObjectsBooked done) {
+      noteBooking(book, done, view, faults);
+    } else if (applied.outcome() instanceof Outcome.Done) {
+      switch (request.command()) {
+        case ReleaseObjects release -> noteRelease(release);
+        case ChangeObjectStatus status -> noteStatus(status);
+        case ChangePlaces change -> change.steps().forEach(step -> noteStep(step, view));
+        case ConfirmOrder confirm -> {
+          if (IdempotencyInvariant.orderChanged(applied)) {
+            noteOrder(confirm, 1, view);
+          }
+        }
+        case CancelOrder cancel -> noteEnd(cancel, applied, view);
+        case VoidOrder giveUp -> noteEnd(giveUp, applied, view);
+        case CorrectOrder correct -> {
+          correct.returned().forEach(item -> add(item, correct, -1));
+          correct.taken().forEach(place -> add(place.item(), correct, 1));
+        }
+        default -> {
+          // Takes no booking from anybody.
+        }
+      }
+    }
+  }
+
+  /** An event is gone, and with it all that was booked there. */
+  void forget(int event) {
+    booked.keySet().removeIf(place -> place.event() == event);
+  }
+
+  private int has(HeldObjectRef place, String order) {
+    return booked.getOrDefault(place, Map.of()).getOrDefault(order, 0);
+  }
+
+  private void add(HeldObjectRef place, String order, int quantity) {
+    touched.add(place);
+    Map<String, Integer> here = booked.computeIfAbsent(place, unknown -> new TreeMap<>());
+    if (here.merge(order, quantity, Integer::sum) <= 0) {
+      here.remove(order);
+    }
+    if (here.isEmpty()) {
+      booked.remove(place);
+    }
+  }
+
+  private void add(OrderItem item, CorrectOrder correct, int sign) {
+    add(new HeldObjectRef(item.event(), item.object()), correct.order(), sign * item.quantity());
+  }
+
+  private void lose(HeldObjectRef place) {
+    touched.add(place);
+    booked.remove(place);
+  }
+
+  /** An order that was not booked had nothing to lose. */
+  private void noteEnd(OrderCommand command, ApplyResult applied, ShardView view) {
+    boolean wasBooked =
+        applied.changes().stream()
+            .anyMatch(
+                change ->
+                    change instanceof ObjectChanged object
+                        && object.order().equals(command.order()));
+    if (wasBooked) {
+      noteOrder(command, -1, view);
+    }
+  }
+
+  /** What an order that is booked has, and one that is not any more had. */
+  private void noteOrder(OrderCommand command, int sign, ShardView view) {
+    OrderView order = view.order(command.event(), command.order());
+    for (OrderLine line : order == null ? List.<OrderLine>of() : order.lines()) {
+      if (view.event(line.event()) != null) {
+        add(new HeldObjectRef(line.event(), line.object()), command.order(), sign * line.quantity());
+      }
+    }
+  }
+
+  private void noteBooking(
+      BookObjects book, ObjectsBooked done, ShardView view, List<String> faults) {
+    boolean allHad = true;
+    int selected = 0;
+    for (Selection selection : book.selections()) {
+      for (int position = 0; position < selection.size(); position++) {
+        selected++;
+        HeldObjectRef place = new HeldObjectRef(selection.event(), selection.object(position));
+        int quantity = isArea(place, view) ? selection.quantity(position) : 1;
+        allHad &= has(place, book.order()) >= quantity;
+        if (done.objects() > 0) {
+          add(place, book.order(), quantity);
+        }
+      }
+    }
+    if (allHad != (done.objects() == 0)) {
+      faults.add("I3: order " + book.order() + " was booked twice, or not at all: " + done);
+    }
+    if (done.objects() != 0 && done.objects() != selected) {
+      faults.add("I5: only some of the objects were booked: " + done);
+    }
+  }
+
+  private static boolean isArea(HeldObjectRef place, ShardView view) {
+    EventView event = view.event(place.event());
+    return event != null && event.venue().areaOf(place.object()) >= 0;
+  }
+
+  private void noteRelease(ReleaseObjects release) {
+    if (release.token() != 0) {
+      return;
+    }
+    for (Selection selection : release.selections()) {
+      for (int position = 0; position < selection.size(); position++) {
+        HeldObjectRef place = new HeldObjectRef(selection.event(), selection.object(position));
+        if (release.order().isEmpty()) {
+          lose(place);
+        } else {
+          add(place, release.order(), -selection.quantity(position));
+        }
+      }
+    }
+  }
+
+  private void noteStatus(ChangeObjectStatus command) {
+    for (Selection selection : command.selections()) {
+      for (int position = 0; position < selection.size(); position++) {
+        lose(new HeldObjectRef(selection.event(), selection.object(position)));
+      }
+    }
+  }
+
+  private void noteStep(ObjectStatusStep step, ShardView view) {
+    HeldObjectRef place = new HeldObjectRef(step.event(), step.object());
+    if (!isArea(place, view)) {
+      lose(place);
+    } else if (step.frees() && step.token() == 0) {
+      add(place, step.order(), -step.quantity());
+    }
+    if (step.books()) {
+      add(place, step.order(), step.quantity());
+    }
+  }
+
+  /** Adds to {@code faults} where the latest notes are not what is there. */
+  void compareTouched(ShardView view, List<String> faults) {
+    for (HeldObjectRef place : touched) {
+      EventView event = view.event(place.event());
+      Map<String, Integer> found = new TreeMap<>();
+      if (event != null) {
+        addBookings(event, place.object(), found);
+      }
+      compare(place, found, faults);
+    }
+    touched.clear();
+  }
+
+  /** Adds to {@code faults} every acknowledged booking that is not there, or there twice. */
+  void compare(Iterable<EventView> events, List<String> faults) {
+    Map<HeldObjectRef, Map<String, Integer>> found = new HashMap<>();
+    for (EventView event : events) {
+      for (int object = 0; object < event.venue().objectCount(); object++) {
+        Map<String, Integer> here = new TreeMap<>();
+        addBookings(event, object, here);
+        if (!here.isEmpty()) {
+          found.put(new HeldObjectRef(event.event(), object), here);
+        }
+      }
+    }
+    if (!found.equals(booked)) {
+      booked.keySet().forEach(place -> compare(place, found.get(place), faults));
+      found.forEach((place, here) -> compare(place, here, faults));
+    }
+  }
+
+  private void compare(HeldObjectRef place, @Nullable Map<String, Integer> found, List<String> faults) {
+    Map<String, Integer> told = booked.getOrDefault(place, Map.of());
+    if (!told.equals(found == null ? Map.of() : found)) {
+      faults.add("I3: acknowledged of " + place + ": " + told + ", there is " + found);
+    }
+  }
+
+  private static void addBookings(EventView event, int object, Map<String, Integer> found) {
+    if (event.venue().areaOf(object) < 0) {
+      if (!event.order(object).isEmpty()) {
+        found.put(event.order(object), 1);
+      }
+      return;
+    }
+    for (AreaShareView share : event.areaShares(object)) {
+      if (!share.order().isEmpty()) {
+        found.merge(share.order(), share.quantity(), Integer::sum);
+      }
+    }
+  }
+
+  /** Takes the notes about some events away, and gives them. */
+  Map<HeldObjectRef, Map<String, Integer>> take(Set<Integer> events) {
+    Map<HeldObjectRef, Map<String, Integer>> taken = new LinkedHashMap<>(booked);
+    taken.keySet().removeIf(place -> !events.contains(place.event()));
+    booked.keySet().removeAll(taken.keySet());
+    return taken;
+  }
+
+  void give(Map<HeldObjectRef, Map<String, Integer>> notes) {
+    booked.putAll(notes);
+  }
+}

@@ -1,0 +1,296 @@
+package io.seatkeeper.simulation.check;
+
+import io.seatkeeper.core.command.Command.BookObjects;
+import io.seatkeeper.core.command.Command.HoldBestAvailable;
+import io.seatkeeper.core.command.Command.HoldObjects;
+import io.seatkeeper.core.command.OrderCommand.OpenOrder;
+import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.outcome.ApplyResult;
+import io.seatkeeper.core.outcome.Change.ObjectChanged;
+import io.seatkeeper.core.outcome.Change.OrderChanged;
+import io.seatkeeper.core.outcome.Change.Reason;
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.outcome.Outcome.ObjectsBooked;
+import io.seatkeeper.core.outcome.Outcome.ObjectsHeld;
+import io.seatkeeper.core.outcome.Outcome.OrderOpened;
+import io.seatkeeper.core.outcome.Outcome.TokenExtended;
+import io.seatkeeper.core.state.TokenView;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * When tokens and open orders end, as it was answered: I4. A token's deadline only moves when it is
+ * extended, an order is opened on it, a waiting room gives more time, or something it holds was
+ * stopped for a while; after it nothing of the token's is booked.
+ *
+ * <p>An ended token stays as a tombstone until its deadline. Every group that moves carries the
+ * source shard's tombstones, so their deadlines also move when a group arrives.
+ */
+final class DeadlineInvariant {
+  private static final long AFTER_ORDER_MILLIS = 60_000;
+
+  private final Map<Long, Long> tokens = new LinkedHashMap<>();
+  private final Map<PayBy, Long> orders = new LinkedHashMap<>();
+
+  /** The tokens that are tombstones now. */
+  private final Set<Long> ended = new LinkedHashSet<>();
+
+  /** The latest deadline of each expired tombstone: an export may have been taken before it. */
+  private final Map<Long, Long> expiredTombstones = new LinkedHashMap<>();
+
+  /** No deadline is before this time. */
+  private long first = Long.MAX_VALUE;
+
+  /** An open order. */
+  record PayBy(long token, String group, String order) {}
+
+  /**
+   * Bounds on the time that a moving tombstone has left. An export can be taken at any time after
+   * the freeze, so {@code least} is 0 for a tombstone that it may have missed.
+   */
+  record Tombstone(long token, long least, long most) {}
+
+  private static boolean isNew(ApplyResult applied) {
+    return applied.changes().stream()
+        .anyMatch(
+            change -> change instanceof OrderChanged order && order.state() == OrderState.OPEN);
+  }
+
+  /** What time ends, it may end. */
+  void checkExpiry(ObjectChanged change, long logMillis, List<String> faults) {
+    if (change.reason() != Reason.EXPIRED || first == Long.MAX_VALUE) {
+      return;
+    }
+    long deadline = tokens.getOrDefault(change.token(), Long.MAX_VALUE);
+    for (Map.Entry<PayBy, Long> order : orders.entrySet()) {
+      if (order.getKey().token() == change.token()) {
+        deadline = Math.min(deadline, order.getValue());
+      }
+    }
+    if (deadline > logMillis) {
+      faults.add("I4: ended before its deadline " + deadline + ": " + change);
+    }
+  }
+
+  /** An order that time ends was to end. */
+  void checkExpiry(OrderChanged change, long logMillis, List<String> faults) {
+    if (change.state() == OrderState.EXPIRED
+        && orders.values().stream().noneMatch(deadline -> deadline <= logMillis)) {
+      faults.add("I4: an order ended though none was to: " + change);
+    }
+  }
+
+  /** Forgets what has passed, and gives the tokens among it. */
+  Set<Long> pass(long logMillis) {
+    if (first > logMillis) {
+      return Set.of();
+    }
+    Set<Long> passed = new LinkedHashSet<>();
+    first = Long.MAX_VALUE;
+    tokens.forEach(
+        (token, deadline) -> {
+          if (deadline <= logMillis) {
+            passed.add(token);
+          } else {
+            first = Math.min(first, deadline);
+          }
+        });
+    for (long token : passed) {
+      Long deadline = tokens.remove(token);
+      if (deadline != null && ended.remove(token)) {
+        expiredTombstones.put(token, deadline);
+      }
+    }
+    orders.values().removeIf(deadline -> deadline <= logMillis);
+    orders.values().forEach(deadline -> first = Math.min(first, deadline));
+    return passed;
+  }
+
+  /** Takes note of an answer that is not repeated; checks it against earlier ones. */
+  void note(
+      Request request,
+      ApplyResult applied,
+      String groupOfOrder,
+      long logMillis,
+      List<String> faults) {
+    if (applied.outcome() instanceof TokenExtended extended) {
+      postpone(extended.token(), extended.deadlineLogMillis());
+    }
+    if (applied.outcome() instanceof OrderOpened opened
+        && request.command() instanceof OpenOrder open
+        && isNew(applied)
+        && opened.payByLogMillis() > logMillis) {
+      put(new PayBy(open.token(), groupOfOrder, opened.order()), opened.payByLogMillis());
+      postpone(open.token(), opened.payByLogMillis() + AFTER_ORDER_MILLIS);
+    }
+    if (applied.outcome() instanceof OrderOpened opened
+        && request.command() instanceof ProlongOrder
+        && isNew(applied)) {
+      prolong(groupOfOrder, opened);
+    }
+    if (applied.outcome() instanceof ObjectsHeld held) {
+      noteHold(request, held, logMillis, faults);
+    }
+    if (request.command() instanceof BookObjects book
+        && book.token() != 0
+        && applied.outcome() instanceof ObjectsBooked booked
+        && booked.objects() > 0
+        && (!tokens.containsKey(book.token()) || ended.contains(book.token()))) {
+      faults.add("I4: booked after the hold's deadline: " + book);
+    }
+  }
+
+  /** A shard knows who was let in from a waiting room. */
+  void learn(TokenView token) {
+    tokens.putIfAbsent(token.token(), token.deadlineLogMillis());
+    first = Math.min(first, token.deadlineLogMillis());
+  }
+
+  /** A token was ended, which leaves its deadline as it is. */
+  void end(TokenView token, List<String> faults) {
+    Long known = tokens.get(token.token());
+    if (known != null && known != token.deadlineLogMillis()) {
+      faults.add("I4: ending a token moved its deadline from " + known + ": " + token);
+    }
+    learn(token);
+    ended.add(token.token());
+  }
+
+  /** A waiting room has given more time: no more than asked for, and none to an ended token. */
+  void addTime(TokenView token, long millis, List<String> faults) {
+    Long known = tokens.get(token.token());
+    long deadline = token.deadlineLogMillis();
+    long allowed = ended.contains(token.token()) ? 0 : millis;
+    if (known != null && (deadline < known || deadline - known > allowed)) {
+      faults.add("I4: " + millis + " more moved a deadline from " + known + " to " + deadline);
+    }
+    postpone(token.token(), deadline);
+  }
+
+  private void noteHold(Request request, ObjectsHeld held, long logMillis, List<String> faults) {
+    long leased =
+        switch (request.command()) {
+          case HoldObjects hold -> hold.lease().deadlineLogMillis();
+          case HoldBestAvailable hold -> hold.lease().deadlineLogMillis();
+          default -> Long.MIN_VALUE;
+        };
+    if (!tokens.containsKey(held.token()) && held.deadlineLogMillis() > leased) {
+      faults.add("I4: held for longer than the lease allows: " + held);
+    }
+    if (held.deadlineLogMillis() <= logMillis || ended.contains(held.token())) {
+      faults.add("I4: held for a token that has ended: " + held);
+    }
+    Long known = tokens.putIfAbsent(held.token(), held.deadlineLogMillis());
+    first = Math.min(first, held.deadlineLogMillis());
+    if (known != null && known != held.deadlineLogMillis()) {
+      faults.add("I4: a deadline moved from " + known + " to " + held.deadlineLogMillis());
+    }
+  }
+
+  private void prolong(String group, OrderOpened prolonged) {
+    for (PayBy order : List.copyOf(orders.keySet())) {
+      if (order.group().equals(group) && order.order().equals(prolonged.order())) {
+        put(order, prolonged.payByLogMillis());
+        postpone(order.token(), prolonged.payByLogMillis() + AFTER_ORDER_MILLIS);
+      }
+    }
+  }
+
+  private void postpone(long token, long deadline) {
+    tokens.computeIfPresent(token, (known, before) -> Math.max(before, deadline));
+  }
+
+  private void put(PayBy order, long deadline) {
+    orders.put(order, deadline);
+    first = Math.min(first, deadline);
+  }
+
+  /** How much longer a token lives; 0 when it does not. */
+  long remaining(long token, long logMillis) {
+    return Math.max(0, tokens.getOrDefault(token, 0L) - logMillis);
+  }
+
+  /** Takes the open orders of a group away, each with the time it has left. */
+  Map<PayBy, Long> takeOrders(String group, long logMillis) {
+    Map<PayBy, Long> taken = new LinkedHashMap<>();
+    orders.forEach(
+        (order, deadline) -> {
+          if (order.group().equals(group)) {
+            taken.put(order, deadline - logMillis);
+          }
+        });
+    orders.keySet().removeAll(taken.keySet());
+    return taken;
+  }
+
+  /** Lets a token live for at least so long from now. */
+  void giveToken(long token, long remaining, long logMillis) {
+    tokens.merge(token, logMillis + remaining, Math::max);
+    first = Math.min(first, logMillis + remaining);
+  }
+
+  /** The deadline of every tombstone. */
+  Map<Long, Long> tombstones() {
+    Map<Long, Long> tombstones = new LinkedHashMap<>(tokens);
+    tombstones.keySet().retainAll(ended);
+    return tombstones;
+  }
+
+  /**
+   * The tombstones that a group which leaves now must or may carry.
+   *
+   * @param atFreeze what {@link #tombstones()} returned when the group was frozen
+   * @param since the log time of the freeze
+   */
+  List<Tombstone> leavingTombstones(Map<Long, Long> atFreeze, long since, long logMillis) {
+    Map<Long, Long> latest = new LinkedHashMap<>(expiredTombstones);
+    latest.putAll(tombstones());
+    List<Tombstone> leaving = new ArrayList<>();
+    latest.forEach(
+        (token, deadline) -> {
+          long frozen = atFreeze.getOrDefault(token, since);
+          if (deadline > since) {
+            long least = frozen > logMillis ? frozen - since : 0;
+            leaving.add(new Tombstone(token, least, deadline - since));
+          }
+        });
+    return leaving;
+  }
+
+  /**
+   * A group has arrived: its tombstone keeps the time it had left, unless the token lives longer
+   * here.
+   *
+   * @param token as the shard shows it after the activation
+   */
+  void arrive(Tombstone tombstone, @Nullable TokenView token, long logMillis, List<String> faults) {
+    if (token == null || !token.ended()) {
+      if (tombstone.least() > 0) {
+        faults.add("I4: a move forgot that token " + tombstone.token() + " was ended");
+      }
+      return;
+    }
+    long known = tokens.getOrDefault(token.token(), logMillis);
+    long earliest = Math.max(known, logMillis + tombstone.least());
+    long latest = Math.max(known, logMillis + tombstone.most());
+    long deadline = token.deadlineLogMillis();
+    if (deadline < earliest || deadline > latest) {
+      faults.add(
+          "I4: a move left an ended token's deadline outside %d to %d: %s"
+              .formatted(earliest, latest, token));
+    }
+    giveToken(token.token(), deadline - logMillis, logMillis);
+    ended.add(token.token());
+  }
+
+  /** Lets open orders go on with the time they had left. */
+  void giveOrders(Map<PayBy, Long> given, long logMillis) {
+    given.forEach((order, remaining) -> put(order, logMillis + remaining));
+  }
+}

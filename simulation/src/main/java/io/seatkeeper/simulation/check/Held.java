@@ -1,4 +1,0 @@
-package io.seatkeeper.simulation.check;
-
-/** An object of an event, of which somebody has something. */
-record Held(int event, int object) {}

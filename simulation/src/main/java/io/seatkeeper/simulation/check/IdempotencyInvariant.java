@@ -1,0 +1,271 @@
+package io.seatkeeper.simulation.check;
+
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.command.VersionedFeature;
+import io.seatkeeper.core.outcome.ApplyResult;
+import io.seatkeeper.core.outcome.Change;
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.core.outcome.Outcome.ObjectsBooked;
+import io.seatkeeper.core.outcome.Outcome.TokenExtended;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.simulation.model.CacheEvictionRules;
+import io.seatkeeper.simulation.workload.TimeShift;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What was answered to keyed requests and changed something: I3, the same key gives the same answer
+ * for as long as the window says.
+ */
+final class IdempotencyInvariant {
+  /** By the time they were given. */
+  private final Map<Identity, Answer> answers = new LinkedHashMap<>();
+
+  /**
+   * Answers that may be remembered here or not, since a group has come or gone: which group took
+   * them along, or what a full memory forgot, is not known. The next one that leaves may take them.
+   */
+  private final Map<Identity, Answer> unsure = new LinkedHashMap<>();
+
+  private boolean movedEver;
+
+  /** Whether an answer given here must survive the arrival of a copy that is about no group. */
+  private boolean keepsOwn;
+
+  /** The window that the next request finds: a new one counts from the request after. */
+  private long windowMillis = Long.MAX_VALUE / 2;
+
+  /** What makes two requests the same one. */
+  private record Identity(long high, long low) {
+    static Identity of(RequestKey key) {
+      return new Identity(key.identityHigh(), key.identityLow());
+    }
+  }
+
+  /**
+   * An answer.
+   *
+   * @param group what it is about; empty for no group, null when that is not known
+   * @param light whether a full memory may forget it early
+   */
+  record Answer(
+      RequestKey key, Outcome outcome, long logMillis, @Nullable String group, boolean light) {}
+
+  /** Takes note of an answer, and checks it against earlier ones. */
+  void note(
+      Request request,
+      ApplyResult applied,
+      @Nullable String group,
+      ShardView view,
+      List<String> faults) {
+    Iterator<Answer> oldest = answers.values().iterator();
+    while (oldest.hasNext() && oldest.next().logMillis() + windowMillis <= view.logMillis()) {
+      oldest.remove();
+    }
+    windowMillis = view.requestWindowMillis();
+    keepsOwn = VersionedFeature.TOKEN_RETRIES.isIn(view.behaviourVersion());
+    RequestKey key = request.key();
+    if (key != null) {
+      boolean light =
+          view.behaviourVersion() >= CacheEvictionRules.BEHAVIOUR && CacheEvictionRules.isLight(request.command());
+      note(
+          new Answer(key, applied.outcome(), view.logMillis(), group, light),
+          applied,
+          view,
+          faults);
+    }
+    if (!movedEver && view.requestCount() != answers.size()) {
+      faults.add(
+          "I3: %d answers were acknowledged, %d are remembered"
+              .formatted(answers.size(), view.requestCount()));
+    }
+  }
+
+  private void note(Answer answer, ApplyResult applied, ShardView view, List<String> faults) {
+    RequestKey key = answer.key();
+    Identity identity = Identity.of(key);
+    Answer earlier = answers.get(identity);
+    if (earlier == null) {
+      if (applied.repeated()) {
+        // A moved answer may be remembered for longer than was promised, not for shorter.
+        if (!movedEver) {
+          faults.add("I3: answered from memory, though nothing was acknowledged under this key");
+        }
+      } else if (changedSomething(key, applied, view)) {
+        unsure.remove(identity);
+        makeRoom(view);
+        earlier = answer;
+        answers.put(identity, earlier);
+      }
+    } else if (earlier.key().equals(key)) {
+      if (!applied.repeated() || !applied.outcome().equals(earlier.outcome())) {
+        faults.add("I3: another outcome than acknowledged: " + earlier.outcome());
+      }
+    } else if (applied.outcome() instanceof Outcome.Done) {
+      faults.add("I3: a key was accepted with another body");
+    }
+    if (earlier != null) {
+      compare(earlier, view, faults);
+    }
+  }
+
+  /**
+   * Forgets what a full memory forgets for one more answer: the oldest light ones. After a move it
+   * is not known how many answers there are, so any light one may be gone.
+   */
+  private void makeRoom(ShardView view) {
+    boolean mayBeFull = movedEver && view.requestCount() >= view.requestCapacity();
+    int left = mayBeFull ? answers.size() : CacheEvictionRules.AT_ONCE;
+    Iterator<Answer> oldest = answers.values().iterator();
+    while (oldest.hasNext()
+        && left > 0
+        && (mayBeFull || answers.size() >= view.requestCapacity())) {
+      Answer answer = oldest.next();
+      if (answer.light()) {
+        oldest.remove();
+        left--;
+        if (mayBeFull) {
+          // It may as well be there still, leave with a group, and meet its key elsewhere.
+          unsure.put(
+              Identity.of(answer.key()),
+              new Answer(answer.key(), answer.outcome(), answer.logMillis(), null, true));
+        }
+      }
+    }
+  }
+
+  private static void compare(Answer answer, ShardView view, List<String> faults) {
+    if (!answer.outcome().equals(view.outcomeOf(answer.key()))) {
+      faults.add("I3: the answer under an acknowledged key was forgotten: " + answer.outcome());
+    }
+  }
+
+  /** Adds to {@code faults} every acknowledged answer that is forgotten. */
+  void compare(ShardView view, List<String> faults) {
+    answers.values().forEach(answer -> compare(answer, view, faults));
+  }
+
+  /** Whether an answer must be remembered: only those that changed something are. */
+  private static boolean changedSomething(RequestKey key, ApplyResult applied, ShardView view) {
+    return switch (applied.outcome()) {
+      case Outcome.Refused refused -> false;
+      case ObjectsBooked done -> done.objects() > 0;
+      case Outcome.StatusChanged done -> done.objects() > 0 || view.outcomeOf(key) != null;
+      case Outcome.ObjectsUpdated done -> done.objects() > 0;
+      case Outcome.EventUpdated done -> eventChanged(applied);
+      case Outcome.EventDeleted done -> view.outcomeOf(key) != null;
+      case Outcome.TokenEnded done -> done.objects() > 0 || view.outcomeOf(key) != null;
+      case Outcome.OrderDone done -> orderChanged(applied);
+      case Outcome.Ticked done -> false;
+      case Outcome.CheckpointPassed done -> false;
+      case Outcome.ChartChanged done -> view.outcomeOf(key) != null;
+      case Outcome.SaleDone done -> view.outcomeOf(key) != null;
+      case TokenExtended done -> view.outcomeOf(key) != null;
+      case Outcome.RoomDone done -> view.outcomeOf(key) != null;
+      case Outcome.BehaviourSwitched done -> view.outcomeOf(key) != null;
+      case Outcome.ShardConfigured done -> view.outcomeOf(key) != null;
+      case Outcome.EventsNumbered done -> view.outcomeOf(key) != null;
+      case Outcome.GroupPlaced done -> view.outcomeOf(key) != null;
+      case Outcome.MoveBegun done -> view.outcomeOf(key) != null;
+      case Outcome.MoveFinished done -> view.outcomeOf(key) != null;
+      case Outcome.MoveAbandoned done -> view.outcomeOf(key) != null;
+      case Outcome.GroupFrozen done -> view.outcomeOf(key) != null;
+      case Outcome.GroupUnfrozen done -> view.outcomeOf(key) != null;
+      case Outcome.GroupChunkStored done -> view.outcomeOf(key) != null;
+      case Outcome.GroupActivated done -> view.outcomeOf(key) != null;
+      case Outcome.GroupForgotten done -> view.outcomeOf(key) != null;
+      default -> true;
+    };
+  }
+
+  /** Its announced time may have come with this request, and opened it: that is no update. */
+  private static boolean eventChanged(ApplyResult applied) {
+    return applied.changes().stream()
+        .anyMatch(
+            change ->
+                change instanceof Change.EventChanged event
+                    && (event.fact() == Change.EventFact.UPDATED
+                        || event.fact() == Change.EventFact.BROUGHT_BACK));
+  }
+
+  static boolean orderChanged(ApplyResult applied) {
+    return applied.changes().stream()
+        .anyMatch(
+            change ->
+                change instanceof Change.OrderChanged order && order.state() != OrderState.EXPIRED);
+  }
+
+  /**
+   * Takes the answers about a group away and gives them, with those about none, as they are told
+   * elsewhere: their times are from the group's stop on.
+   */
+  List<Answer> take(String group, long sinceLogMillis) {
+    movedEver = true;
+    List<Answer> taken = new ArrayList<>(unsure.values());
+    answers
+        .entrySet()
+        .removeIf(
+            entry -> {
+              Answer answer = entry.getValue();
+              boolean leaves = answer.group() == null || answer.group().equals(group);
+              if (leaves || "".equals(answer.group())) {
+                taken.add(
+                    new Answer(
+                        answer.key(),
+                        TimeShift.later(answer.outcome(), -sinceLogMillis),
+                        sinceLogMillis - answer.logMillis(),
+                        answer.group(),
+                        answer.light()));
+              }
+              return leaves;
+            });
+    taken.stream()
+        .filter(answer -> answer.group() == null)
+        .forEach(answer -> unsure.put(Identity.of(answer.key()), answer));
+    return taken;
+  }
+
+  /**
+   * Remembers what came from elsewhere. Of two with one identity the later one stays, but from
+   * behaviour version 15 on one about no group replaces nothing.
+   */
+  void give(List<Answer> given, long logMillis) {
+    movedEver = true;
+    for (Answer answer : given) {
+      Identity identity = Identity.of(answer.key());
+      if (keepsOwn && "".equals(answer.group())) {
+        continue;
+      }
+      if (answer.group() == null || answer.group().isEmpty()) {
+        answers.remove(identity);
+        if (answer.group() == null) {
+          unsure.put(identity, answer);
+        }
+        continue;
+      }
+      long at = logMillis - Math.max(0, answer.logMillis());
+      Answer known = answers.get(identity);
+      if (known == null || known.logMillis() < at) {
+        answers.put(
+            identity,
+            new Answer(
+                answer.key(),
+                TimeShift.later(answer.outcome(), logMillis),
+                at,
+                answer.group(),
+                answer.light()));
+      }
+    }
+    List<Map.Entry<Identity, Answer>> all = new ArrayList<>(answers.entrySet());
+    all.sort(Comparator.comparingLong(entry -> entry.getValue().logMillis()));
+    answers.clear();
+    all.forEach(entry -> answers.put(entry.getKey(), entry.getValue()));
+  }
+}

@@ -1,0 +1,295 @@
+package io.seatkeeper.simulation.check;
+
+import io.seatkeeper.core.chart.ObjectKind;
+import io.seatkeeper.core.command.OrderCommand;
+import io.seatkeeper.core.command.OrderCommand.RecordPayment;
+import io.seatkeeper.core.command.OrderCommand.RecordRefund;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.outcome.ApplyResult;
+import io.seatkeeper.core.outcome.Change;
+import io.seatkeeper.core.outcome.Change.EventChanged;
+import io.seatkeeper.core.outcome.Change.OrderChanged;
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.EventView.AreaShareView;
+import io.seatkeeper.core.state.MoneyView;
+import io.seatkeeper.core.state.OrderCorrections;
+import io.seatkeeper.core.state.OrderLedger;
+import io.seatkeeper.core.state.OrderLine;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.WorkspaceView;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The money of a sale as somebody writes it down who sees only requests and answers: every captured
+ * payment ends in seats that are booked under its order, or in money that is to be returned or was;
+ * an order costs what its lines cost, as long as it lives; an open order's places are its token's.
+ */
+final class PaymentInvariant {
+  private static final Set<OrderState> MONEY_TAKEN =
+      EnumSet.of(OrderState.CAPTURED, OrderState.REFUND_DUE, OrderState.REFUNDED);
+
+  private final Map<Reference, Entry> entries = new LinkedHashMap<>();
+
+  record Reference(int event, String order) {}
+
+  /** What was acknowledged of an order: its total, and the references of its money. */
+  record Entry(long total, Set<String> payments, Set<String> refunds) {
+    static final Entry NOTHING = new Entry(-1, Set.of(), Set.of());
+  }
+
+  /** Takes note of an answer, and checks the orders that it and the changes speak of. */
+  void check(Request request, ApplyResult applied, ShardView view, List<String> faults) {
+    if (request.command() instanceof OrderCommand command
+        && applied.outcome() instanceof Outcome.Done done
+        && !applied.repeated()) {
+      note(command, done, IdempotencyInvariant.orderChanged(applied));
+      OrderView order = view.order(command.event(), command.order());
+      if (order != null && IdempotencyInvariant.orderChanged(applied)) {
+        noteNewPrice(command, done, order);
+      }
+      Reference reference = new Reference(command.event(), command.order());
+      checkEntry(reference, entries.getOrDefault(reference, Entry.NOTHING), view, faults);
+    }
+    Map<Reference, OrderChanged> latest = new LinkedHashMap<>();
+    for (Change change : applied.changes()) {
+      if (change instanceof OrderChanged changed) {
+        latest.put(new Reference(changed.event(), changed.order()), changed);
+      } else if (change instanceof EventChanged fact
+          && isEnd(fact)
+          && view.event(fact.event()) == null) {
+        entries.keySet().removeIf(reference -> reference.event() == fact.event());
+        latest.keySet().removeIf(reference -> reference.event() == fact.event());
+      }
+    }
+    latest.values().forEach(changed -> checkChanged(changed, view, faults));
+  }
+
+  /** Whoever deletes an event can bring it back for some time, with its orders. */
+  private static boolean isEnd(EventChanged fact) {
+    return fact.fact() == Change.EventFact.DELETED || fact.fact() == Change.EventFact.FORGOTTEN;
+  }
+
+  private static void checkChanged(OrderChanged changed, ShardView view, List<String> faults) {
+    OrderView order = view.order(changed.event(), changed.order());
+    EventView event = view.event(changed.event());
+    if (order == null || event == null || order.state() != changed.state()) {
+      faults.add("money: " + changed + ", but it is " + order);
+    } else {
+      checkOrder(order, event, faults);
+    }
+  }
+
+  /**
+   * Checks everything there is against all notes.
+   *
+   * @param stopped groups for which time stands still
+   */
+  void checkAll(ShardView view, Set<String> stopped, List<String> faults) {
+    Set<OrderView> due = new LinkedHashSet<>();
+    List<EventView> deleted = view.deletedEvents();
+    for (WorkspaceView workspace : view.workspaces()) {
+      String name = workspace.workspace();
+      List<OrderView> listed = view.refundsDue(name);
+      List<EventView> events = new ArrayList<>(view.events(name));
+      deleted.stream().filter(event -> event.workspace().equals(name)).forEach(events::add);
+      for (EventView event : events) {
+        checkEvent(event, view, stopped, faults);
+        view.orders(event.event()).stream()
+            .filter(order -> order.refundDue() > 0)
+            .forEach(due::add);
+      }
+      for (OrderView order : listed) {
+        if (!due.remove(order)) {
+          faults.add("money is listed to be returned, but is not: " + order);
+        }
+      }
+    }
+    if (!due.isEmpty()) {
+      faults.add("money is to be returned, but not listed: " + due);
+    }
+    entries.forEach((reference, entry) -> checkEntry(reference, entry, view, faults));
+  }
+
+  private void note(OrderCommand command, Outcome.Done done, boolean changed) {
+    Reference reference = new Reference(command.event(), command.order());
+    Entry before = entries.getOrDefault(reference, Entry.NOTHING);
+    switch (done) {
+      case Outcome.OrderOpened opened -> {
+        // One that was opened before may have been corrected since: its answer has the new total.
+        if (changed) {
+          entries.put(reference, new Entry(opened.total(), before.payments(), before.refunds()));
+        }
+      }
+      case Outcome.PaymentRecorded recorded -> {
+        if (command instanceof RecordPayment payment) {
+          Set<String> payments = with(before.payments(), payment.payment());
+          entries.put(reference, new Entry(before.total(), payments, before.refunds()));
+        }
+      }
+      case Outcome.RefundRecorded recorded -> {
+        if (command instanceof RecordRefund refund) {
+          Set<String> refunds = with(before.refunds(), refund.refund());
+          entries.put(reference, new Entry(before.total(), before.payments(), refunds));
+        }
+      }
+      default -> {
+        // Says nothing about money.
+      }
+    }
+  }
+
+  /** Only a correction before the payment changes an order's price, and then the payment itself. */
+  private void noteNewPrice(OrderCommand command, Outcome.Done done, OrderView order) {
+    long price;
+    if (done instanceof Outcome.OrderCorrected corrected
+        && corrected.state() == OrderState.CONFIRMED) {
+      price = corrected.total();
+    } else if (command instanceof RecordPayment paid
+        && paid.taken() > 0
+        && paid.payment().equals(order.payment())
+        && order.corrections().count() > 0) {
+      price = paid.taken();
+    } else {
+      return;
+    }
+    for (int event : order.events()) {
+      entries.computeIfPresent(
+          new Reference(event, order.reference()),
+          (_, before) -> new Entry(price, before.payments(), before.refunds()));
+    }
+  }
+
+  private static void checkEntry(
+      Reference reference, Entry entry, ShardView view, List<String> faults) {
+    OrderView order = view.order(reference.event(), reference.order());
+    if (order == null) {
+      faults.add("money: " + reference + " was acknowledged and is gone");
+      return;
+    }
+    if (entry.total() >= 0 && entry.total() != order.charged()) {
+      faults.add("money: " + reference + " cost " + entry.total() + ", now " + order.charged());
+    }
+    for (String payment : entry.payments()) {
+      boolean own = payment.equals(order.payment()) && MONEY_TAKEN.contains(order.state());
+      if (!own && order.taken(payment) == 0) {
+        faults.add("money: payment " + payment + " is lost: " + order);
+      }
+    }
+    for (String refund : entry.refunds()) {
+      if (order.refunds().stream().noneMatch(known -> known.refund().equals(refund))
+          && !order.marks().failedRefunds().contains(refund)) {
+        faults.add("money: refund " + refund + " was forgotten: " + order);
+      }
+    }
+  }
+
+  private static Set<String> with(Set<String> references, String one) {
+    Set<String> more = new LinkedHashSet<>(references);
+    more.add(one);
+    return more;
+  }
+
+  private static void checkOrder(OrderView order, EventView event, List<String> faults) {
+    checkSums(order, faults);
+    long total = order.orderFee();
+    for (OrderCorrections.Adjustment adjustment : order.corrections().adjustments()) {
+      total += adjustment.amount();
+    }
+    for (OrderLine line : order.lines()) {
+      total += line.quantity() * (line.price() + line.fee());
+      if (line.event() == event.event() && !hasPlace(order, line.object(), event)) {
+        faults.add("money: " + order + " has not what line " + line + " says");
+      }
+    }
+    if (total != order.total()) {
+      faults.add("money: " + order + " does not cost what its lines cost");
+    }
+  }
+
+  /** All that was taken for an order is somewhere, and nowhere twice. */
+  private static void checkSums(OrderView order, List<String> faults) {
+    long taken = MONEY_TAKEN.contains(order.state()) ? order.charged() : 0;
+    taken += order.charged() * order.ledger().secondPayments().size();
+    for (OrderCorrections.FurtherPayment payment : order.corrections().payments()) {
+      taken += payment.amount();
+    }
+    long returned = order.refunds().stream().mapToLong(OrderLedger.Refund::amount).sum();
+    MoneyView sum = MoneyView.NONE;
+    for (int event : order.events()) {
+      MoneyView part = MoneyView.NONE.plus(order, event);
+      long least = Math.min(Math.min(part.captured(), part.kept()), part.owed());
+      if (Math.min(least, Math.min(part.refundDue(), part.refunded())) < 0) {
+        faults.add("money: less than nothing in event " + event + ": " + order);
+      }
+      sum = sum.plus(order, event);
+    }
+    if (sum.captured() + sum.kept() + sum.refundDue() + sum.refunded() != taken
+        || sum.refunded() != returned
+        || sum.refundDue() != order.refundDue()
+        || sum.owed() != order.owed()) {
+      faults.add("money: " + taken + " was taken, which is not in " + sum + ": " + order);
+    }
+  }
+
+  private static void checkEvent(
+      EventView event, ShardView view, Set<String> stopped, List<String> faults) {
+    ReceiptAndPromoInvariant.check(event, view.orders(event.event()), faults);
+    MoneyView sum = MoneyView.NONE;
+    List<OrderView> open = new ArrayList<>();
+    for (OrderView order : view.orders(event.event())) {
+      sum = sum.plus(order, event.event());
+      checkOrder(order, event, faults);
+      if (order.state() == OrderState.OPEN) {
+        open.add(order);
+        if (order.payByLogMillis() <= view.logMillis() && !stopped.contains(event.group())) {
+          faults.add("I4: open past its deadline: " + order);
+        }
+      }
+    }
+    if (!sum.equals(view.money(event.event()))) {
+      faults.add("money of event " + event.event() + " is not " + view.money(event.event()));
+    }
+    if (open.stream().map(OrderView::token).distinct().count() < open.size()) {
+      faults.add("a token has two open orders: " + open);
+    }
+  }
+
+  /** Takes the notes about some events away, and gives them. */
+  Map<Reference, Entry> take(Set<Integer> events) {
+    Map<Reference, Entry> taken = new LinkedHashMap<>(entries);
+    taken.keySet().removeIf(reference -> !events.contains(reference.event()));
+    entries.keySet().removeAll(taken.keySet());
+    return taken;
+  }
+
+  void give(Map<Reference, Entry> notes) {
+    entries.putAll(notes);
+  }
+
+  private static boolean hasPlace(OrderView order, int object, EventView event) {
+    boolean open = order.state() == OrderState.OPEN;
+    if (!open && !order.state().isBooked()) {
+      return true;
+    }
+    if (event.venue().object(object).kind() != ObjectKind.AREA) {
+      return open
+          ? event.token(object) == order.token()
+          : event.order(object).equals(order.reference());
+    }
+    int has = 0;
+    for (AreaShareView share : event.areaShares(object)) {
+      boolean own = open ? share.token() == order.token() : share.order().equals(order.reference());
+      has += own ? share.quantity() : 0;
+    }
+    return has >= order.quantityOf(event.event(), object);
+  }
+}

@@ -1,0 +1,226 @@
+package io.seatkeeper.simulation.check;
+
+import io.seatkeeper.core.chart.ObjectKind;
+import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.BookObjects;
+import io.seatkeeper.core.command.Command.HoldBestAvailable;
+import io.seatkeeper.core.command.Command.HoldObjects;
+import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.Selection;
+import io.seatkeeper.core.outcome.ApplyResult;
+import io.seatkeeper.core.outcome.Change.ObjectChanged;
+import io.seatkeeper.core.outcome.Change.Reason;
+import io.seatkeeper.core.outcome.Outcome.ObjectsBooked;
+import io.seatkeeper.core.outcome.Outcome.ObjectsHeld;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.ShardView;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Who has how many places, counted from requests and changes alone: I7, no buyer exceeds a limit.
+ *
+ * <p>An order may have people of several buyers in one area, and a change does not say whose leave
+ * first: such an event's counts are no longer compared, its limits are.
+ */
+final class PurchaseLimitInvariant {
+  private final Map<Long, String> buyerOfToken = new LinkedHashMap<>();
+  private final Map<Place, String> buyerOfPlace = new LinkedHashMap<>();
+  private final Map<OrderIn, String> buyerOfOrder = new LinkedHashMap<>();
+  private final Map<Integer, Map<String, Integer>> people = new TreeMap<>();
+  private final Map<Integer, Boolean> uncertain = new TreeMap<>();
+  private final Set<Count> touched = new LinkedHashSet<>();
+  private String buyerInRequest = "";
+
+  /** What an order has of an object; for a seat the order does not matter. */
+  record Place(int event, int object, String order) {}
+
+  /** An order in one of its events. */
+  record OrderIn(int event, String order) {}
+
+  /** A buyer's places of one event. */
+  private record Count(int event, String buyer) {}
+
+  /** What is known of some events. */
+  record Part(
+      Map<Integer, Map<String, Integer>> people,
+      Set<Integer> uncertain,
+      Map<Place, String> buyerOfPlace,
+      Map<OrderIn, String> buyerOfOrder) {}
+
+  /** Looks at whose request it is before its changes are followed. */
+  void before(Request request) {
+    buyerInRequest =
+        switch (request.command()) {
+          case HoldObjects hold -> hold.lease().buyer();
+          case HoldBestAvailable hold -> hold.lease().buyer();
+          case BookObjects book -> book.buyer();
+          case CorrectOrder correct ->
+              buyerOfOrder.getOrDefault(new OrderIn(correct.event(), correct.order()), "");
+          default -> "";
+        };
+  }
+
+  /** A token keeps the buyer of its first hold for as long as it lives. */
+  void learn(long token, String buyer) {
+    buyerOfToken.putIfAbsent(token, buyer);
+  }
+
+  /** Forgets tokens whose deadline has passed. */
+  void forget(Set<Long> tokens) {
+    buyerOfToken.keySet().removeAll(tokens);
+  }
+
+  String buyerOf(long token) {
+    return buyerOfToken.getOrDefault(token, "");
+  }
+
+  void follow(ObjectChanged change, Venue venue) {
+    boolean area = venue.object(change.object()).kind() == ObjectKind.AREA;
+    int size = area ? change.quantity() : venue.object(change.object()).capacity();
+    Place place = new Place(change.event(), change.object(), area ? change.order() : "");
+    if (change.reason() == Reason.HELD) {
+      learn(change.token(), buyerInRequest);
+    }
+    String holder = buyerOfToken.getOrDefault(change.token(), "");
+    switch (change.reason()) {
+      case HELD -> add(change.event(), holder, size);
+      case EXPIRED -> add(change.event(), holder, -size);
+      case BOOKED -> {
+        String buyer = change.token() == 0 ? buyerInRequest : holder;
+        String other = buyerOfPlace.put(place, buyer);
+        buyerOfOrder.put(new OrderIn(change.event(), change.order()), buyer);
+        if (area && other != null && !other.equals(buyer)) {
+          uncertain.put(change.event(), true);
+        }
+        add(change.event(), buyer, change.token() == 0 ? size : 0);
+      }
+      case RELEASED, STATUS_CHANGED -> {
+        if (change.token() != 0) {
+          add(change.event(), holder, -size);
+        } else if (!change.order().isEmpty()) {
+          add(change.event(), buyerOfPlace.getOrDefault(place, ""), -size);
+        }
+      }
+      case UPDATED -> {
+        // Nobody comes or goes.
+      }
+    }
+  }
+
+  private void add(int event, String buyer, int size) {
+    if (!buyer.isEmpty()) {
+      touched.add(new Count(event, buyer));
+      Map<String, Integer> counts = people.computeIfAbsent(event, unknown -> new TreeMap<>());
+      if (counts.merge(buyer, size, Integer::sum) == 0) {
+        counts.remove(buyer);
+      }
+    }
+  }
+
+  void forget(int event) {
+    people.remove(event);
+    uncertain.remove(event);
+    buyerOfPlace.keySet().removeIf(place -> place.event() == event);
+    buyerOfOrder.keySet().removeIf(order -> order.event() == event);
+  }
+
+  /** Checks the counts that changed just now, and the limit of the one who took something. */
+  void check(Request request, ApplyResult applied, ShardView view, List<String> faults) {
+    for (Count count : touched) {
+      compare(view, count.event(), count.buyer(), faults);
+    }
+    touched.clear();
+    boolean took =
+        applied.outcome() instanceof ObjectsHeld
+            || (applied.outcome() instanceof ObjectsBooked booked && booked.objects() > 0);
+    if (took && !applied.repeated()) {
+      checkLimits(request.command(), view, faults);
+    }
+  }
+
+  /** Checks the counts of all buyers. */
+  void checkAll(ShardView view, List<String> faults) {
+    people.forEach(
+        (number, counts) -> counts.keySet().forEach(buyer -> compare(view, number, buyer, faults)));
+  }
+
+  private void compare(ShardView view, int number, String buyer, List<String> faults) {
+    EventView event = view.event(number);
+    if (event == null || uncertain.containsKey(number)) {
+      return;
+    }
+    int count = people.getOrDefault(number, Map.of()).getOrDefault(buyer, 0);
+    if (event.peopleOf(buyer) != count) {
+      faults.add(
+          "I7: %s has %d places of event %d, the engine counts %d"
+              .formatted(buyer, count, event.event(), event.peopleOf(buyer)));
+    }
+  }
+
+  /** Takes what is known of some events away, and gives it. */
+  Part take(Set<Integer> events) {
+    Map<Integer, Map<String, Integer>> taken = new TreeMap<>(people);
+    taken.keySet().retainAll(events);
+    Set<Integer> unclear = new LinkedHashSet<>(uncertain.keySet());
+    unclear.retainAll(events);
+    Map<Place, String> places = new LinkedHashMap<>(buyerOfPlace);
+    places.keySet().removeIf(place -> !events.contains(place.event()));
+    people.keySet().removeAll(events);
+    uncertain.keySet().removeAll(events);
+    buyerOfPlace.keySet().removeAll(places.keySet());
+    Map<OrderIn, String> orders = new LinkedHashMap<>(buyerOfOrder);
+    orders.keySet().removeIf(order -> !events.contains(order.event()));
+    buyerOfOrder.keySet().removeAll(orders.keySet());
+    return new Part(taken, unclear, places, orders);
+  }
+
+  void give(Part part) {
+    people.putAll(part.people());
+    part.uncertain().forEach(event -> uncertain.put(event, true));
+    buyerOfPlace.putAll(part.buyerOfPlace());
+    buyerOfOrder.putAll(part.buyerOfOrder());
+  }
+
+  private void checkLimits(Command command, ShardView view, List<String> faults) {
+    switch (command) {
+      case HoldObjects hold -> {
+        String buyer = buyerOfToken.getOrDefault(hold.lease().token(), "");
+        for (Selection selection : hold.selections()) {
+          checkLimit(selection.event(), buyer, view, faults);
+        }
+      }
+      case HoldBestAvailable hold -> {
+        String buyer = buyerOfToken.getOrDefault(hold.lease().token(), "");
+        checkLimit(hold.event(), buyer, view, faults);
+      }
+      case BookObjects book when book.token() == 0 -> {
+        for (Selection selection : book.selections()) {
+          checkLimit(selection.event(), book.buyer(), view, faults);
+        }
+      }
+      default -> {
+        // Takes nothing that was not counted before.
+      }
+    }
+  }
+
+  private static void checkLimit(int number, String buyer, ShardView view, List<String> faults) {
+    EventView event = view.event(number);
+    if (event == null || buyer.isEmpty()) {
+      return;
+    }
+    int limit = event.settings().purchaseLimit();
+    if (limit > 0 && event.peopleOf(buyer) > limit) {
+      faults.add(
+          "I7: %s has %d places of event %d, the limit is %d"
+              .formatted(buyer, event.peopleOf(buyer), number, limit));
+    }
+  }
+}

@@ -1,0 +1,87 @@
+package io.seatkeeper.simulation.check;
+
+import io.seatkeeper.core.command.Selection;
+import io.seatkeeper.core.outcome.Change.ObjectChanged;
+import io.seatkeeper.core.outcome.Change.Reason;
+import io.seatkeeper.core.state.TokenView;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** What each token holds, as somebody knows it who only ever heard of changes: I1. */
+final class TokenHoldingsInvariant {
+  private final Map<Long, Map<HeldObjectRef, Integer>> byToken = new HashMap<>();
+
+  void follow(ObjectChanged change, boolean area) {
+    if (change.token() != 0 && change.reason() != Reason.UPDATED) {
+      int quantity = area ? change.quantity() : 1;
+      int sign = change.reason() == Reason.HELD ? 1 : -1;
+      add(change.token(), new HeldObjectRef(change.event(), change.object()), sign * quantity);
+    }
+  }
+
+  void add(long token, HeldObjectRef place, int quantity) {
+    Map<HeldObjectRef, Integer> held = byToken.computeIfAbsent(token, unknown -> new LinkedHashMap<>());
+    if (held.merge(place, quantity, Integer::sum) == 0) {
+      held.remove(place);
+      if (held.isEmpty()) {
+        byToken.remove(token);
+      }
+    }
+  }
+
+  Map<HeldObjectRef, Integer> of(long token) {
+    return byToken.getOrDefault(token, Map.of());
+  }
+
+  /** All tokens that hold something. */
+  Set<Long> tokens() {
+    return byToken.keySet();
+  }
+
+  /** Forgets what is held of an event that is gone. */
+  void forget(int event) {
+    byToken.values().forEach(held -> held.keySet().removeIf(place -> place.event() == event));
+    byToken.values().removeIf(Map::isEmpty);
+  }
+
+  /** Takes what a token holds in some events away, and gives it. */
+  Map<HeldObjectRef, Integer> take(long token, Set<Integer> events) {
+    Map<HeldObjectRef, Integer> taken = new LinkedHashMap<>(of(token));
+    taken.keySet().removeIf(place -> !events.contains(place.event()));
+    taken.forEach((place, quantity) -> add(token, place, -quantity));
+    return taken;
+  }
+
+  /** A token lists exactly what it holds, and holds nothing past its deadline. */
+  void check(long token, @Nullable TokenView view, long logMillis, List<String> faults) {
+    Map<HeldObjectRef, Integer> held = of(token);
+    if (view == null) {
+      if (!held.isEmpty()) {
+        faults.add("I1: token " + token + " holds " + held + ", but is not known");
+      }
+      return;
+    }
+    Map<HeldObjectRef, Integer> listed = new LinkedHashMap<>();
+    for (Selection selection : view.selections()) {
+      for (int at = 0; at < selection.size(); at++) {
+        HeldObjectRef place = new HeldObjectRef(selection.event(), selection.object(at));
+        if (listed.put(place, selection.quantity(at)) != null) {
+          faults.add("I1: token " + token + " lists " + place + " twice");
+        }
+      }
+    }
+    if (!listed.equals(held)) {
+      faults.add("I1: token " + token + " lists " + listed + ", holds " + held);
+    }
+    if (view.deadlineLogMillis() <= logMillis) {
+      faults.add("I4: token " + token + " outlived its deadline");
+    }
+    if (view.ended() && !held.isEmpty()) {
+      faults.add("I4: token " + token + " was ended and still holds " + held);
+    }
+  }
+}

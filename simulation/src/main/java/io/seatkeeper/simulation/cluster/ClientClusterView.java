@@ -1,0 +1,298 @@
+package io.seatkeeper.simulation.cluster;
+
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.BookObjects;
+import io.seatkeeper.core.command.Command.CatalogueCommand;
+import io.seatkeeper.core.command.Command.ChangeObjectStatus;
+import io.seatkeeper.core.command.Command.Checkpoint;
+import io.seatkeeper.core.command.Command.CreateEvent;
+import io.seatkeeper.core.command.Command.EndToken;
+import io.seatkeeper.core.command.Command.HoldBestAvailable;
+import io.seatkeeper.core.command.Command.HoldObjects;
+import io.seatkeeper.core.command.Command.NumberEvents;
+import io.seatkeeper.core.command.Command.PlacementCommand;
+import io.seatkeeper.core.command.Command.ReleaseObjects;
+import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.Tick;
+import io.seatkeeper.core.command.GroupState;
+import io.seatkeeper.core.command.OrderCommand;
+import io.seatkeeper.core.command.RoomCommand;
+import io.seatkeeper.core.command.RoomCommand.Enter;
+import io.seatkeeper.core.command.RoomCommand.LetIn;
+import io.seatkeeper.core.command.Selection;
+import io.seatkeeper.core.command.TokenLease;
+import io.seatkeeper.core.state.ChartView;
+import io.seatkeeper.core.state.EventOrigin;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.GroupView;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.PlacementView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.TokenView;
+import io.seatkeeper.core.state.WorkspaceView;
+import io.seatkeeper.simulation.workload.SeededRandom;
+import io.seatkeeper.simulation.workload.GeneratorContext;
+import io.seatkeeper.simulation.workload.TimeShift;
+import io.seatkeeper.simulation.workload.GeneratorClock;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What clients see of one shard or two: events wherever they are, deadlines in the world's time
+ * (which is the first shard's log time), and where to send what.
+ */
+final class ClientClusterView implements GeneratorContext, GeneratorClock {
+  private final SeededRandom random;
+  private final List<SimulatedShard> shards;
+  private final Map<Long, TokenLease> signed = new HashMap<>();
+  private final List<EventView> events = new ArrayList<>();
+  private final List<EventView> deleted = new ArrayList<>();
+  private long worldMillis;
+
+  ClientClusterView(SeededRandom random, List<SimulatedShard> shards) {
+    this.random = random;
+    this.shards = shards;
+  }
+
+  void pass(long now) {
+    worldMillis = now;
+  }
+
+  long worldMillis() {
+    return worldMillis;
+  }
+
+  List<SimulatedShard> shards() {
+    return shards;
+  }
+
+  /** The shard that new groups are on, which is the catalogue, too. */
+  SimulatedShard home() {
+    return shards.getFirst();
+  }
+
+  boolean hasTwoShards() {
+    return shards.size() > 1;
+  }
+
+  SimulatedShard other(SimulatedShard shard) {
+    return shard == home() ? shards.getLast() : home();
+  }
+
+  /** Whether every shard has a replica to look at. */
+  boolean isVisible() {
+    for (SimulatedShard shard : shards) {
+      if (shard.front() == null) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  static ShardView view(SimulatedShard shard) {
+    return Objects.requireNonNull(shard.front()).view();
+  }
+
+  @Override
+  public int behaviourVersion() {
+    return view(home()).behaviourVersion();
+  }
+
+  @Override
+  public long logMillis() {
+    return home().logMillis(worldMillis);
+  }
+
+  @Override
+  public long announcedMillis() {
+    return SimulatedMachine.rightWallMillis(worldMillis);
+  }
+
+  /** How far a shard's log time is ahead of the world's. */
+  private long ahead(SimulatedShard shard) {
+    return shard.logMillis(worldMillis) - logMillis();
+  }
+
+  /** Looks at all shards anew. */
+  void look() {
+    events.clear();
+    deleted.clear();
+    for (SimulatedShard shard : shards) {
+      ShardView view = view(shard);
+      for (WorkspaceView workspace : view.workspaces()) {
+        for (EventView event : view.events(workspace.workspace())) {
+          if (!hasTwoShards() || ownerOf(event.group()) == shard) {
+            events.add(event);
+          }
+        }
+      }
+      for (EventView event : view.deletedEvents()) {
+        if (!hasTwoShards() || ownerOf(event.group()) == shard) {
+          deleted.add(event);
+        }
+      }
+    }
+  }
+
+  @Override
+  public List<? extends EventView> events() {
+    return events;
+  }
+
+  @Override
+  public List<EventView> deletedEvents() {
+    return deleted;
+  }
+
+  /** The shard that has a group, as far as its replicas show. */
+  SimulatedShard ownerOf(String group) {
+    if (!hasTwoShards()) {
+      return home();
+    }
+    GroupView here = view(home()).group(group);
+    GroupView there = view(shards.getLast()).group(group);
+    boolean away =
+        switch (here.state()) {
+          case ACTIVE -> false;
+          case MOVED -> true;
+          case FROZEN -> there.state() == GroupState.ACTIVE && there.epoch() == here.epoch();
+        };
+    return away ? shards.getLast() : home();
+  }
+
+  @Override
+  public @Nullable TokenView token(long token) {
+    for (SimulatedShard shard : shards) {
+      TokenView known = view(shard).token(token);
+      if (known != null) {
+        return new TokenView(
+            token,
+            known.workspace(),
+            known.buyer(),
+            known.deadlineLogMillis() - ahead(shard),
+            known.ended(),
+            known.use(),
+            known.selections());
+      }
+    }
+    return null;
+  }
+
+  @Override
+  public List<OrderView> orders(int event) {
+    for (SimulatedShard shard : shards) {
+      EventView known = view(shard).event(event);
+      if (known != null && ownerOf(known.group()) == shard) {
+        return view(shard).orders(event);
+      }
+    }
+    return List.of();
+  }
+
+  @Override
+  public List<OrderView> refundsDue(String workspace) {
+    List<OrderView> due = new ArrayList<>();
+    shards.forEach(shard -> due.addAll(view(shard).refundsDue(workspace)));
+    return due;
+  }
+
+  @Override
+  public @Nullable ChartView chart(String workspace, String chart) {
+    return view(home()).chart(workspace, chart);
+  }
+
+  @Override
+  public @Nullable PlacementView placement(String group) {
+    return view(home()).placement(group);
+  }
+
+  /** Where a client sends a command: to the shard that has it, or now and then to another. */
+  SimulatedShard shardFor(Command command) {
+    if (!hasTwoShards()) {
+      return home();
+    }
+    String group =
+        switch (command) {
+          case CreateEvent create -> EventOrigin.groupOf(create.key());
+          case HoldObjects hold -> groupOf(hold.selections());
+          case HoldBestAvailable best -> groupOf(best.event());
+          case BookObjects book -> groupOf(book.selections());
+          case ReleaseObjects release -> groupOf(release.selections());
+          case ChangeObjectStatus change -> groupOf(change.selections());
+          case Command.ChangePlaces change ->
+              groupOf(change.steps().stream().map(step -> Selection.of(step.event())).toList());
+          case OrderCommand order -> groupOf(order.event());
+          case RoomCommand room -> groupOf(room.event());
+          case Command.UpdateEvent update -> groupOf(update.event());
+          case Command.SetPrices prices -> groupOf(prices.event());
+          case Command.ScheduleSale schedule -> groupOf(schedule.event());
+          case Command.SetSaleState state -> groupOf(state.event());
+          case Command.StopSale stop -> groupOf(stop.event());
+          case Command.DeleteEvent delete -> groupOf(delete.event());
+          case Command.BringEventBack back -> groupOf(back.event());
+          case Command.ForgetEvent forget -> groupOf(forget.event());
+          case Command.UpdateObjects update -> groupOf(update.event());
+          case Command.ChangeChart change -> groupOf(change.event());
+          default -> null;
+        };
+    if (group == null || (!(command instanceof CreateEvent) && random.chance(6))) {
+      return random.oneOf(shards);
+    }
+    return ownerOf(group);
+  }
+
+  private @Nullable String groupOf(List<Selection> selections) {
+    return selections.isEmpty() ? null : groupOf(selections.getFirst().event());
+  }
+
+  private @Nullable String groupOf(int event) {
+    for (SimulatedShard shard : shards) {
+      EventView known = view(shard).event(event);
+      if (known != null) {
+        return known.group();
+      }
+    }
+    return null;
+  }
+
+  /** A command as clients of two shards may give it; a tick for what only one shard can be told. */
+  Command allowed(Command command, int oldestBuild) {
+    if (command instanceof SwitchBehaviour to && to.version() > oldestBuild) {
+      return new Tick();
+    }
+    if (!hasTwoShards()) {
+      return command;
+    }
+    return switch (command) {
+      case CatalogueCommand catalogue -> new Tick();
+      case PlacementCommand placement -> new Tick();
+      case NumberEvents numbers -> new Tick();
+      case SwitchBehaviour behaviour -> new Tick();
+      case HoldObjects hold ->
+          new HoldObjects(signed(hold.lease()), hold.selections(), hold.access());
+      case HoldBestAvailable best -> TimeShift.withLease(best, signed(best.lease()));
+      case EndToken end -> new EndToken(signed(end.lease()));
+      case Enter enter -> TimeShift.withLease(enter, signed(enter.lease()));
+      case LetIn guest -> new LetIn(guest.event(), signed(guest.lease()));
+      default -> command;
+    };
+  }
+
+  /** Whose a token is stays the same for ever: its signature vouches for it. */
+  private TokenLease signed(TokenLease lease) {
+    TokenLease first = signed.putIfAbsent(lease.token(), lease);
+    return first == null
+        ? lease
+        : new TokenLease(
+            lease.token(), first.workspace(), lease.deadlineLogMillis(), first.buyer());
+  }
+
+  /** A command as it is written to a shard's log: with the time left until each deadline. */
+  Command inTimeOf(SimulatedShard shard, Command command) {
+    return command instanceof Checkpoint ? command : TimeShift.later(command, ahead(shard));
+  }
+}

@@ -1,0 +1,196 @@
+package io.seatkeeper.simulation.cluster;
+
+import static java.util.Objects.requireNonNull;
+
+import io.seatkeeper.core.command.Command.ActivateGroupChunk;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.outcome.ApplyResult;
+import io.seatkeeper.core.outcome.Outcome.GroupActivated;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.simulation.check.InvariantChecker;
+import io.seatkeeper.simulation.check.ViewComparison;
+import io.seatkeeper.simulation.model.NaiveShard;
+import io.seatkeeper.simulation.modelcheck.OutcomeComparison;
+import io.seatkeeper.simulation.modelcheck.RecentIdentifiers;
+import io.seatkeeper.simulation.modelcheck.ModelComparisonRun;
+import io.seatkeeper.simulation.workload.SimulationStep;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sees every replica of one shard apply every command. Whoever applies a command first is held
+ * against the promises and the model; everyone else must answer the same and have the same hash.
+ */
+final class ReplicaAgreementCheck {
+  /** Everything is checked after each such number of commands, and what they touched after each. */
+  static final int EVERYTHING = 100;
+
+  final String shard;
+  private final SimulationTrace trace;
+  private final @Nullable NaiveShard model;
+  private final InvariantChecker invariants = new InvariantChecker();
+  private final RecentIdentifiers names = new RecentIdentifiers();
+  private final List<ApplyResult> answers = new ArrayList<>();
+  private long[] hashes = new long[1024];
+  private int[] steps = new int[1024];
+  private @Nullable SimulatedEntry entry;
+  private long logMillis;
+
+  /**
+   * A witness of a shard in which nothing has happened.
+   *
+   * @param model what the first replica is compared with; null when groups move, of which the model
+   *     knows nothing
+   */
+  ReplicaAgreementCheck(String shard, SimulationTrace trace, @Nullable NaiveShard model) {
+    this.shard = shard;
+    this.trace = trace;
+    this.model = model;
+  }
+
+  /** The hash of a shard in which nothing has happened. */
+  void beginWith(long hashOfNothing) {
+    hashes[0] = hashOfNothing;
+  }
+
+  boolean hasFailed() {
+    return trace.hasFailed();
+  }
+
+  /** Commands that some replica has applied. */
+  int position() {
+    return answers.size();
+  }
+
+  /** The hash that every replica has after a command; 0 is before the first. */
+  long hashAt(int position) {
+    return hashes[position];
+  }
+
+  /** What every replica answers to a command. */
+  ApplyResult answerAt(int position) {
+    return answers.get(position - 1);
+  }
+
+  /** The step of the world that a command was. */
+  int stepAt(int position) {
+    return steps[position];
+  }
+
+  void before(SimulatedEntry applied) {
+    entry = applied;
+  }
+
+  void fail(String who, RuntimeException e) {
+    trace.fail(List.of(shard + ": " + who + ": " + ModelComparisonRun.describe(e)));
+  }
+
+  /** A replica has applied a command. */
+  void saw(SimulatedReplica replica, Request request, ApplyResult answer) {
+    int position = (int) replica.view().position();
+    if (position > answers.size()) {
+      first(replica, request, answer, position);
+      return;
+    }
+    if (!answers.get(position - 1).equals(answer)) {
+      trace.fail(
+          List.of(
+              "I6: %s of %s answered %s instead of %s"
+                  .formatted(replica.name, shard, answer, answers.get(position - 1))));
+    } else {
+      compareHash(replica, position);
+    }
+  }
+
+  /** A replica has come back with a snapshot. */
+  void restored(SimulatedReplica replica) {
+    compareHash(replica, (int) replica.view().position());
+    if (replica.engine().computeStateHash() != replica.view().stateHash()) {
+      trace.fail(List.of("I6: a restored replica has another hash from scratch"));
+    }
+  }
+
+  private void compareHash(SimulatedReplica replica, int position) {
+    if (replica.view().stateHash() != hashes[position]) {
+      trace.fail(
+          List.of(
+              "I6: %s of %s has another hash at position %d"
+                  .formatted(replica.name, shard, position)));
+    }
+  }
+
+  private void first(SimulatedReplica replica, Request request, ApplyResult answer, int position) {
+    SimulatedEntry now = requireNonNull(entry);
+    ShardView view = replica.view();
+    answers.add(answer);
+    if (position == hashes.length) {
+      hashes = Arrays.copyOf(hashes, 2 * position);
+      steps = Arrays.copyOf(steps, 2 * position);
+    }
+    hashes[position] = view.stateHash();
+    SimulationStep step = new SimulationStep(now.index, now.logMillis, now.wallMillis, request);
+    trace.step(shard, step, answer.changes());
+    steps[position] = trace.size();
+    logMillis = Math.max(logMillis, now.logMillis);
+    List<String> faults = new ArrayList<>();
+    if (view.logMillis() != logMillis) {
+      faults.add("I4: log time is " + view.logMillis() + ", the log says " + logMillis);
+    }
+    try {
+      boolean everything = trace.everything || position % EVERYTHING == 0;
+      check(request, answer, view, faults);
+      compareWithModel(step, answer, view, everything, faults);
+      if (everything) {
+        checkEverything(replica, faults);
+      }
+    } catch (RuntimeException e) {
+      faults.add(ModelComparisonRun.describe(e));
+    }
+    if (!faults.isEmpty()) {
+      trace.fail(faults);
+    }
+  }
+
+  private void check(Request request, ApplyResult answer, ShardView view, List<String> faults) {
+    if (request.command() instanceof ActivateGroupChunk chunk
+        && answer.outcome() instanceof GroupActivated
+        && !answer.repeated()
+        && trace.arrivesNow(chunk.group(), chunk.epoch())) {
+      trace.count(SimulationEvent.MOVE);
+      ReplicaAgreementCheck source = requireNonNull(trace.witness(chunk.fromShard()));
+      invariants.arrive(source.invariants.leave(chunk.group()), view.logMillis());
+    }
+    faults.addAll(invariants.check(request, answer, view));
+  }
+
+  /** Checks everything there is on a replica that has applied all there is. */
+  void checkEverything(SimulatedReplica replica, List<String> faults) {
+    faults.addAll(invariants.checkEverything(replica.view(), replica.engine().computeStateHash()));
+    replica.engine().verify();
+  }
+
+  private void compareWithModel(
+      SimulationStep step, ApplyResult answer, ShardView view, boolean everything, List<String> faults) {
+    if (model == null) {
+      return;
+    }
+    ApplyResult expected =
+        model.apply(step.index(), step.logMillis(), step.wallMillis(), step.request());
+    OutcomeComparison.compare(expected, answer, faults);
+    names.add(step.request());
+    faults.addAll(
+        everything
+            ? ViewComparison.differences(model, view, names.known())
+            : ViewComparison.touched(model, view, step.request(), answer));
+  }
+
+  /** Adds to {@code faults} where a replica shows anything else than another. */
+  void compareAtTheEnd(SimulatedReplica some, SimulatedReplica other, List<String> faults) {
+    faults.addAll(ViewComparison.differences(some.view(), other.view(), names.known()));
+    if (model != null) {
+      faults.addAll(ViewComparison.differences(model, other.view(), names.known()));
+    }
+  }
+}

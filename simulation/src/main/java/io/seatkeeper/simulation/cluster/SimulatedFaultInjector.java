@@ -1,0 +1,143 @@
+package io.seatkeeper.simulation.cluster;
+
+import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.engine.SeatEngine;
+import io.seatkeeper.simulation.workload.SeededRandom;
+import java.util.List;
+
+/** What goes wrong with machines and leaders, as often as the weather says. */
+final class SimulatedFaultInjector {
+  private static final long DAY = 24L * 60 * 60 * 1000;
+
+  private final SeededRandom random;
+  private final FaultRates faultRates;
+  private final SimulationTrace trace;
+  private final List<SimulatedMachine> machines;
+  private final List<SimulatedShard> shards;
+  private final SimulatedResponseChannel responseChannel;
+  private final int upgradeFrom;
+
+  SimulatedFaultInjector(
+      SeededRandom random,
+      FaultRates faultRates,
+      SimulationTrace trace,
+      List<SimulatedMachine> machines,
+      List<SimulatedShard> shards,
+      SimulatedResponseChannel responseChannel) {
+    this.random = random;
+    this.faultRates = faultRates;
+    this.trace = trace;
+    this.machines = machines;
+    this.shards = shards;
+    this.responseChannel = responseChannel;
+    this.upgradeFrom = random.between(100, 1200);
+  }
+
+  /** The behaviour version that every machine's build knows. */
+  int oldestBuild() {
+    int oldest = Integer.MAX_VALUE;
+    for (SimulatedMachine machine : machines) {
+      oldest = Math.min(oldest, machine.build());
+    }
+    return oldest;
+  }
+
+  /** A round of bad luck. */
+  void strike() {
+    if (isTime(faultRates.election())) {
+      random.oneOf(shards).depose(responseChannel);
+    }
+    SimulatedMachine machine = random.oneOf(machines);
+    if (!machine.isUp()) {
+      if (random.onceIn(40)) {
+        rise(machine);
+      }
+      return;
+    }
+    if (isTime(faultRates.kill())) {
+      kill(machine);
+    } else if (isTime(faultRates.pause())) {
+      trace.count(SimulationEvent.PAUSE);
+      machine.pause(random.between(5, 150));
+      depose(machine);
+    } else if (isTime(faultRates.jump())) {
+      trace.count(SimulationEvent.CLOCK_JUMP);
+      long millis = random.chance(50) ? random.between(-120_000, 120_000) : random.between(-30, 30) * DAY;
+      machine.jump(millis);
+      trace.note("the wall clock of " + machine + " jumped by " + millis + " ms");
+    } else if (isTime(faultRates.snapshot())) {
+      snapshot(random.oneOf(machine.replicas));
+    } else {
+      upgrade(machine);
+    }
+  }
+
+  private boolean isTime(int onceIn) {
+    return onceIn > 0 && random.onceIn(onceIn);
+  }
+
+  private void kill(SimulatedMachine machine) {
+    trace.count(SimulationEvent.DEATH);
+    trace.note(machine + " died");
+    machine.kill();
+    depose(machine);
+  }
+
+  private void depose(SimulatedMachine machine) {
+    for (SimulatedShard shard : shards) {
+      if (shard.isLedBy(machine)) {
+        shard.depose(responseChannel);
+      }
+    }
+  }
+
+  private void rise(SimulatedMachine machine) {
+    boolean emptyDisk = random.chance(25);
+    machine.rise();
+    for (int shard = 0; shard < shards.size(); shard++) {
+      shards.get(shard).restart(machine.replicas.get(shard), emptyDisk);
+    }
+    trace.note(machine + (emptyDisk ? " came back with an empty disk" : " came back"));
+  }
+
+  private void snapshot(SimulatedReplica replica) {
+    trace.count(SimulationEvent.SNAPSHOT);
+    replica.takeSnapshot();
+    String fault = HashCoverage.check(replica.engine(), random, trace);
+    if (fault != null) {
+      trace.fail(List.of(fault));
+    }
+  }
+
+  /** One machine after the other gets the new build; then a leader switches the behaviour. */
+  private void upgrade(SimulatedMachine machine) {
+    if (trace.size() < upgradeFrom || !random.onceIn(20)) {
+      return;
+    }
+    if (machine.build() < SeatEngine.NEWEST_BEHAVIOUR) {
+      trace.count(SimulationEvent.UPGRADE);
+      kill(machine);
+      machine.upgrade(SeatEngine.NEWEST_BEHAVIOUR);
+      rise(machine);
+      return;
+    }
+    for (SimulatedShard shard : shards) {
+      SimulatedReplica front = shard.front();
+      if (front != null && front.view().behaviourVersion() < oldestBuild()) {
+        int next = front.view().behaviourVersion() + 1;
+        shard.receive(null, Request.unkeyed(new SwitchBehaviour(next)));
+      }
+    }
+  }
+
+  /** All machines are there again. */
+  void end() {
+    for (SimulatedMachine machine : machines) {
+      if (!machine.isUp()) {
+        rise(machine);
+      }
+      machine.pause(0);
+    }
+  }
+}

@@ -1,0 +1,194 @@
+package io.seatkeeper.simulation.cluster;
+
+import static java.util.Objects.requireNonNull;
+
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.AbandonMove;
+import io.seatkeeper.core.command.Command.ActivateGroupChunk;
+import io.seatkeeper.core.command.Command.BeginMove;
+import io.seatkeeper.core.command.Command.FinishMove;
+import io.seatkeeper.core.command.Command.ForgetGroup;
+import io.seatkeeper.core.command.Command.FreezeGroup;
+import io.seatkeeper.core.command.Command.PlaceGroup;
+import io.seatkeeper.core.command.Command.UnfreezeGroup;
+import io.seatkeeper.core.command.GroupState;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.outcome.Outcome.GroupUnfrozen;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.snapshot.GroupExport;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.GroupView;
+import io.seatkeeper.core.state.PlacementView;
+import io.seatkeeper.simulation.workload.SeededRandom;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Moves placement groups between two shards, a step now and then, by what the replicas show and
+ * nothing else: whoever drove a move before may have died in the middle, and several may be at it.
+ */
+final class SimulatedGroupMover {
+  private final SeededRandom random;
+  private final SimulationTrace trace;
+  private final ClientClusterView clientClusterView;
+  private final SimulatedClients simulatedClients;
+
+  /** Moves that are to be given up, and what was sent to where they went. */
+  private final Map<String, InFlightRequest> givenUp = new HashMap<>();
+
+  SimulatedGroupMover(SeededRandom random, SimulationTrace trace, ClientClusterView clientClusterView, SimulatedClients simulatedClients) {
+    this.random = random;
+    this.trace = trace;
+    this.clientClusterView = clientClusterView;
+    this.simulatedClients = simulatedClients;
+  }
+
+  /** Does the next step of some group's move. */
+  void act() {
+    if (!clientClusterView.isVisible()) {
+      return;
+    }
+    Set<String> groups = new LinkedHashSet<>();
+    for (EventView event : clientClusterView.events()) {
+      groups.add(event.group());
+    }
+    for (PlacementView placed : ClientClusterView.view(clientClusterView.home()).placements()) {
+      groups.add(placed.group());
+    }
+    if (!groups.isEmpty()) {
+      step(random.oneOf(new ArrayList<>(groups)));
+    }
+  }
+
+  private void step(String group) {
+    SimulatedShard home = clientClusterView.home();
+    PlacementView placed = ClientClusterView.view(home).placement(group);
+    if (placed == null) {
+      send(home, new PlaceGroup(group, home.name));
+      return;
+    }
+    SimulatedShard source = shard(placed.shard());
+    SimulatedShard destination = clientClusterView.other(source);
+    String to = placed.movingTo();
+    if (to == null) {
+      send(home, new BeginMove(group, destination.name));
+      return;
+    }
+    long epoch = placed.movingEpoch();
+    GroupView there = ClientClusterView.view(destination).group(group);
+    GroupView here = ClientClusterView.view(source).group(group);
+    if (there.state() == GroupState.ACTIVE && there.epoch() == epoch) {
+      boolean forgotten = here.state() == GroupState.MOVED;
+      send(
+          forgotten ? home : source,
+          forgotten ? new FinishMove(group, epoch) : new ForgetGroup(group, epoch));
+    } else if (here.state() == GroupState.FROZEN && here.epoch() == epoch) {
+      frozen(group, epoch, source, destination);
+    } else if (here.state() == GroupState.ACTIVE) {
+      boolean over = givenUp.containsKey(group + '@' + epoch) || random.chance(3);
+      if (!over) {
+        send(source, new FreezeGroup(group, epoch, destination.name));
+      } else if (isRefusedAt(group, epoch, destination)) {
+        trace.count(SimulationEvent.MOVE_ABANDONED);
+        send(source, new UnfreezeGroup(group, epoch));
+        send(home, new AbandonMove(group, epoch));
+      }
+    }
+  }
+
+  private SimulatedShard shard(String name) {
+    return clientClusterView.shards().stream()
+        .filter(shard -> shard.name.equals(name))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private void frozen(String group, long epoch, SimulatedShard source, SimulatedShard destination) {
+    boolean over = givenUp.containsKey(group + '@' + epoch) || random.chance(8);
+    if (!over) {
+      upload(group, epoch, source, destination);
+    } else if (isRefusedAt(group, epoch, destination)) {
+      send(source, new UnfreezeGroup(group, epoch));
+    }
+  }
+
+  /** Whether the destination has said that it will not make the group active any more. */
+  private boolean isRefusedAt(String group, long epoch, SimulatedShard destination) {
+    String move = group + '@' + epoch;
+    InFlightRequest sent = givenUp.get(move);
+    if (sent == null || sent.answer() == null) {
+      givenUp.put(move, send(destination, new UnfreezeGroup(group, epoch)));
+      return false;
+    }
+    if (sent.answer() instanceof Refused refused
+        && refused.rejection() == Rejection.MOVE_UNDER_WAY) {
+      forgetStaleCopy(group, epoch, destination);
+      givenUp.put(move, send(destination, new UnfreezeGroup(group, epoch)));
+    }
+    return sent.answer() instanceof GroupUnfrozen;
+  }
+
+  /** What an earlier move left frozen at the destination is in the way, also of an abort. */
+  private void forgetStaleCopy(String group, long epoch, SimulatedShard destination) {
+    GroupView there = ClientClusterView.view(destination).group(group);
+    if (there.state() == GroupState.FROZEN && there.epoch() < epoch) {
+      send(destination, new ForgetGroup(group, there.epoch()));
+    }
+  }
+
+  private void upload(String group, long epoch, SimulatedShard source, SimulatedShard destination) {
+    byte[] bytes = null;
+    int front = requireNonNull(source.front()).applied();
+    for (SimulatedReplica replica : source.replicas()) {
+      boolean latest = replica.isAlive() && replica.applied() == front;
+      GroupExport export = latest ? GroupExport.capture(replica.engine(), group, epoch) : null;
+      if (export == null) {
+        continue;
+      }
+      byte[] exported = export.bytes();
+      if (bytes != null && !Arrays.equals(bytes, exported)) {
+        trace.fail(List.of("I6: two replicas export other bytes of group " + group));
+      }
+      bytes = exported;
+      if (random.chance(70)) {
+        break;
+      }
+    }
+    if (bytes != null) {
+      int pieces = random.between(1, 3);
+      long upload = random.between(1, 1_000_000);
+      for (int piece = 0; piece < pieces; piece++) {
+        int from = bytes.length * piece / pieces;
+        int end = bytes.length * (piece + 1) / pieces;
+        send(
+            destination,
+            new ActivateGroupChunk(
+                group,
+                epoch,
+                source.name,
+                upload,
+                piece,
+                pieces,
+                Bytes.copyOf(Arrays.copyOfRange(bytes, from, end))));
+      }
+    }
+  }
+
+  private InFlightRequest send(SimulatedShard shard, Command command) {
+    RequestKey key =
+        random.chance(50)
+            ? null
+            : new RequestKey(random.anyLong(), random.anyLong(), random.anyLong(), random.anyLong());
+    InFlightRequest request = new InFlightRequest(new Request(command, key), shard);
+    simulatedClients.send(request, shard);
+    return request;
+  }
+}

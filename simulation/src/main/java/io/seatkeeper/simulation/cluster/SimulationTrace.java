@@ -1,0 +1,122 @@
+package io.seatkeeper.simulation.cluster;
+
+import io.seatkeeper.core.outcome.Change;
+import io.seatkeeper.core.outcome.Change.EventChanged;
+import io.seatkeeper.core.outcome.Change.ObjectChanged;
+import io.seatkeeper.core.outcome.Change.Reason;
+import io.seatkeeper.simulation.workload.SimulationStep;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** What happened in one world, over all its shards, and what went wrong first. */
+final class SimulationTrace {
+  private static final int NOTES = 12;
+
+  final boolean everything;
+  private final Map<String, ReplicaAgreementCheck> witnesses = new LinkedHashMap<>();
+  private final List<LoggedStep> steps = new ArrayList<>();
+  private final Deque<String> notes = new ArrayDeque<>();
+  private final Map<Booking, Integer> givenUp = new HashMap<>();
+  private final Set<Integer> deleted = new HashSet<>();
+  private final Set<String> arrivals = new HashSet<>();
+  private final Map<SimulationEvent, Integer> happened = new EnumMap<>(SimulationEvent.class);
+  private List<String> faults = List.of();
+
+  /** A place that an order had. */
+  private record Booking(int event, int object, String order) {}
+
+  /**
+   * Nothing yet.
+   *
+   * @param everything whether everything is checked after every step
+   */
+  SimulationTrace(boolean everything) {
+    this.everything = everything;
+  }
+
+  void add(ReplicaAgreementCheck agreementCheck) {
+    witnesses.put(agreementCheck.shard, agreementCheck);
+  }
+
+  @Nullable ReplicaAgreementCheck witness(String shard) {
+    return witnesses.get(shard);
+  }
+
+  /** A command was applied for the first time. */
+  void step(String shard, SimulationStep step, List<Change> changes) {
+    steps.add(new LoggedStep(shard, step));
+    for (Change change : changes) {
+      if (change instanceof ObjectChanged object
+          && !object.order().isEmpty()
+          && (object.reason() == Reason.RELEASED || object.reason() == Reason.STATUS_CHANGED)) {
+        givenUp.put(new Booking(object.event(), object.object(), object.order()), steps.size());
+      } else if (change instanceof EventChanged event && event.fact() == Change.EventFact.DELETED) {
+        deleted.add(event.event());
+      }
+    }
+  }
+
+  /** Whether an order's place was given up by a command after a step, or with its whole event. */
+  boolean wasGivenUp(int event, int object, String order, int afterStep) {
+    return givenUp.getOrDefault(new Booking(event, object, order), -1) > afterStep
+        || deleted.contains(event);
+  }
+
+  /** Whether a group became active by this step, and not before. */
+  boolean arrivesNow(String group, long epoch) {
+    return arrivals.add(group + '@' + epoch);
+  }
+
+  /** Commands applied for the first time so far. */
+  int size() {
+    return steps.size();
+  }
+
+  List<LoggedStep> steps() {
+    return steps;
+  }
+
+  /** Something happened to machines or logs. */
+  void note(String what) {
+    if (notes.size() == NOTES) {
+      notes.removeFirst();
+    }
+    notes.addLast("after step " + steps.size() + ": " + what);
+  }
+
+  void count(SimulationEvent simulationEvent) {
+    happened.merge(simulationEvent, 1, Integer::sum);
+  }
+
+  /** How often everything happened. */
+  Map<SimulationEvent, Integer> happened() {
+    return Map.copyOf(happened);
+  }
+
+  List<String> notes() {
+    return List.copyOf(notes);
+  }
+
+  void fail(List<String> what) {
+    if (faults.isEmpty()) {
+      faults = List.copyOf(what);
+    }
+  }
+
+  boolean hasFailed() {
+    return !faults.isEmpty();
+  }
+
+  List<String> faults() {
+    return faults;
+  }
+}

@@ -1,0 +1,144 @@
+package io.seatkeeper.simulation.cluster;
+
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.ActivateGroupChunk;
+import io.seatkeeper.core.command.Command.Checkpoint;
+import io.seatkeeper.core.command.Command.ForgetGroup;
+import io.seatkeeper.core.command.GroupState;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.snapshot.GroupExport;
+import io.seatkeeper.core.state.GroupView;
+import io.seatkeeper.simulation.model.NaiveShard;
+import io.seatkeeper.simulation.workload.SimulationStep;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The steps of a world's logs once more without the world: each shard has one replica that applies
+ * everything at once, and one that begins again with its snapshot in the middle. Everything is
+ * checked after every step.
+ */
+final class StepReplay {
+  private final SimulationTrace chronicle = new SimulationTrace(true);
+  private final Map<String, Side> sides = new LinkedHashMap<>();
+
+  /** One shard. */
+  private record Side(
+      ReplicaAgreementCheck witness, SimulatedReplica first, SimulatedReplica second, List<SimulatedEntry> log) {}
+
+  private StepReplay(List<LoggedStep> steps) {
+    TreeSet<String> names = new TreeSet<>();
+    steps.forEach(step -> names.add(step.shard()));
+    // The model knows one shard: a move would fail there by itself, and explain nothing.
+    boolean isAlone =
+        names.size() == 1
+            && steps.stream()
+                .noneMatch(step -> step.step().request().command() instanceof Command.GroupCommand);
+    for (String name : names) {
+      NaiveShard model = isAlone ? new NaiveShard() : null;
+      ReplicaAgreementCheck witness = new ReplicaAgreementCheck(name, chronicle, model);
+      Side side =
+          new Side(
+              witness,
+              new SimulatedReplica("the first replica", witness),
+              new SimulatedReplica("a replica that began again", witness),
+              new ArrayList<>());
+      witness.beginWith(side.first().view().stateHash());
+      chronicle.add(witness);
+      sides.put(name, side);
+    }
+  }
+
+  /**
+   * Runs steps.
+   *
+   * @return how many of them it takes until something does not hold; -1 when everything does
+   */
+  static int run(List<LoggedStep> steps) {
+    StepReplay stepReplay = new StepReplay(steps);
+    for (int at = 0; at < steps.size(); at++) {
+      stepReplay.take(steps.get(at));
+      if (at == steps.size() / 2) {
+        stepReplay.beginAgain();
+      }
+      if (stepReplay.chronicle.hasFailed()) {
+        return at + 1;
+      }
+    }
+    return -1;
+  }
+
+  private void beginAgain() {
+    for (Side side : sides.values()) {
+      if (!chronicle.hasFailed()) {
+        side.second().takeSnapshot();
+        side.second().restart();
+      }
+    }
+  }
+
+  private void take(LoggedStep logged) {
+    Side side = sides.get(logged.shard());
+    Request request = side == null ? null : asPossible(logged, side);
+    if (side == null || request == null) {
+      return;
+    }
+    SimulationStep step = logged.step();
+    side.log()
+        .add(
+            new SimulatedEntry(
+                step.index(), 1, step.logMillis(), step.wallMillis(), List.of(), List.of(request)));
+    side.first().applyUpTo(side.log(), side.log().size());
+    side.second().applyUpTo(side.log(), side.log().size());
+  }
+
+  /** The request with what it copies from elsewhere as that is now; null when it is not there. */
+  private @Nullable Request asPossible(LoggedStep logged, Side side) {
+    Request request = logged.step().request();
+    Command command = request.command();
+    if (command instanceof Checkpoint) {
+      int position = side.witness().position();
+      command = new Checkpoint(position, side.witness().hashAt(position));
+    } else if (command instanceof ActivateGroupChunk chunk) {
+      command = exportedNow(chunk);
+    } else if (command instanceof ForgetGroup forget && !isActiveElsewhere(forget, side)) {
+      command = null;
+    }
+    return command == null ? null : new Request(command, request.key());
+  }
+
+  private @Nullable Command exportedNow(ActivateGroupChunk chunk) {
+    Side source = sides.get(chunk.fromShard());
+    if (source == null || chunk.chunk() < chunk.chunks() - 1) {
+      return null;
+    }
+    GroupExport export = GroupExport.capture(source.first().engine(), chunk.group(), chunk.epoch());
+    return export == null
+        ? null
+        : new ActivateGroupChunk(
+            chunk.group(),
+            chunk.epoch(),
+            chunk.fromShard(),
+            chunk.upload(),
+            0,
+            1,
+            Bytes.copyOf(export.bytes()));
+  }
+
+  private boolean isActiveElsewhere(ForgetGroup forget, Side side) {
+    for (Side other : sides.values()) {
+      GroupView group = other.first().view().group(forget.group());
+      if (!other.equals(side)
+          && group.state() == GroupState.ACTIVE
+          && group.epoch() == forget.epoch()) {
+        return true;
+      }
+    }
+    return false;
+  }
+}

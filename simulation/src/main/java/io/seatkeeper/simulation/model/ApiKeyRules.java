@@ -1,0 +1,72 @@
+package io.seatkeeper.simulation.model;
+
+import io.seatkeeper.core.command.Command.AddKey;
+import io.seatkeeper.core.command.Command.KeyCommand;
+import io.seatkeeper.core.command.Command.RevokeKey;
+import io.seatkeeper.core.command.KeyRole;
+import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.WorkspaceKey;
+import io.seatkeeper.core.state.WorkspaceView;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The keys of workspaces. */
+final class ApiKeyRules {
+  private static final int KEYS_BEHAVIOUR = 4;
+  private static final int ROLES_BEHAVIOUR = 9;
+
+  private final NaiveShard shard;
+
+  ApiKeyRules(NaiveShard shard) {
+    this.shard = shard;
+  }
+
+  Outcome apply(KeyCommand command) {
+    boolean hasRole = command instanceof AddKey add && add.role() != KeyRole.OWNER;
+    shard.checkBehaviour(hasRole ? ROLES_BEHAVIOUR : KEYS_BEHAVIOUR);
+    WorkspaceView workspace = shard.workspaces.get(command.workspace());
+    if (workspace == null) {
+      throw ModelRejection.of(Rejection.WORKSPACE_UNKNOWN, command.workspace());
+    }
+    return switch (command) {
+      case AddKey add -> add(workspace, add);
+      case RevokeKey revoke -> revoke(workspace, revoke.name());
+    };
+  }
+
+  private Outcome add(WorkspaceView workspace, AddKey command) {
+    String name = command.name();
+    ModelRejection.when(!name.matches("[a-z0-9][a-z0-9-]{0,31}"), Rejection.KEY_NAME_NOT_POSSIBLE, name);
+    ModelRejection.when(
+        !command.keyHash().matches("[0-9a-f]{64}"), Rejection.MALFORMED_COMMAND, "key hash");
+    boolean everything = command.role() == KeyRole.OWNER;
+    ModelRejection.when(!everything && !command.secret(), Rejection.MALFORMED_COMMAND, "role");
+    for (WorkspaceKey key : workspace.keys()) {
+      boolean same = key.name().equals(name) || key.hash().equals(command.keyHash());
+      ModelRejection.when(same, Rejection.KEY_EXISTS, key.name());
+    }
+    ModelRejection.when(workspace.keys().size() >= 100, Rejection.TOO_MUCH_STATE, "keys");
+
+    List<WorkspaceKey> keys = new ArrayList<>(workspace.keys());
+    keys.add(
+        new WorkspaceKey(
+            name, command.secret(), command.keyHash(), shard.wallMillis, command.role()));
+    put(workspace, keys);
+    return new Outcome.KeyAdded(name);
+  }
+
+  private Outcome revoke(WorkspaceView workspace, String name) {
+    List<WorkspaceKey> keys = new ArrayList<>(workspace.keys());
+    ModelRejection.when(!keys.removeIf(key -> key.name().equals(name)), Rejection.KEY_NAME_UNKNOWN, name);
+    ModelRejection.when(keys.stream().noneMatch(WorkspaceKey::isOwners), Rejection.LAST_SECRET_KEY, name);
+
+    put(workspace, keys);
+    return new Outcome.KeyRevoked(name);
+  }
+
+  private void put(WorkspaceView workspace, List<WorkspaceKey> keys) {
+    shard.aboutToChange();
+    shard.workspaces.put(workspace.workspace(), workspace.withKeys(keys));
+  }
+}

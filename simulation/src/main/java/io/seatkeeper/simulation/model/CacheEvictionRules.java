@@ -1,0 +1,39 @@
+package io.seatkeeper.simulation.model;
+
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.EndToken;
+import io.seatkeeper.core.command.Command.ExtendToken;
+import io.seatkeeper.core.command.Command.HoldBestAvailable;
+import io.seatkeeper.core.command.Command.HoldObjects;
+import io.seatkeeper.core.command.Command.ReleaseObjects;
+import io.seatkeeper.core.command.OrderCommand;
+import io.seatkeeper.simulation.model.NaiveView.Remembered;
+import java.util.List;
+
+/** Which answers a full memory forgets: those about hold tokens and orders, the oldest first. */
+public final class CacheEvictionRules {
+  /** The first behaviour version that forgets anything early. */
+  public static final int BEHAVIOUR = 6;
+
+  /** How many answers one new answer drives out at most. */
+  public static final int AT_ONCE = 16;
+
+  private CacheEvictionRules() {}
+
+  /** Whether the answer to a command may be forgotten early. */
+  public static boolean isLight(Command command) {
+    return command instanceof HoldObjects
+        || command instanceof HoldBestAvailable
+        || (command instanceof ReleaseObjects release && release.token() != 0)
+        || command instanceof EndToken
+        || command instanceof ExtendToken
+        || command instanceof OrderCommand;
+  }
+
+  /** Forgets what has to go before one more answer can be remembered. */
+  static void makeRoom(List<Remembered> requestLog, int capacity) {
+    for (int time = 0; time < AT_ONCE && requestLog.size() >= capacity; time++) {
+      requestLog.stream().filter(Remembered::light).findFirst().ifPresent(requestLog::remove);
+    }
+  }
+}

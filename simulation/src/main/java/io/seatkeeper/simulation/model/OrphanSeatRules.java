@@ -1,0 +1,89 @@
+package io.seatkeeper.simulation.model;
+
+import io.seatkeeper.core.command.ChannelAccess;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.simulation.model.SelectionRules.Pick;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
+
+/**
+ * Whether a buyer's choice leaves a single seat that it could just as well have had. Seats are
+ * named by their spots.
+ */
+final class OrphanSeatRules {
+  private final NaiveEvent event;
+  private final IntPredicate isOpen;
+
+  private OrphanSeatRules(NaiveEvent event, ChannelAccess access) {
+    this.event = event;
+    this.isOpen =
+        seat -> {
+          NaiveObject object = event.objects.get(event.venue.objectAt(seat));
+          return object.isFree()
+              && object.forSale
+              && !object.blocked()
+              && SelectionRules.channelAllowed(object, access);
+        };
+  }
+
+  static void check(NaiveEvent event, List<Pick> picks, ChannelAccess access) {
+    if (!event.settings.refusesLoneSeats()) {
+      return;
+    }
+    Set<Integer> chosen =
+        picks.stream()
+            .filter(pick -> pick.event() == event)
+            .map(pick -> event.venue.spotOf(pick.index()))
+            .collect(Collectors.toSet());
+    OrphanSeatRules rules = new OrphanSeatRules(event, access);
+    for (int seat = 0; seat < event.venue.spotCount(); seat++) {
+      boolean refused =
+          rules.isAlone(seat, chosen)
+              && (rules.couldBeHad(seat, -1, chosen) || rules.couldBeHad(seat, 1, chosen));
+      ModelRejection.when(refused, Rejection.SEAT_LEFT_ALONE, event.venue.drawn(seat).label());
+    }
+  }
+
+  /** Whether the chosen seats on one side of a seat could be moved by one to take it. */
+  private boolean couldBeHad(int seat, int side, Set<Integer> chosen) {
+    int last = seat;
+    boolean ordinary = isOrdinary(seat);
+    while (inOneRow(seat, last + side) && chosen.contains(last + side)) {
+      last += side;
+      ordinary &= isOrdinary(last);
+    }
+    int category = event.venue.drawn(seat).category();
+    if (last == seat || !ordinary || category != event.venue.drawn(last).category()) {
+      return false;
+    }
+    Set<Integer> moved = new HashSet<>(chosen);
+    moved.remove(last);
+    moved.add(seat);
+    return !isAlone(last, moved) && !(inOneRow(seat, seat - side) && isAlone(seat - side, moved));
+  }
+
+  private boolean isOrdinary(int seat) {
+    return !event.venue.drawn(seat).accessible() && !event.venue.drawn(seat).companion();
+  }
+
+  private boolean isAlone(int seat, Set<Integer> chosen) {
+    return isLeft(seat, seat, chosen)
+        && !isLeft(seat, seat - 1, chosen)
+        && !isLeft(seat, seat + 1, chosen);
+  }
+
+  /** Whether a seat in the row of another can still be had. */
+  private boolean isLeft(int of, int seat, Set<Integer> chosen) {
+    return inOneRow(of, seat) && !chosen.contains(seat) && isOpen.test(seat);
+  }
+
+  private boolean inOneRow(int one, int other) {
+    return other >= 0
+        && other < event.venue.spotCount()
+        && event.venue.runAt(one) >= 0
+        && event.venue.runAt(one) == event.venue.runAt(other);
+  }
+}

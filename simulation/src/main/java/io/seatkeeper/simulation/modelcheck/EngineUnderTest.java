@@ -1,0 +1,61 @@
+package io.seatkeeper.simulation.modelcheck;
+
+import io.seatkeeper.core.codec.Snapshot;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.engine.SeatEngine;
+import io.seatkeeper.core.outcome.ApplyResult;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.snapshot.SnapshotCodec;
+import io.seatkeeper.core.state.InvariantBrokenException;
+import io.seatkeeper.core.state.ShardView;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** The engine itself. */
+public record EngineUnderTest(SeatEngine engine) implements SystemUnderTest {
+  /** An engine with nothing in it. */
+  public EngineUnderTest() {
+    this(new SeatEngine());
+  }
+
+  @Override
+  public ApplyResult apply(long index, long logMillis, long wallMillis, Request request) {
+    Refused taken = engine.whyTaken(logMillis, request);
+    ApplyResult applied = engine.apply(index, logMillis, wallMillis, request);
+    if (taken != null && !applied.outcome().equals(taken)) {
+      throw new InvariantBrokenException(
+          "%s was foretold and %s came of %s".formatted(taken, applied.outcome(), request));
+    }
+    return applied;
+  }
+
+  @Override
+  public ShardView view() {
+    return engine.view();
+  }
+
+  @Override
+  public long computeStateHash() {
+    return engine.computeStateHash();
+  }
+
+  @Override
+  public Supplier<SystemUnderTest> snapshot() {
+    Snapshot snapshot = SnapshotCodec.capture(engine);
+    return () -> {
+      try {
+        List<byte[]> frames = new ArrayList<>();
+        snapshot.frames(frames::add);
+        Iterator<byte[]> source = frames.iterator();
+        return new EngineUnderTest(
+            SnapshotCodec.restore(() -> source.hasNext() ? source.next() : null));
+      } catch (IOException e) {
+        throw new UncheckedIOException("memory failed", e);
+      }
+    };
+  }
+}

@@ -1,0 +1,23 @@
+package io.seatkeeper.simulation.modelcheck;
+
+import io.seatkeeper.simulation.workload.SimulationStep;
+import java.util.List;
+
+/**
+ * What went wrong first.
+ *
+ * @param step the number of the step that failed, from 0
+ * @param steps what to run to see it again: at least all steps up to and with the one that failed
+ * @param faults what does not hold, a sentence each
+ */
+public record ModelCheckFailure(int step, List<SimulationStep> steps, List<String> faults) {
+  public ModelCheckFailure {
+    steps = List.copyOf(steps);
+    faults = List.copyOf(faults);
+  }
+
+  /** The step that failed. */
+  public SimulationStep failed() {
+    return steps.get(step);
+  }
+}

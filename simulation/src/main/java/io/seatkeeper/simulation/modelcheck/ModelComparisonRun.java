@@ -1,0 +1,136 @@
+package io.seatkeeper.simulation.modelcheck;
+
+import io.seatkeeper.core.command.Command.Checkpoint;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.outcome.ApplyResult;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.simulation.check.InvariantChecker;
+import io.seatkeeper.simulation.check.ViewComparison;
+import io.seatkeeper.simulation.model.NaiveShard;
+import io.seatkeeper.simulation.workload.SimulationStep;
+import io.seatkeeper.simulation.workload.WorkloadGenerator;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One engine and one model that are given the same steps, compared and checked after each.
+ *
+ * <p>After the first failure a trial is over.
+ */
+public final class ModelComparisonRun {
+  private final SystemUnderTest systemUnderTest;
+  private final NaiveShard model;
+  private final InvariantChecker invariants = new InvariantChecker();
+  private final RecentIdentifiers names = new RecentIdentifiers();
+  private final List<SimulationStep> wishes = new ArrayList<>();
+  private final List<SimulationStep> steps = new ArrayList<>();
+  private final List<ApplyResult> answers = new ArrayList<>();
+  private final List<Long> hashes = new ArrayList<>();
+  private final long hashOfNothing;
+
+  /** A trial of an engine that has nothing in it yet. */
+  public ModelComparisonRun(SystemUnderTest systemUnderTest, NaiveShard model) {
+    this.systemUnderTest = systemUnderTest;
+    this.model = model;
+    this.hashOfNothing = systemUnderTest.view().stateHash();
+  }
+
+  /** Runs a seed's world for a number of commands; null when all is well. */
+  public @Nullable ModelCheckFailure run(long seed, int commands) {
+    WorkloadGenerator world = new WorkloadGenerator(seed, model);
+    for (int command = 0; command < commands; command++) {
+      ModelCheckFailure failure = take(world.next());
+      if (failure != null) {
+        return failure;
+      }
+    }
+    return null;
+  }
+
+  /** Runs given steps; null when all is well. */
+  public @Nullable ModelCheckFailure run(List<SimulationStep> given) {
+    for (SimulationStep step : given) {
+      ModelCheckFailure failure = take(step);
+      if (failure != null) {
+        return failure;
+      }
+    }
+    return null;
+  }
+
+  private @Nullable ModelCheckFailure take(SimulationStep wished) {
+    SimulationStep step = withRealHash(wished);
+    List<String> faults = new ArrayList<>();
+    try {
+      check(step, faults);
+    } catch (RuntimeException e) {
+      faults.add(describe(e));
+    }
+    wishes.add(wished);
+    steps.add(step);
+    return faults.isEmpty() ? null : new ModelCheckFailure(steps.size() - 1, wishes, faults);
+  }
+
+  private void check(SimulationStep step, List<String> faults) {
+    ApplyResult expected =
+        model.apply(step.index(), step.logMillis(), step.wallMillis(), step.request());
+    ApplyResult actual =
+        systemUnderTest.apply(step.index(), step.logMillis(), step.wallMillis(), step.request());
+    answers.add(actual);
+    hashes.add(systemUnderTest.view().stateHash());
+    OutcomeComparison.compare(expected, actual, faults);
+    names.add(step.request());
+    faults.addAll(ViewComparison.differences(model, systemUnderTest.view(), names.known()));
+    faults.addAll(invariants.check(step.request(), actual, systemUnderTest.view()));
+    faults.addAll(invariants.checkEverything(systemUnderTest.view(), systemUnderTest.computeStateHash()));
+  }
+
+  /** An exception with the place it came from. */
+  public static String describe(RuntimeException e) {
+    StackTraceElement[] trace = e.getStackTrace();
+    return e + (trace.length == 0 ? "" : " at " + trace[0]);
+  }
+
+  /** The step, with the hash of its position when it wishes for a checkpoint. */
+  private SimulationStep withRealHash(SimulationStep step) {
+    if (!(step.request().command() instanceof Checkpoint wish) || wish.position() > 0) {
+      return step;
+    }
+    int back = (int) Math.min(-wish.position(), hashes.size());
+    int position = hashes.size() - back;
+    long hash = position == 0 ? hashOfNothing : hashes.get(position - 1);
+    Checkpoint checkpoint = new Checkpoint(position, hash);
+    return new SimulationStep(
+        step.index(),
+        step.logMillis(),
+        step.wallMillis(),
+        new Request(checkpoint, step.request().key()));
+  }
+
+  /** What differs between another shard and the engine of this trial, as they are now. */
+  List<String> differences(ShardView other) {
+    return ViewComparison.differences(systemUnderTest.view(), other, names.known());
+  }
+
+  /** The steps taken, with the checkpoints' real hashes. */
+  public List<SimulationStep> steps() {
+    return Collections.unmodifiableList(steps);
+  }
+
+  /** The steps as they were wished for: they can be taken again in another trial. */
+  public List<SimulationStep> wishes() {
+    return Collections.unmodifiableList(wishes);
+  }
+
+  /** What the engine answered to each step. */
+  public List<ApplyResult> answers() {
+    return Collections.unmodifiableList(answers);
+  }
+
+  /** The engine's state hash after each step. */
+  public List<Long> hashes() {
+    return Collections.unmodifiableList(hashes);
+  }
+}

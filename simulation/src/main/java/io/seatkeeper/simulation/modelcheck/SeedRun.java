@@ -1,0 +1,138 @@
+package io.seatkeeper.simulation.modelcheck;
+
+import io.seatkeeper.core.codec.ChangeCodec;
+import io.seatkeeper.core.codec.CommandCodec;
+import io.seatkeeper.core.codec.OutcomeCodec;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.outcome.ApplyResult;
+import io.seatkeeper.core.outcome.Change;
+import io.seatkeeper.simulation.model.NaiveShard;
+import io.seatkeeper.simulation.workload.SimulationStep;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All that is tried with one seed: the trial against the model, the same log replayed by a second
+ * replica out of its bytes, and a third replica that is restored from the second's snapshot, which
+ * is written down only when the second has gone on.
+ */
+public final class SeedRun {
+  private static final int SHRINKING_ATTEMPTS = 600;
+
+  private final long seed;
+  private final Supplier<SystemUnderTest> newSubject;
+
+  /**
+   * A run.
+   *
+   * @param newSubject makes an engine with nothing in it
+   */
+  public SeedRun(long seed, Supplier<SystemUnderTest> newSubject) {
+    this.seed = seed;
+    this.newSubject = newSubject;
+  }
+
+  /** Runs the seed's world for a number of commands; null when all is well. */
+  public @Nullable ModelCheckFailure run(int commands) {
+    ModelComparisonRun trial = new ModelComparisonRun(newSubject.get(), new NaiveShard());
+    ModelCheckFailure failure = trial.run(seed, commands);
+    return failure != null ? failure : replay(trial);
+  }
+
+  /** Runs given steps in the same way; null when all is well. */
+  public @Nullable ModelCheckFailure run(List<SimulationStep> steps) {
+    ModelComparisonRun trial = new ModelComparisonRun(newSubject.get(), new NaiveShard());
+    ModelCheckFailure failure = trial.run(steps);
+    return failure != null ? failure : replay(trial);
+  }
+
+  /** The shortest failing steps that can be found in bounded time. */
+  public ModelCheckFailure shrink(ModelCheckFailure failure) {
+    return new Shrinker(this::run, SHRINKING_ATTEMPTS).shrink(failure);
+  }
+
+  private @Nullable ModelCheckFailure replay(ModelComparisonRun trial) {
+    int steps = trial.steps().size();
+    int middle = steps * (1 + Math.floorMod(seed, 7)) / 8;
+    Replica second = new Replica("a replica that replayed the log", newSubject.get(), trial);
+    ModelCheckFailure failure = second.follow(0, middle);
+    if (failure != null) {
+      return failure;
+    }
+    Supplier<SystemUnderTest> snapshot = second.subject.snapshot();
+    failure = second.follow(middle, steps);
+    if (failure != null) {
+      return failure;
+    }
+    Replica third = new Replica("a replica restored at step " + middle, snapshot.get(), trial);
+    failure = third.follow(middle, steps);
+    return failure != null ? failure : third.compareAtTheEnd();
+  }
+
+  /** A replica that must answer as the first one did, with the same hash after each step. */
+  private record Replica(String name, SystemUnderTest subject, ModelComparisonRun trial) {
+    @Nullable ModelCheckFailure follow(int from, int to) {
+      if (from > 0 && subject.view().stateHash() != trial.hashes().get(from - 1)) {
+        return failure(from - 1, List.of("I6: " + name + " has another hash"));
+      }
+      for (int at = from; at < to; at++) {
+        List<String> faults = new ArrayList<>();
+        try {
+          take(at, faults);
+        } catch (RuntimeException e) {
+          faults.add(name + ": " + ModelComparisonRun.describe(e));
+        }
+        if (!faults.isEmpty()) {
+          return failure(at, faults);
+        }
+      }
+      return null;
+    }
+
+    @Nullable ModelCheckFailure compareAtTheEnd() {
+      List<String> differences = trial.differences(subject.view());
+      return differences.isEmpty() ? null : failure(trial.steps().size() - 1, differences);
+    }
+
+    private void take(int at, List<String> faults) {
+      SimulationStep step = trial.steps().get(at);
+      byte[] bytes = CommandCodec.encode(step.request());
+      Request request = CommandCodec.decode(bytes, 0, bytes.length);
+      ApplyResult expected = trial.answers().get(at);
+      ApplyResult actual =
+          subject.apply(step.index(), step.logMillis(), step.wallMillis(), request);
+      if (!actual.equals(expected)) {
+        faults.add("I6: " + name + " answered " + actual + " instead of " + expected);
+      }
+      if (at % 10 == 0) {
+        checkBytes(actual, faults);
+      }
+      if (subject.view().stateHash() != trial.hashes().get(at)) {
+        faults.add("I6: " + name + " has another hash");
+      }
+      if (at % 100 == 0 && subject.computeStateHash() != subject.view().stateHash()) {
+        faults.add("I6: " + name + " has another hash incrementally than from scratch");
+      }
+    }
+
+    /** What is written to a log or a trail reads the same again. */
+    private static void checkBytes(ApplyResult answer, List<String> faults) {
+      byte[] outcome = OutcomeCodec.encode(answer.outcome());
+      if (!OutcomeCodec.decode(outcome, 0, outcome.length).equals(answer.outcome())) {
+        faults.add("the bytes of an outcome read otherwise: " + answer.outcome());
+      }
+      for (Change change : answer.changes()) {
+        byte[] bytes = ChangeCodec.encode(change);
+        if (!ChangeCodec.decode(bytes, 0, bytes.length).equals(change)) {
+          faults.add("the bytes of a change read otherwise: " + change);
+        }
+      }
+    }
+
+    private ModelCheckFailure failure(int step, List<String> faults) {
+      return new ModelCheckFailure(step, trial.wishes(), faults);
+    }
+  }
+}

@@ -1,0 +1,58 @@
+package io.seatkeeper.simulation.modelcheck;
+
+import io.seatkeeper.simulation.workload.SimulationStep;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes a failing list of steps shorter: leaves out runs of steps, long ones first, for as long as
+ * what remains still fails. Bounded by a number of attempts.
+ */
+public final class Shrinker {
+  private final Function<List<SimulationStep>, @Nullable ModelCheckFailure> attempt;
+  private int attemptsLeft;
+
+  /**
+   * A shrinker.
+   *
+   * @param attempt runs steps in a fresh trial
+   * @param attempts how many times at most
+   */
+  public Shrinker(Function<List<SimulationStep>, @Nullable ModelCheckFailure> attempt, int attempts) {
+    this.attempt = attempt;
+    this.attemptsLeft = attempts;
+  }
+
+  /** The smallest failure found; the given one when nothing can be left out. */
+  public ModelCheckFailure shrink(ModelCheckFailure failure) {
+    ModelCheckFailure smallest = failure;
+    for (int length = failure.steps().size() / 2; length >= 1; length /= 2) {
+      smallest = leaveOut(smallest, length);
+    }
+    int before;
+    do {
+      before = smallest.steps().size();
+      smallest = leaveOut(smallest, 1);
+    } while (smallest.steps().size() < before);
+    return smallest;
+  }
+
+  /** Leaves out as many runs of {@code length} steps as it can, from the end to the beginning. */
+  private ModelCheckFailure leaveOut(ModelCheckFailure failure, int length) {
+    ModelCheckFailure smallest = failure;
+    int start = smallest.steps().size() - 1 - length;
+    while (start >= 0 && attemptsLeft > 0) {
+      attemptsLeft--;
+      List<SimulationStep> shorter = new ArrayList<>(smallest.steps());
+      shorter.subList(start, start + length).clear();
+      ModelCheckFailure found = attempt.apply(shorter);
+      if (found != null) {
+        smallest = found;
+      }
+      start = Math.min(start, smallest.steps().size() - 1) - length;
+    }
+    return smallest;
+  }
+}

@@ -1,0 +1,26 @@
+package io.seatkeeper.simulation.modelcheck;
+
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.engine.SeatEngine;
+import io.seatkeeper.core.outcome.ApplyResult;
+import io.seatkeeper.core.state.ShardView;
+import java.util.function.Supplier;
+
+/** An engine under trial, or something between it and the trial. */
+public interface SystemUnderTest {
+  /** See {@link SeatEngine#apply}. */
+  ApplyResult apply(long index, long logMillis, long wallMillis, Request request);
+
+  /** See {@link SeatEngine#view}. */
+  ShardView view();
+
+  /** See {@link SeatEngine#computeStateHash}. */
+  long computeStateHash();
+
+  /**
+   * Takes a snapshot now.
+   *
+   * @return restores it, at any later time
+   */
+  Supplier<SystemUnderTest> snapshot();
+}

@@ -1,0 +1,29 @@
+package io.seatkeeper.simulation.mutation;
+
+import io.seatkeeper.simulation.cluster.FailureReport;
+import io.seatkeeper.simulation.cluster.SimulatedCluster;
+import io.seatkeeper.simulation.cluster.SimulatedCluster.Options;
+import io.seatkeeper.simulation.cluster.SimulatedCluster.Result;
+import org.jspecify.annotations.Nullable;
+
+/** A hunt through worlds of the usual size. */
+public final class ClusterMutantSearch implements MutantSearch {
+  /** A hunt; made as a service. */
+  public ClusterMutantSearch() {}
+
+  @Override
+  public @Nullable Catch run(long first, int seeds) {
+    for (long seed = first; seed < first + seeds; seed++) {
+      Result result = SimulatedCluster.once(Options.USUAL, seed);
+      if (!result.isWell()) {
+        return new Catch(seed, result.steps(), result.faults().getFirst());
+      }
+    }
+    return null;
+  }
+
+  @Override
+  public String explain(long seed, String replay) {
+    return FailureReport.of(SimulatedCluster.run(Options.USUAL, seed), replay);
+  }
+}

@@ -1,0 +1,171 @@
+package io.seatkeeper.simulation.mutation;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import javax.tools.JavaCompiler;
+import javax.tools.JavaFileObject;
+import javax.tools.SimpleJavaFileObject;
+import javax.tools.ToolProvider;
+
+/**
+ * An engine with one deliberate fault: core's own source with exact texts replaced, each of which
+ * must occur exactly once, compiled anew. Nothing in core knows of it.
+ *
+ * @param name how it is asked for
+ * @param what the fault, in one sentence
+ * @param seeds within how many seeds of the simulation it must be caught
+ * @param edits what is replaced, mostly one text
+ */
+public record EngineMutant(String name, String what, int seeds, List<Edit> edits) {
+  /** Where core's packages begin below its sources. */
+  private static final String ROOT = "io/seatkeeper/core/";
+
+  public EngineMutant {
+    edits = List.copyOf(edits);
+  }
+
+  /**
+   * A text in a source file of core and what stands there instead.
+   *
+   * @param source the file below core's package
+   */
+  public record Edit(String source, String before, String after) {}
+
+  /** All broken engines there are. */
+  public static List<EngineMutant> all() {
+    List<EngineMutant> all = new ArrayList<>();
+    all.addAll(ExpiryMutants.all());
+    all.addAll(OversellMutants.all());
+    all.addAll(StateLossMutants.all());
+    return all;
+  }
+
+  /**
+   * The broken engine with a name.
+   *
+   * @throws IllegalArgumentException when there is none; says which there are
+   */
+  public static EngineMutant named(String name) {
+    return all().stream()
+        .filter(engine -> engine.name().equals(name))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "There is no broken engine "
+                        + name
+                        + ": name one of "
+                        + String.join(", ", all().stream().map(EngineMutant::name).toList())
+                        + "."));
+  }
+
+  /**
+   * Core's sources in the checkout that this program was built from.
+   *
+   * @throws IllegalStateException when it was not built from a checkout that is still there
+   */
+  public static Path coreSources() {
+    Path place = MutantClassLoader.placeOf(EngineMutant.class);
+    for (Path folder = place; folder != null; folder = folder.getParent()) {
+      Path sources = folder.resolve("core/src/main/java");
+      if (Files.isDirectory(sources.resolve(ROOT))) {
+        return sources;
+      }
+    }
+    throw new IllegalStateException(
+        "Broken engines are made from core's sources, and there are none above "
+            + place
+            + ": run this from a checkout.");
+  }
+
+  /**
+   * Compiles the faulty classes. Whoever puts the folder in front of core's own classes has the
+   * broken engine.
+   *
+   * @param coreSources the folder with core's sources, {@code core/src/main/java} of a checkout
+   * @param classPath what core is compiled against, and core itself
+   * @param intoFolder where the classes go; made when it is not there
+   * @return that folder
+   * @throws IllegalStateException when a text to replace does not occur exactly once, or the result
+   *     does not compile: the fault must be fitted to the sources
+   */
+  public Path compile(Path coreSources, String classPath, Path intoFolder) {
+    JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
+    if (compiler == null) {
+      throw new IllegalStateException("Broken engines are compiled: run this with a JDK.");
+    }
+    try {
+      Files.createDirectories(intoFolder);
+      List<JavaFileObject> sources = new ArrayList<>();
+      for (String source : edits.stream().map(Edit::source).distinct().toList()) {
+        String text = Files.readString(coreSources.resolve(ROOT + source));
+        sources.add(new Source(source, broken(source, text)));
+      }
+      StringWriter said = new StringWriter();
+      List<String> options =
+          List.of(
+              "-d",
+              intoFolder.toString(),
+              "-cp",
+              classPath,
+              "-proc:none",
+              "-nowarn",
+              "-parameters");
+      boolean compiled = compiler.getTask(said, null, null, options, null, sources).call();
+      if (!compiled) {
+        throw new IllegalStateException("The broken engine " + name + " does not compile: " + said);
+      }
+      return intoFolder;
+    } catch (IOException e) {
+      throw new UncheckedIOException("The broken engine " + name + " cannot be made", e);
+    }
+  }
+
+  /** The text of a source file with its faults. */
+  String broken(String source, String text) {
+    String broken = text;
+    for (Edit edit : edits) {
+      if (edit.source().equals(source)) {
+        int at = broken.indexOf(edit.before());
+        if (at < 0 || broken.indexOf(edit.before(), at + 1) >= 0) {
+          throw new IllegalStateException(
+              "The broken engine %s replaces a text that occurs %s in %s:%n%s"
+                  .formatted(name, at < 0 ? "nowhere" : "twice", source, edit.before()));
+        }
+        broken =
+            broken.substring(0, at) + edit.after() + broken.substring(at + edit.before().length());
+      }
+    }
+    return broken;
+  }
+
+  /** The class path of this program. */
+  public static String ownClassPath() {
+    return System.getProperty("java.class.path")
+        + File.pathSeparator
+        + MutantClassLoader.placeOf(EngineMutant.class)
+        + File.pathSeparator
+        + MutantClassLoader.placeOf(io.seatkeeper.core.engine.SeatEngine.class);
+  }
+
+  private static final class Source extends SimpleJavaFileObject {
+    private final String text;
+
+    Source(String source, String text) {
+      super(URI.create("string:///" + ROOT + source), Kind.SOURCE);
+      this.text = text;
+    }
+
+    @Override
+    public CharSequence getCharContent(boolean ignoreEncodingErrors) {
+      return text;
+    }
+  }
+}

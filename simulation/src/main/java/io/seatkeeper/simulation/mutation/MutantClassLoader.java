@@ -1,0 +1,76 @@
+package io.seatkeeper.simulation.mutation;
+
+import io.seatkeeper.core.engine.SeatEngine;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.MalformedURLException;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.util.ServiceLoader;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Loads core and the simulation a second time, with a folder of broken classes in front. The
+ * libraries, and the way to call the hunt, are those of the program.
+ */
+final class MutantClassLoader extends URLClassLoader {
+  private static final String OWN = "io.seatkeeper.";
+
+  private MutantClassLoader(Path broken) {
+    super(
+        new URL[] {url(broken), url(placeOf(SeatEngine.class)), url(placeOf(EngineMutant.class))},
+        EngineMutant.class.getClassLoader());
+  }
+
+  /** Gives a hunt on the broken engine in a folder to somebody, for as long as they need it. */
+  static <T extends @Nullable Object> T with(Path broken, Function<MutantSearch, T> use) {
+    try (MutantClassLoader loader = new MutantClassLoader(broken)) {
+      MutantSearch mutantSearch =
+          ServiceLoader.load(MutantSearch.class, loader).stream()
+              .filter(provider -> provider.type().getClassLoader() == loader)
+              .findFirst()
+              .orElseThrow(() -> new IllegalStateException("the simulation has no hunt"))
+              .get();
+      return use.apply(mutantSearch);
+    } catch (IOException e) {
+      throw new UncheckedIOException("class files cannot be closed", e);
+    }
+  }
+
+  @Override
+  protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+    boolean shared = name.equals(MutantSearch.class.getName()) || name.equals(MutantSearch.Catch.class.getName());
+    boolean own = name.startsWith(OWN) && !shared;
+    if (!own) {
+      return super.loadClass(name, resolve);
+    }
+    synchronized (getClassLoadingLock(name)) {
+      Class<?> loaded = findLoadedClass(name);
+      Class<?> found = loaded == null ? findClass(name) : loaded;
+      if (resolve) {
+        resolveClass(found);
+      }
+      return found;
+    }
+  }
+
+  /** The folder or archive that a class of ours was loaded from. */
+  static Path placeOf(Class<?> type) {
+    try {
+      return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
+    } catch (URISyntaxException e) {
+      throw new IllegalStateException("classes come from files", e);
+    }
+  }
+
+  private static URL url(Path path) {
+    try {
+      return path.toUri().toURL();
+    } catch (MalformedURLException e) {
+      throw new IllegalStateException("files have addresses", e);
+    }
+  }
+}

@@ -1,0 +1,56 @@
+package io.seatkeeper.simulation.mutation;
+
+import io.seatkeeper.simulation.mutation.MutantSearch.Catch;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Lets the simulation loose on a broken engine. */
+public final class MutantRunner {
+  private MutantRunner() {}
+
+  /**
+   * Makes a broken engine and runs seeds on it, from the first on, until it is caught.
+   *
+   * @param seeds how many at most
+   * @return what was found, or null when it got away
+   */
+  public static @Nullable Catch hunt(EngineMutant mutant, int seeds) {
+    return with(mutant, hunt -> hunt.run(1, seeds));
+  }
+
+  /** Explains how a broken engine fails in a seed that catches it. */
+  public static String explain(EngineMutant mutant, long seed) {
+    String replay = "./seatkeeper simulate --broken " + mutant.name();
+    return with(mutant, hunt -> hunt.explain(seed, replay));
+  }
+
+  private static <T extends @Nullable Object> T with(EngineMutant mutant, Function<MutantSearch, T> use) {
+    try {
+      Path folder = Files.createTempDirectory("seatkeeper-broken-");
+      try {
+        mutant.compile(EngineMutant.coreSources(), EngineMutant.ownClassPath(), folder);
+        return MutantClassLoader.with(folder, use);
+      } finally {
+        delete(folder);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException("A broken engine needs a temporary folder", e);
+    }
+  }
+
+  private static void delete(Path folder) throws IOException {
+    try (Stream<Path> files = Files.walk(folder)) {
+      List<Path> deepestFirst = files.sorted(Comparator.reverseOrder()).toList();
+      for (Path file : deepestFirst) {
+        Files.delete(file);
+      }
+    }
+  }
+}

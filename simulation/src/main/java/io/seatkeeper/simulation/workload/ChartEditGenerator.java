@@ -1,0 +1,125 @@
+package io.seatkeeper.simulation.workload;
+
+import io.seatkeeper.core.chart.ObjectKind;
+import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.core.chart.VenueBuilder;
+import io.seatkeeper.core.chart.VenueObject;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Draws a venue anew as people do: places come, go, move, and get other names and sizes. */
+final class ChartEditGenerator {
+  private final SeededRandom random;
+  private final Venue before;
+  private final VenueBuilder venue;
+  private final Set<String> labels = new HashSet<>();
+  private int drawn;
+
+  private ChartEditGenerator(SeededRandom random, Venue before) {
+    this.random = random;
+    this.before = before;
+    this.venue = new VenueBuilder(before.name());
+    for (int object = 0; object < before.objectCount(); object++) {
+      labels.add(before.object(object).label());
+    }
+  }
+
+  /** Another drawing of the same house, with at least one object. */
+  static Venue of(SeededRandom random, Venue before) {
+    return new ChartEditGenerator(random, before).draw();
+  }
+
+  private Venue draw() {
+    before.categories().forEach(venue::category);
+    before.zones().forEach(venue::zone);
+    before.sections().forEach(venue::section);
+    int most = random.chance(60) ? 3 : 15;
+    for (int spot = 0; spot < before.spotCount(); ) {
+      int run = before.runAt(spot);
+      int end = run < 0 ? spot + 1 : before.runEnd(run);
+      if (!random.chance(most)) {
+        copy(spot, end, run >= 0, most);
+      }
+      spot = end;
+    }
+    if (drawn == 0 || random.chance(30)) {
+      List<VenueObject> row = new ArrayList<>();
+      for (int seat = random.between(1, 4); seat > 0; seat--) {
+        row.add(fresh(before.drawn(0)));
+      }
+      add(row, true);
+    }
+    return venue.build();
+  }
+
+  private void copy(int start, int end, boolean row, int most) {
+    List<VenueObject> objects = new ArrayList<>();
+    for (int spot = start; spot < end; spot++) {
+      VenueObject object = before.drawn(spot);
+      if (!random.chance(most)) {
+        objects.add(changed(object, most));
+      }
+      if (row && random.chance(most)) {
+        objects.add(fresh(object));
+      }
+    }
+    if (random.chance(most)) {
+      Collections.reverse(objects);
+    }
+    add(objects, row);
+  }
+
+  private void add(List<VenueObject> objects, boolean row) {
+    drawn += objects.size();
+    if (row) {
+      venue.run(objects);
+    } else {
+      objects.forEach(venue::object);
+    }
+  }
+
+  private VenueObject changed(VenueObject object, int most) {
+    boolean several = object.kind() == ObjectKind.TABLE || object.kind() == ObjectKind.AREA;
+    int capacity =
+        several && random.chance(5 * most)
+            ? random.between(1, 2 * object.capacity())
+            : object.capacity();
+    return new VenueObject(
+        random.chance(most) ? freshLabel() : object.label(),
+        object.kind(),
+        random.chance(most) ? random.position(before.categories().size()) : object.category(),
+        object.section(),
+        random.chance(most) ? object.x() + random.between(1, 9) : object.x(),
+        object.y(),
+        object.distance(),
+        object.accessible(),
+        capacity,
+        "",
+        object.companion(),
+        object.restrictedView());
+  }
+
+  private VenueObject fresh(VenueObject beside) {
+    return new VenueObject(
+        freshLabel(),
+        ObjectKind.SEAT,
+        beside.category(),
+        beside.section(),
+        random.between(-5000, -1),
+        beside.y(),
+        beside.distance() + random.between(0, 3),
+        false,
+        1);
+  }
+
+  private String freshLabel() {
+    String label = "N" + random.between(1, 99);
+    while (!labels.add(label)) {
+      label += "+";
+    }
+    return label;
+  }
+}

@@ -1,0 +1,87 @@
+package io.seatkeeper.simulation.workload;
+
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
+import io.seatkeeper.core.command.OrderCommand.NewPlace;
+import io.seatkeeper.core.command.OrderCommand.RecordPayment;
+import io.seatkeeper.core.command.OrderItem;
+import io.seatkeeper.core.command.Prices.TicketType;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.OrderLine;
+import io.seatkeeper.core.state.OrderView;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Makes the commands of clerks who change paid orders, and of tills that take the difference. */
+final class CorrectionCommandGenerator {
+  private final SeededRandom random;
+  private final GeneratorContext context;
+
+  CorrectionCommandGenerator(SeededRandom random, GeneratorContext context) {
+    this.random = random;
+    this.context = context;
+  }
+
+  Command next(int event, OrderView order) {
+    if (order.owed() > 0 && random.chance(60)) {
+      long amount = random.chance(70) ? order.owed() : random.between(0, 9000);
+      return new RecordPayment(
+          event, order.reference(), "till-" + random.between(1, 9), random.chance(95), amount);
+    }
+    if (order.isCorrected() && !order.isTaken() && random.chance(50)) {
+      String payment = random.chance(50) ? order.payment() : "transfer";
+      return new RecordPayment(
+          event, order.reference(), payment, random.chance(95), random.between(0, 9000));
+    }
+    int kind = random.between(1, 10);
+    List<OrderItem> returned = kind <= 8 ? returned(order) : List.of();
+    List<NewPlace> taken = kind >= 5 && kind <= 9 ? taken(order) : List.of();
+    long kept = random.chance(60) ? 0 : random.between(random.onceIn(40) ? -1 : 0, 1500);
+    long allowance = kind == 10 || random.onceIn(20) ? random.between(0, 2000) : 0;
+    int corrections = order.corrections().count() - (random.onceIn(25) ? 1 : 0);
+    return new CorrectOrder(
+        event, order.reference(), corrections, returned, taken, kept, allowance);
+  }
+
+  private List<OrderItem> returned(OrderView order) {
+    List<OrderItem> items = new ArrayList<>();
+    boolean all = random.onceIn(8);
+    for (OrderLine line : order.lines()) {
+      if (all || random.chance(items.isEmpty() ? 60 : 25)) {
+        int quantity = all ? line.quantity() : random.between(1, line.quantity());
+        String type = random.chance(50) ? "" : line.ticketType();
+        items.add(new OrderItem(line.event(), line.object(), quantity, type));
+      }
+    }
+    if (random.onceIn(40)) {
+      items.add(new OrderItem(order.event(), random.between(-1, 20), random.between(0, 2), ""));
+    }
+    return items;
+  }
+
+  private List<NewPlace> taken(OrderView order) {
+    List<NewPlace> places = new ArrayList<>();
+    for (EventView event : context.events()) {
+      boolean near = event.group().equals(order.group());
+      if (near ? random.chance(order.isIn(event.event()) ? 90 : 30) : random.onceIn(60)) {
+        int wanted = random.between(1, 2);
+        for (int tries = 0; tries < 8 && wanted > 0; tries++) {
+          int object = random.between(0, event.venue().objectCount() - 1);
+          if (ObjectOwners.isFree(event, object) || random.onceIn(12)) {
+            places.add(place(event, object));
+            wanted--;
+          }
+        }
+      }
+    }
+    return places;
+  }
+
+  private NewPlace place(EventView event, int object) {
+    List<TicketType> types = event.prices().ticketTypes();
+    String type = types.isEmpty() || random.chance(50) ? "" : random.oneOf(types).key();
+    int quantity = ObjectOwners.isArea(event, object) ? random.between(1, 2) : 1;
+    long price = random.chance(60) ? NewPlace.CURRENT : random.between(0, 6000);
+    return new NewPlace(new OrderItem(event.event(), object, quantity, type), price);
+  }
+}

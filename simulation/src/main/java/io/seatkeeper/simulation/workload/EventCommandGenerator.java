@@ -1,0 +1,361 @@
+package io.seatkeeper.simulation.workload;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.seatkeeper.core.chart.ObjectKind;
+import io.seatkeeper.core.chart.RenewedVenue;
+import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.core.chart.VenueObject;
+import io.seatkeeper.core.codec.VenueCodec;
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.AddKey;
+import io.seatkeeper.core.command.Command.BringEventBack;
+import io.seatkeeper.core.command.Command.ChangeChart;
+import io.seatkeeper.core.command.Command.CreateEvent;
+import io.seatkeeper.core.command.Command.CreateWorkspace;
+import io.seatkeeper.core.command.Command.DeleteEvent;
+import io.seatkeeper.core.command.Command.ForgetEvent;
+import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.command.Command.RemovePaper;
+import io.seatkeeper.core.command.Command.RevokeKey;
+import io.seatkeeper.core.command.Command.SetSaleState;
+import io.seatkeeper.core.command.Command.StoreChartChunk;
+import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Command.UpdateEvent;
+import io.seatkeeper.core.command.Command.UpdateObjects;
+import io.seatkeeper.core.command.EventSettings;
+import io.seatkeeper.core.command.KeyRole;
+import io.seatkeeper.core.command.ObjectUpdate;
+import io.seatkeeper.core.command.ObjectUpdate.ChannelCapacity;
+import io.seatkeeper.core.command.SaleState;
+import io.seatkeeper.core.command.Selection;
+import io.seatkeeper.core.command.SettingsChange;
+import io.seatkeeper.core.state.ChartView;
+import io.seatkeeper.core.state.EventView;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Makes the commands of organisers: workspaces, charts, events and their objects. */
+final class EventCommandGenerator {
+  private static final int MOST_OBJECTS = 300;
+  private static final List<String> WORKSPACES = List.of("alpha", "beta");
+  private static final List<String> CHARTS = List.of("hall", "Club_1");
+  private static final List<String> KEYS =
+      List.of("opera", "season.first", "season.second", "season.third", "gig", "late.show");
+
+  private final SeededRandom random;
+  private final GeneratorContext context;
+  private final SelectionGenerator selectionGenerator;
+  private final SaleRuleCommandGenerator saleRuleCommandGenerator;
+  private final int venueObjects;
+
+  EventCommandGenerator(SeededRandom random, GeneratorContext context, GeneratorClock clock, int venueObjects) {
+    this.random = random;
+    this.context = context;
+    this.selectionGenerator = new SelectionGenerator(random);
+    this.saleRuleCommandGenerator = new SaleRuleCommandGenerator(random, clock);
+    this.venueObjects = venueObjects;
+  }
+
+  /**
+   * What a shard needs before anything can be sold.
+   *
+   * @param newest whether the shard takes charts with everything that they can have today
+   */
+  List<Command> opening(boolean newest) {
+    List<Command> commands = new ArrayList<>();
+    List<Command> newer = new ArrayList<>();
+    for (String workspace : WORKSPACES) {
+      commands.add(workspace(workspace));
+      Venue hall = VenueGenerator.make(random, "hall", venueObjects, newest);
+      commands.addAll(pieces(workspace, "hall", hall));
+      for (int version = newest ? random.between(0, 3) : 0; version > 0; version--) {
+        Venue next = RenewedVenue.of(hall, ChartEditGenerator.of(random, hall));
+        if (next.objectCount() <= mostObjects()) {
+          hall = next;
+          newer.add(whole(workspace, "hall", hall));
+        }
+      }
+    }
+    commands.add(event("alpha", "season.first"));
+    commands.add(event("alpha", "season.second"));
+    commands.add(event("beta", "gig"));
+    commands.addAll(newer);
+    return commands;
+  }
+
+  /** One or several commands that belong together. */
+  List<Command> next() {
+    int kind = random.between(1, 100);
+    if (kind == 1) {
+      String workspace = random.chance(95) ? random.oneOf(WORKSPACES) : "gamma";
+      return random.chance(50) ? List.of(key(workspace)) : papers(workspace);
+    }
+    if (kind == 2) {
+      return List.of(workspace(random.oneOf("alpha", "beta", "Not Possible", "", "x".repeat(33))));
+    }
+    if (kind <= 6) {
+      return chart(random.chance(95) ? random.oneOf(WORKSPACES) : "gamma", random.oneOf(CHARTS), true);
+    }
+    List<EventView> deleted = context.deletedEvents();
+    if (objects(deleted) > MOST_OBJECTS) {
+      return List.of(new ForgetEvent(deleted.getFirst().event()));
+    }
+    List<? extends EventView> events = context.events();
+    if (kind <= 20 || events.isEmpty()) {
+      return create();
+    }
+    EventView event = random.oneOf(events);
+    int number = random.chance(97) ? event.event() : random.oneOf(0, -1, event.event() + 40);
+    if (kind <= 33) {
+      String name = random.chance(50) ? null : "Name " + random.between(1, 9);
+      return List.of(
+          new UpdateEvent(number, name, random.chance(60) ? change() : SettingsChange.NONE));
+    }
+    if (kind <= 38) {
+      return List.of(deletion(deleted, number));
+    }
+    if (kind <= 62) {
+      return List.of(saleRuleCommandGenerator.next(event, number));
+    }
+    if (kind <= 70) {
+      return redraw(event, number);
+    }
+    return List.of(new UpdateObjects(number, updates(event)));
+  }
+
+  /** Deletes an event, or does something to one that is deleted already, as a rule. */
+  private Command deletion(List<EventView> deleted, int number) {
+    if (deleted.isEmpty() || random.chance(40)) {
+      return new DeleteEvent(number, random.chance(50));
+    }
+    int about = random.chance(90) ? random.oneOf(deleted).event() : number;
+    return switch (random.between(1, 10)) {
+      case 1 -> new DeleteEvent(about, random.chance(50));
+      case 2, 3 -> new ForgetEvent(about);
+      default -> hasRoom() ? new BringEventBack(about) : new ForgetEvent(about);
+    };
+  }
+
+  private Command workspace(String name) {
+    byte[] secret = name.getBytes(UTF_8);
+    return new CreateWorkspace(
+        name,
+        random.chance(50) ? Command.Mode.TEST : Command.Mode.LIVE,
+        "a".repeat(64),
+        "b".repeat(64),
+        Bytes.copyOf(Arrays.copyOf(secret, 32)));
+  }
+
+  /** Something an organiser writes, and perhaps throws away. */
+  private List<Command> papers(String workspace) {
+    String name = random.chance(95) ? random.oneOf("drawing/hall", "show/gig") : "Not possible";
+    long revision = random.chance(80) ? PaperCommand.ANY_REVISION : random.oneOf(0L, 7L);
+    Bytes bytes = Bytes.copyOf(new byte[random.between(0, 40)]);
+    StorePaper store = new StorePaper(workspace, name, revision, bytes);
+    return random.chance(50) ? List.of(store) : List.of(store, new RemovePaper(workspace, name, -1));
+  }
+
+  /** A further key, or one less. */
+  private Command key(String workspace) {
+    String name = random.oneOf("shop", "office", "door", "secret", "public", "Not Possible", "");
+    if (random.chance(45)) {
+      return new RevokeKey(workspace, name);
+    }
+    String digit = random.oneOf("a", "b", "c", "d", "e", "f", "x");
+    KeyRole role =
+        random.chance(70)
+            ? KeyRole.OWNER
+            : random.oneOf(KeyRole.BOX_OFFICE, KeyRole.DOOR, KeyRole.READER);
+    return new AddKey(workspace, name, random.chance(60), digit.repeat(64), role);
+  }
+
+  /** Another version of its chart for an event: one that is there, or one that is drawn now. */
+  private List<Command> redraw(EventView event, int number) {
+    ChartView newest = context.chart(event.workspace(), event.chart());
+    int version = newest == null ? 1 : newest.version();
+    if (objects() - event.venue().objectCount() + mostObjects() > MOST_OBJECTS) {
+      return List.of(saleRuleCommandGenerator.next(event, number));
+    }
+    Venue drawing = ChartEditGenerator.of(random, event.venue());
+    Venue next = random.chance(95) ? RenewedVenue.of(event.venue(), drawing) : drawing;
+    if (random.chance(50) || next.objectCount() > mostObjects()) {
+      return List.of(new ChangeChart(number, random.between(random.chance(95) ? 1 : -1, version + 1)));
+    }
+    return List.of(
+        whole(event.workspace(), event.chart(), next), new ChangeChart(number, version + 1));
+  }
+
+  private Command whole(String workspace, String chart, Venue venue) {
+    Bytes bytes = Bytes.copyOf(VenueCodec.encode(venue));
+    return new StoreChartChunk(workspace, chart, random.anyLong(), 0, 1, bytes);
+  }
+
+  /** A chart in one to three pieces; sometimes one is missing, repeated or damaged. */
+  private List<Command> chart(String workspace, String chart, boolean newest) {
+    return pieces(workspace, chart, VenueGenerator.make(random, chart, venueObjects, newest));
+  }
+
+  private List<Command> pieces(String workspace, String chart, Venue venue) {
+    byte[] bytes = VenueCodec.encode(venue);
+    int chunks = random.between(1, 3);
+    long upload = random.anyLong();
+    List<Command> commands = new ArrayList<>();
+    for (int chunk = 0; chunk < chunks; chunk++) {
+      byte[] piece =
+          Arrays.copyOfRange(
+              bytes, bytes.length * chunk / chunks, bytes.length * (chunk + 1) / chunks);
+      commands.add(
+          new StoreChartChunk(workspace, chart, upload, chunk, chunks, Bytes.copyOf(piece)));
+    }
+    if (context.events().isEmpty() || random.chance(60)) {
+      return commands;
+    }
+    switch (random.between(1, 5)) {
+      case 1 -> commands.remove(random.between(0, commands.size() - 1));
+      case 2 -> commands.add(random.oneOf(commands));
+      case 3 ->
+          commands.add(
+              new StoreChartChunk(
+                  workspace, chart, 1, 0, 1, Bytes.copyOf(new byte[] {1, 2, 3, 4, 5})));
+      case 4 -> {
+        Bytes tooLarge = Bytes.copyOf(VenueCodec.encode(VenueGenerator.tooLarge(random)));
+        commands.add(new StoreChartChunk(workspace, chart, 2, 0, 1, tooLarge));
+      }
+      default ->
+          commands.add(
+              0,
+              new StoreChartChunk(
+                  workspace,
+                  random.oneOf("", "not possible", chart),
+                  upload,
+                  random.between(-1, 2),
+                  random.between(0, 2),
+                  Bytes.copyOf(bytes)));
+    }
+    return commands;
+  }
+
+  /** Whether the world stays small with one more event. */
+  boolean hasRoom() {
+    return objects() + mostObjects() <= MOST_OBJECTS;
+  }
+
+  private int objects() {
+    return objects(context.events());
+  }
+
+  private static int objects(List<? extends EventView> events) {
+    return events.stream().mapToInt(event -> event.venue().objectCount()).sum();
+  }
+
+  /** Objects of one event, however often its house is drawn again. */
+  private int mostObjects() {
+    return venueObjects + VenueGenerator.MOST_ABOVE;
+  }
+
+  private List<Command> create() {
+    if (!hasRoom()) {
+      int number = random.oneOf(context.events()).event();
+      Command delete = new DeleteEvent(number, random.chance(50));
+      return random.chance(30)
+          ? List.of(delete)
+          : List.of(new SetSaleState(number, SaleState.PAUSED), delete);
+    }
+    String key =
+        random.chance(92) ? random.oneOf(KEYS) : random.oneOf("", "Upper", "a.b.c", "a.", ".a", "a b");
+    return List.of(event(random.chance(97) ? random.oneOf(WORKSPACES) : "gamma", key));
+  }
+
+  private Command event(String workspace, String key) {
+    boolean opening = context.events().isEmpty();
+    return new CreateEvent(
+        workspace,
+        key,
+        "The " + key,
+        opening || random.chance(75) ? "hall" : random.oneOf("Club_1", "nowhere"),
+        opening || random.chance(80) ? 0 : random.oneOf(1, 2, 9, -1),
+        settings(),
+        !opening && random.chance(20));
+  }
+
+  private SettingsChange change() {
+    EventSettings wanted = settings();
+    return new SettingsChange(
+        random.chance(60) ? wanted.purchaseLimit() : null,
+        random.chance(60) ? wanted.objectsPerToken() : null,
+        random.chance(60) ? wanted.maxHoldMillis() : null,
+        random.chance(30) ? random.between(-1, 101) : null,
+        random.chance(30) ? Long.valueOf(random.between(-1, 100_000)) : null,
+        random.chance(30) ? random.chance(50) : null);
+  }
+
+  private EventSettings settings() {
+    if (random.chance(4)) {
+      return new EventSettings(
+          random.oneOf(-1, 0), random.oneOf(0, 1, -5), random.oneOf(999L, 0L, 1000L, -1L));
+    }
+    return new EventSettings(
+        random.chance(50) ? 0 : random.between(2, 20),
+        random.chance(60) ? 100 : random.between(2, 20),
+        random.chance(75) ? 86_400_000 : random.between(1000, 60_000),
+        random.chance(70) ? 10 : random.between(0, 3),
+        random.chance(70) ? 3_600_000 : random.between(0, 50_000),
+        random.chance(20));
+  }
+
+  private List<ObjectUpdate> updates(EventView event) {
+    List<ObjectUpdate> updates = new ArrayList<>();
+    if (random.onceIn(50)) {
+      return updates;
+    }
+    boolean areas = random.chance(30);
+    Selection chosen = selectionGenerator.of(event, (at, object) -> ObjectOwners.isArea(at, object) || !areas);
+    for (int position = 0; position < chosen.size(); position++) {
+      int index = chosen.object(position);
+      boolean known = index >= 0 && index < event.venue().objectCount();
+      updates.add(update(index, known ? event.venue().object(index) : null));
+    }
+    return updates;
+  }
+
+  private ObjectUpdate update(int index, @Nullable VenueObject object) {
+    boolean area = object != null && object.kind() == ObjectKind.AREA;
+    boolean mismatched = random.chance(3);
+    return new ObjectUpdate(
+        index,
+        random.chance(60) ? null : random.chance(75),
+        random.chance(70) ? null : random.oneOf("", "", "broken", "reserved for cameras"),
+        area == mismatched && random.chance(50)
+            ? random.chance(40) ? "" : random.oneOf(SaleCommandGenerator.CHANNELS.subList(0, 3))
+            : null,
+        area != mismatched && random.chance(80) ? capacities(object) : null,
+        random.chance(80) ? null : extraData());
+  }
+
+  private List<ChannelCapacity> capacities(@Nullable VenueObject object) {
+    int capacity = object == null ? 5 : object.capacity();
+    List<ChannelCapacity> capacities = new ArrayList<>();
+    for (String channel : SaleCommandGenerator.CHANNELS.subList(0, 3)) {
+      if (random.chance(60)) {
+        capacities.add(new ChannelCapacity(channel, random.between(0, capacity / 2)));
+      }
+    }
+    if (random.chance(30)) {
+      Collections.reverse(capacities);
+    }
+    if (random.chance(4)) {
+      capacities.add(
+          new ChannelCapacity(random.oneOf("presale", "", "club"), random.oneOf(-1, 0, 1 << 30)));
+    }
+    return capacities;
+  }
+
+  private String extraData() {
+    return random.oneOf("", "{\"row\": 1}", "x".repeat(1024), "x".repeat(1025), "\u20ac".repeat(342));
+  }
+}

@@ -1,0 +1,82 @@
+package io.seatkeeper.simulation.workload;
+
+import io.seatkeeper.core.state.ChartView;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.PlacementView;
+import io.seatkeeper.core.state.TokenView;
+import io.seatkeeper.simulation.model.NaiveShard;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** What whoever makes commands sees of the world, so that the commands have a chance. */
+public interface GeneratorContext {
+  /** The behaviour version that the world has come to. */
+  int behaviourVersion();
+
+  /** All events that are not deleted, by number. */
+  List<? extends EventView> events();
+
+  /** The events that can be brought back, by number. */
+  List<EventView> deletedEvents();
+
+  /** What is known of a hold token, or null. */
+  @Nullable TokenView token(long token);
+
+  /** The orders that have something of an event in them, by reference. */
+  List<OrderView> orders(int event);
+
+  /** A workspace's orders whose money is to be returned. */
+  List<OrderView> refundsDue(String workspace);
+
+  /** The newest version of a chart, or null. */
+  @Nullable ChartView chart(String workspace, String chart);
+
+  /** Where a placement group is, or null. */
+  @Nullable PlacementView placement(String group);
+
+  /** The scene that a model shows. */
+  static GeneratorContext of(NaiveShard shard) {
+    return new GeneratorContext() {
+      @Override
+      public int behaviourVersion() {
+        return shard.behaviourVersion();
+      }
+
+      @Override
+      public List<? extends EventView> events() {
+        return shard.allEvents();
+      }
+
+      @Override
+      public List<EventView> deletedEvents() {
+        return shard.deletedEvents();
+      }
+
+      @Override
+      public @Nullable TokenView token(long token) {
+        return shard.token(token);
+      }
+
+      @Override
+      public List<OrderView> orders(int event) {
+        return shard.orders(event);
+      }
+
+      @Override
+      public List<OrderView> refundsDue(String workspace) {
+        return shard.refundsDue(workspace);
+      }
+
+      @Override
+      public @Nullable ChartView chart(String workspace, String chart) {
+        return shard.chart(workspace, chart);
+      }
+
+      @Override
+      public @Nullable PlacementView placement(String group) {
+        return shard.placement(group);
+      }
+    };
+  }
+}

@@ -1,0 +1,76 @@
+package io.seatkeeper.simulation.workload;
+
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.RequestKey;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Gives commands idempotency keys, and sends earlier requests again. */
+final class IdempotencyKeyGenerator {
+  private static final int REMEMBERED = 60;
+
+  private final SeededRandom random;
+  private final List<Request> sent = new ArrayList<>();
+
+  IdempotencyKeyGenerator(SeededRandom random) {
+    this.random = random;
+  }
+
+  /** The command under a new key, or now and then without one. */
+  Request fresh(Command command) {
+    if (random.chance(20)) {
+      return Request.unkeyed(command);
+    }
+    RequestKey key = new RequestKey(random.anyLong(), random.anyLong(), random.anyLong(), random.anyLong());
+    return remember(new Request(command, key, key.digestLow() % 4 == 0 ? "till 2" : ""));
+  }
+
+  boolean anySent() {
+    return !sent.isEmpty();
+  }
+
+  /** The same request once more, as after a lost answer. */
+  Request again() {
+    return random.oneOf(sent);
+  }
+
+  /** Another command under the key of an earlier request. */
+  Request misused(Command command) {
+    RequestKey earlier = keyOf(random.oneOf(sent));
+    long digestHigh = earlier.digestHigh() + (random.chance(50) ? 1 : 0);
+    return new Request(
+        command,
+        new RequestKey(
+            earlier.identityHigh(), earlier.identityLow(), digestHigh, earlier.digestLow() ^ 1));
+  }
+
+  /** A key that shares one half of its identity with an earlier one: another request. */
+  Request nearlySame(Command command) {
+    RequestKey earlier = keyOf(random.oneOf(sent));
+    return remember(
+        new Request(
+            command,
+            new RequestKey(
+                earlier.identityHigh(),
+                earlier.identityLow() + 1 + random.between(0, 1000),
+                earlier.digestHigh(),
+                earlier.digestLow())));
+  }
+
+  private Request remember(Request request) {
+    if (sent.size() == REMEMBERED) {
+      sent.remove(random.between(0, REMEMBERED - 1));
+    }
+    sent.add(request);
+    return request;
+  }
+
+  private static RequestKey keyOf(Request request) {
+    RequestKey key = request.key();
+    if (key == null) {
+      throw new IllegalStateException("only keyed requests are remembered");
+    }
+    return key;
+  }
+}

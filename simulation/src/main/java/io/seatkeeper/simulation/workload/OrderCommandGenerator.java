@@ -1,0 +1,242 @@
+package io.seatkeeper.simulation.workload;
+
+import io.seatkeeper.core.command.Caller;
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.ExtendToken;
+import io.seatkeeper.core.command.OrderCode;
+import io.seatkeeper.core.command.OrderCommand.CancelOrder;
+import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
+import io.seatkeeper.core.command.OrderCommand.FailOrder;
+import io.seatkeeper.core.command.OrderCommand.OpenOrder;
+import io.seatkeeper.core.command.OrderCommand.RecordPayment;
+import io.seatkeeper.core.command.OrderCommand.RecordRefund;
+import io.seatkeeper.core.command.OrderCommand.ShopNote;
+import io.seatkeeper.core.command.OrderCommand.VoidOrder;
+import io.seatkeeper.core.command.OrderItem;
+import io.seatkeeper.core.command.Prices.TicketType;
+import io.seatkeeper.core.command.VersionedFeature;
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.TokenView;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Makes the commands of tills and payment providers: in time, twice, too late, and mixed up. */
+final class OrderCommandGenerator {
+  private static final int REMEMBERED = 20;
+
+  private final SeededRandom random;
+  private final GeneratorContext context;
+  private final GeneratorClock clock;
+  private final CorrectionCommandGenerator corrections;
+  private final OrderMarkCommandGenerator marks;
+  private final List<OpenOrder> opened = new ArrayList<>();
+  private int orders;
+
+  OrderCommandGenerator(SeededRandom random, GeneratorContext context, GeneratorClock clock) {
+    this.random = random;
+    this.context = context;
+    this.clock = clock;
+    this.corrections = new CorrectionCommandGenerator(random, context);
+    this.marks = new OrderMarkCommandGenerator(random);
+  }
+
+  /** A command about an order or a token's life; the shard must have an event. */
+  Command next() {
+    List<EventView> deleted = context.deletedEvents();
+    if (!deleted.isEmpty() && random.chance(15)) {
+      EventView event = random.oneOf(deleted);
+      List<OrderView> left = context.orders(event.event());
+      if (!left.isEmpty()) {
+        return step(event.event(), random.oneOf(left));
+      }
+    }
+    EventView event = random.oneOf(context.events());
+    int kind = random.between(1, 100);
+    if (kind <= 8) {
+      return extend(event);
+    }
+    List<OrderView> known = context.orders(event.event());
+    if (kind <= 40 || known.isEmpty()) {
+      return open(event);
+    }
+    if (random.chance(25) && !context.refundsDue(event.workspace()).isEmpty()) {
+      OrderView due = random.oneOf(context.refundsDue(event.workspace()));
+      return step(due.event(), due);
+    }
+    List<OrderView> open =
+        known.stream().filter(order -> order.state() == OrderState.OPEN).toList();
+    OrderView order = !open.isEmpty() && random.chance(60) ? random.oneOf(open) : random.oneOf(known);
+    return step(random.chance(97) ? event.event() : random.oneOf(0, event.event() + 1), order);
+  }
+
+  private Command extend(EventView event) {
+    long token = tokenOf(event);
+    TokenView known = context.token(token);
+    long from = known == null ? clock.logMillis() : known.deadlineLogMillis();
+    long more = random.chance(85) ? random.between(100, 20_000) : random.oneOf(0, -5000, 4_000_000);
+    return new ExtendToken(random.onceIn(60) ? 0 : token, from + more);
+  }
+
+  private Command open(EventView event) {
+    if (!opened.isEmpty() && random.chance(12)) {
+      return again(random.oneOf(opened));
+    }
+    orders++;
+    String reference = random.chance(94) ? "paid-" + orders : random.oneOf("order-1", "order-2", "");
+    long token = tokenOf(event);
+    List<OrderItem> items = random.chance(35) ? List.of() : items(event, token);
+    long payBy = clock.logMillis() + random.between(300, 15_000);
+    if (random.chance(5)) {
+      payBy = clock.logMillis() + random.oneOf(0, -7, 100_000_000);
+    }
+    OpenOrder open =
+        new OpenOrder(
+            random.chance(98) ? event.event() : random.oneOf(0, event.event() + 1),
+            reference,
+            random.onceIn(80) ? 0 : token,
+            items,
+            payBy,
+            random.chance(99) ? "idem-" + orders : "x".repeat(129),
+            caller(),
+            marks.code(event),
+            // By the count, so that the dice fall as they did for older seeds.
+            orders % 7 == 0,
+            note());
+    if (opened.size() == REMEMBERED) {
+      opened.remove(random.between(0, REMEMBERED - 1));
+    }
+    opened.add(open);
+    return open;
+  }
+
+  /** An earlier opening once more, as after a lost answer, or with something changed. */
+  private Command again(OpenOrder earlier) {
+    int kind = random.between(1, 4);
+    return new OpenOrder(
+        earlier.event(),
+        earlier.order(),
+        kind == 1 ? earlier.token() + 1 : earlier.token(),
+        kind == 2 ? List.of() : earlier.items(),
+        clock.logMillis() + random.between(300, 15_000),
+        kind == 3 ? "another" : earlier.idempotencyId(),
+        caller(),
+        random.chance(95) ? earlier.code() : OrderCode.NONE,
+        earlier.withoutFees(),
+        earlier.note());
+  }
+
+  /** Of the newest order; most are of one basket, so that tokens have several open. */
+  private ShopNote note() {
+    if (!VersionedFeature.NOTING.isIn(context.behaviourVersion()) && orders % 23 != 0) {
+      return ShopNote.NONE;
+    }
+    return switch (orders % 9) {
+      case 0, 1 -> ShopNote.NONE;
+      case 2 -> new ShopNote("shop-" + orders, "{}", "");
+      case 3 -> new ShopNote("", "x".repeat(2047 + orders % 4), "another");
+      default -> new ShopNote("", "", "basket");
+    };
+  }
+
+  private List<OrderItem> items(EventView event, long token) {
+    List<OrderItem> items = new ArrayList<>();
+    List<EventView> events = new ArrayList<>(List.of(event));
+    if (random.chance(20)) {
+      events.add(random.oneOf(context.events()));
+    } else if (random.chance(50)) {
+      context.events().stream()
+          .filter(other -> other.event() != event.event() && ObjectOwners.tokens(other).contains(token))
+          .forEach(events::add);
+    }
+    for (EventView each : events) {
+      for (int object = 0; object < each.venue().objectCount(); object++) {
+        int held = ObjectOwners.heldBy(each, object, token);
+        if (held > 0 ? random.chance(75) : random.onceIn(300)) {
+          int quantity = held > 1 ? random.between(1, held) : 1;
+          items.add(new OrderItem(each.event(), object, quantity, ticketType(each)));
+          if (random.onceIn(12)) {
+            int more = random.between(0, 2);
+            items.add(new OrderItem(each.event(), object, more, ticketType(each)));
+          }
+        }
+      }
+    }
+    if (random.onceIn(60)) {
+      items.add(new OrderItem(event.event(), random.oneOf(-1, 4000), 1, ""));
+    }
+    return items;
+  }
+
+  private String ticketType(EventView event) {
+    List<TicketType> types = event.prices().ticketTypes();
+    return types.isEmpty() || random.chance(40)
+        ? (random.onceIn(50) ? "nobody" : "")
+        : random.oneOf(types).key();
+  }
+
+  /** What comes next for an order, or what does not. */
+  private Command step(int event, OrderView order) {
+    boolean isStable = order.state() == OrderState.CAPTURED || order.isFree();
+    if (random.chance(isStable || order.isCorrected() ? 45 : order.awaitsPayment() ? 12 : 4)) {
+      return corrections.next(event, order);
+    }
+    boolean mayChange = order.state() == OrderState.OPEN || !order.refunds().isEmpty();
+    if (random.onceIn(mayChange ? 7 : 200)) {
+      return marks.next(event, order);
+    }
+    String reference = random.onceIn(60) ? "unknown" : order.reference();
+    String payment = payment(order);
+    int kind = random.between(1, 100);
+    if (random.chance(55)) {
+      kind =
+          switch (order.state()) {
+            case OPEN -> random.oneOf(1, 1, 1, 45);
+            case CONFIRMED -> random.oneOf(30, 30, 60);
+            case REFUND_DUE -> 95;
+            case EXPIRED, FAILED, CANCELLED, VOIDED -> 30;
+            case CAPTURED, REFUNDED -> kind;
+          };
+    }
+    if (kind <= 28) {
+      return new ConfirmOrder(event, reference, order.isFree() && random.chance(95) ? "" : payment);
+    } else if (kind <= 44) {
+      return new RecordPayment(
+          event, reference, random.chance(85) ? payment : "second", random.chance(50));
+    } else if (kind <= 56) {
+      return new FailOrder(event, reference);
+    } else if (kind <= 74) {
+      return new CancelOrder(event, reference);
+    } else if (kind <= 84) {
+      return new VoidOrder(event, reference);
+    }
+    int failed = random.chance(80) ? order.marks().failedRefunds().size() : 0;
+    String refund = "refund-" + order.reference() + (failed == 0 ? "" : "-" + failed);
+    if (random.chance(60)) {
+      return new RecordRefund(event, reference, random.chance(93) ? refund : random.oneOf("", "other"));
+    }
+    long part = random.chance(95) ? random.between(0, (int) order.total()) : random.oneOf(-1L, 1L << 40);
+    return new RecordRefund(
+        event,
+        reference,
+        "part-" + random.between(1, 9),
+        random.chance(60) ? "" : random.oneOf(order.payment(), "second"),
+        part);
+  }
+
+  private String payment(OrderView order) {
+    return random.chance(90)
+        ? "pay-" + order.reference()
+        : random.oneOf("", "", "another", "x".repeat(129));
+  }
+
+  private long tokenOf(EventView event) {
+    List<Long> holding = ObjectOwners.tokens(event);
+    return holding.isEmpty() || random.onceIn(30) ? random.between(-9, 9) : random.oneOf(holding);
+  }
+
+  private Caller caller() {
+    return random.chance(50) ? Caller.ORGANISER : new Caller.Buyer(SaleRuleCommandGenerator.codeHash(random));
+  }
+}

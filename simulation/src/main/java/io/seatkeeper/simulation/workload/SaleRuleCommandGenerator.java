@@ -1,0 +1,112 @@
+package io.seatkeeper.simulation.workload;
+
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.ScheduleSale;
+import io.seatkeeper.core.command.Command.SetPrices;
+import io.seatkeeper.core.command.Command.SetSaleState;
+import io.seatkeeper.core.command.Command.StopSale;
+import io.seatkeeper.core.command.Prices;
+import io.seatkeeper.core.command.Prices.Price;
+import io.seatkeeper.core.command.Prices.TicketType;
+import io.seatkeeper.core.command.SaleSchedule;
+import io.seatkeeper.core.command.SaleSchedule.PresaleWindow;
+import io.seatkeeper.core.command.SaleState;
+import io.seatkeeper.core.state.EventView;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Makes the commands of organisers about what tickets cost and when they are sold. */
+final class SaleRuleCommandGenerator {
+  private static final List<String> CODES =
+      List.of("a1".repeat(32), "b2".repeat(32), "c3".repeat(32), "");
+
+  private final SeededRandom random;
+  private final GeneratorClock clock;
+
+  SaleRuleCommandGenerator(SeededRandom random, GeneratorClock clock) {
+    this.random = random;
+    this.clock = clock;
+  }
+
+  /** The hash of a code that a buyer gives. */
+  static String codeHash(SeededRandom random) {
+    return random.oneOf(CODES);
+  }
+
+  Command next(EventView event, int number) {
+    int kind = random.between(1, 10);
+    if (kind <= 3) {
+      return new SetPrices(number, prices(event));
+    }
+    boolean unannounced = event.sale().state() == SaleState.DRAFT;
+    if (kind <= 5 || (unannounced && random.chance(50))) {
+      return new ScheduleSale(number, schedule());
+    }
+    if (event.sale().state() != SaleState.ON_SALE && random.chance(75)) {
+      return new SetSaleState(number, SaleState.ON_SALE);
+    }
+    if (random.chance(20)) {
+      return new StopSale(number);
+    }
+    return new SetSaleState(
+        number,
+        random.onceIn(8)
+            ? SaleState.CLOSED
+            : random.oneOf(SaleState.PAUSED, SaleState.PAUSED, SaleState.SCHEDULED, SaleState.DRAFT));
+  }
+
+  /** Prices for most of an event's categories. */
+  Prices prices(EventView event) {
+    if (random.chance(15)) {
+      return Prices.FREE;
+    }
+    List<TicketType> types = new ArrayList<>();
+    types.add(new TicketType("adult", "Adult"));
+    if (random.chance(60)) {
+      types.add(new TicketType("child", "Up to 12"));
+    }
+    if (random.onceIn(30)) {
+      types.add(new TicketType(random.oneOf("adult", "", "no key"), "Odd"));
+    }
+    List<Price> prices = new ArrayList<>();
+    event
+        .venue()
+        .categories()
+        .forEach(
+            category -> {
+              for (TicketType type : types) {
+                if (random.chance(90)) {
+                  long amount = random.chance(15) ? 0 : random.between(100, 20_000);
+                  prices.add(new Price(category.key(), type.key(), amount));
+                }
+              }
+            });
+    if (random.onceIn(25)) {
+      prices.add(new Price(random.oneOf("nowhere", "category0"), "adult", random.oneOf(-1L, 5L)));
+    }
+    return new Prices(
+        random.chance(97) ? random.oneOf("EUR", "CHF") : random.oneOf("", "euro"),
+        random.chance(60) ? 0 : random.between(-1, 300),
+        random.chance(60) ? 0 : random.between(0, 500),
+        types,
+        prices);
+  }
+
+  private SaleSchedule schedule() {
+    long now = clock.announcedMillis();
+    List<PresaleWindow> windows = new ArrayList<>();
+    for (int window = random.between(0, 3); window > 0; window--) {
+      long from = now + random.between(-5000, 8000);
+      windows.add(
+          new PresaleWindow(
+              random.onceIn(20) ? "not possible" : random.oneOf("", "presale", "club", "sponsor"),
+              random.onceIn(20) ? "no hash" : random.oneOf(CODES.subList(0, 3)),
+              from,
+              from + random.between(0, 20_000)));
+    }
+    long opening = random.chance(75) ? now + random.between(-500, 15_000) : random.oneOf(0L, -1L);
+    String timeZone =
+        random.onceIn(30) ? "no zone" : random.oneOf("", "Europe/Zurich", "America/New_York");
+    return new SaleSchedule(opening, timeZone, windows);
+  }
+}

@@ -1,0 +1,47 @@
+package io.seatkeeper.simulation.workload;
+
+import java.util.List;
+import java.util.SplittableRandom;
+
+/** Seeded chance. */
+public final class SeededRandom {
+  private final SplittableRandom random;
+
+  public SeededRandom(long seed) {
+    this.random = new SplittableRandom(seed);
+  }
+
+  /** True in {@code percent} of 100 cases. */
+  public boolean chance(int percent) {
+    return random.nextInt(100) < percent;
+  }
+
+  /** True once in {@code times} on average. */
+  public boolean onceIn(int times) {
+    return random.nextInt(times) == 0;
+  }
+
+  /** A number from {@code least} to {@code most}, both included. */
+  public int between(int least, int most) {
+    return random.nextInt(least, most + 1);
+  }
+
+  /** A position in something that has {@code size} of them. */
+  public int position(int size) {
+    return random.nextInt(size);
+  }
+
+  public long anyLong() {
+    return random.nextLong();
+  }
+
+  public <T> T oneOf(List<T> choices) {
+    return choices.get(random.nextInt(choices.size()));
+  }
+
+  @SafeVarargs
+  public final <T> T oneOf(T first, T... others) {
+    int choice = random.nextInt(others.length + 1);
+    return choice == 0 ? first : others[choice - 1];
+  }
+}

@@ -1,0 +1,96 @@
+package io.seatkeeper.simulation.workload;
+
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.EndToken;
+import io.seatkeeper.core.command.Command.ExtendToken;
+import io.seatkeeper.core.command.Command.HoldBestAvailable;
+import io.seatkeeper.core.command.Command.HoldObjects;
+import io.seatkeeper.core.command.OrderCommand.OpenOrder;
+import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
+import io.seatkeeper.core.command.RoomCommand.Enter;
+import io.seatkeeper.core.command.RoomCommand.LetIn;
+import io.seatkeeper.core.command.TokenLease;
+import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.core.outcome.Outcome.Entered;
+import io.seatkeeper.core.outcome.Outcome.ObjectsHeld;
+import io.seatkeeper.core.outcome.Outcome.OrderOpened;
+import io.seatkeeper.core.outcome.Outcome.TokenExtended;
+
+/** The same deadlines in another shard's time: commands and answers, so many milliseconds later. */
+public final class TimeShift {
+  private TimeShift() {}
+
+  /** The command with all its deadlines moved. */
+  public static Command later(Command command, long millis) {
+    if (millis == 0) {
+      return command;
+    }
+    return switch (command) {
+      case HoldObjects hold ->
+          new HoldObjects(later(hold.lease(), millis), hold.selections(), hold.access());
+      case HoldBestAvailable best -> withLease(best, later(best.lease(), millis));
+      case EndToken end -> new EndToken(later(end.lease(), millis));
+      case Enter enter -> withLease(enter, later(enter.lease(), millis));
+      case LetIn guest -> new LetIn(guest.event(), later(guest.lease(), millis));
+      case ExtendToken extend ->
+          new ExtendToken(extend.token(), extend.deadlineLogMillis() + millis);
+      case OpenOrder open ->
+          new OpenOrder(
+              open.event(),
+              open.order(),
+              open.token(),
+              open.items(),
+              open.payByLogMillis() + millis,
+              open.idempotencyId(),
+              open.caller(),
+              open.code(),
+              open.withoutFees(),
+              open.note());
+      case ProlongOrder prolong ->
+          new ProlongOrder(prolong.event(), prolong.order(), prolong.payByLogMillis() + millis);
+      default -> command;
+    };
+  }
+
+  /** The answer with its deadline moved. */
+  public static Outcome later(Outcome outcome, long millis) {
+    return switch (outcome) {
+      case ObjectsHeld held ->
+          new ObjectsHeld(held.token(), held.deadlineLogMillis() + millis, held.selections());
+      case TokenExtended extended ->
+          new TokenExtended(extended.token(), extended.deadlineLogMillis() + millis);
+      case OrderOpened opened ->
+          new OrderOpened(
+              opened.order(), opened.payByLogMillis() + millis, opened.currency(), opened.total());
+      case Entered entered ->
+          new Entered(entered.event(), entered.token(), entered.deadlineLogMillis() + millis);
+      default -> outcome;
+    };
+  }
+
+  /** The same entrance by another lease. */
+  public static Enter withLease(Enter enter, TokenLease lease) {
+    return new Enter(enter.event(), lease, enter.slip(), enter.proof());
+  }
+
+  /** The same wish by another lease. */
+  public static HoldBestAvailable withLease(HoldBestAvailable best, TokenLease lease) {
+    return new HoldBestAvailable(
+        lease,
+        best.event(),
+        best.count(),
+        best.categories(),
+        best.section(),
+        best.zone(),
+        best.accessible(),
+        best.scattered(),
+        best.acrossSections(),
+        best.area(),
+        best.access());
+  }
+
+  private static TokenLease later(TokenLease lease, long millis) {
+    return new TokenLease(
+        lease.token(), lease.workspace(), lease.deadlineLogMillis() + millis, lease.buyer());
+  }
+}

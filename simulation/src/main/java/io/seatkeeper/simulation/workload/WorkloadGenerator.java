@@ -1,0 +1,161 @@
+package io.seatkeeper.simulation.workload;
+
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.Checkpoint;
+import io.seatkeeper.core.command.Command.ConfigureShard;
+import io.seatkeeper.core.command.Command.CreateEvent;
+import io.seatkeeper.core.command.Command.NumberEvents;
+import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.Tick;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.engine.SeatEngine;
+import io.seatkeeper.simulation.model.NaiveShard;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A seeded world: venues, events, and an endless stream of commands by people who want the same
+ * places at the same time, make mistakes, ask twice and come too late.
+ *
+ * <p>It looks at a scene to make commands that have a chance: the model, to which every step it
+ * gives must be applied before the next is asked for, or whatever replica somebody asks.
+ */
+public final class WorkloadGenerator {
+  private final SeededRandom random;
+  private final GeneratorContext context;
+  private final IdempotencyKeyGenerator generator;
+  private final EventCommandGenerator eventCommandGenerator;
+  private final SaleCommandGenerator saleCommandGenerator;
+  private final WaitingRoomCommandGenerator waitingRoomCommandGenerator;
+  private final OrderCommandGenerator orderCommandGenerator;
+  private final PlacementCommandGenerator placements;
+  private final Deque<Command> waiting = new ArrayDeque<>();
+  private final @Nullable SimulatedLogClock clock;
+
+  /** A world in its own shard, with a clock of its own: the same seed gives the same steps. */
+  public WorkloadGenerator(long seed, NaiveShard shard) {
+    this(new SeededRandom(seed), GeneratorContext.of(shard));
+    boolean newest = random.chance(85);
+    if (newest) {
+      waiting.add(new SwitchBehaviour(SeatEngine.NEWEST_BEHAVIOUR));
+    }
+    if (random.chance(50)) {
+      waiting.add(new ConfigureShard(random.between(5, 60), random.between(2000, 60_000)));
+    }
+    if (random.chance(30)) {
+      waiting.add(new NumberEvents(1000, random.oneOf(9999, 2000)));
+    }
+    waiting.addAll(eventCommandGenerator.opening(newest));
+  }
+
+  private WorkloadGenerator(SeededRandom random, GeneratorContext context) {
+    this.random = random;
+    this.context = context;
+    this.clock = new SimulatedLogClock(random);
+    this.generator = new IdempotencyKeyGenerator(random);
+    int objects = random.chance(70) ? random.between(4, 40) : random.between(40, 80);
+    this.eventCommandGenerator = new EventCommandGenerator(random, context, clock, objects);
+    this.saleCommandGenerator = new SaleCommandGenerator(random, context, clock);
+    this.orderCommandGenerator = new OrderCommandGenerator(random, context, clock);
+    this.waitingRoomCommandGenerator = new WaitingRoomCommandGenerator(random, context, clock, saleCommandGenerator);
+    this.placements = new PlacementCommandGenerator(random, context);
+  }
+
+  /**
+   * The people of a world whose log and time are somebody else's; {@link #opening} comes first.
+   *
+   * @param objects about how many objects each event has
+   */
+  public WorkloadGenerator(SeededRandom random, GeneratorContext context, GeneratorClock time, int objects) {
+    this.random = random;
+    this.context = context;
+    this.clock = null;
+    this.generator = new IdempotencyKeyGenerator(random);
+    this.eventCommandGenerator = new EventCommandGenerator(random, context, time, objects);
+    this.saleCommandGenerator = new SaleCommandGenerator(random, context, time);
+    this.orderCommandGenerator = new OrderCommandGenerator(random, context, time);
+    this.waitingRoomCommandGenerator = new WaitingRoomCommandGenerator(random, context, time, saleCommandGenerator);
+    this.placements = new PlacementCommandGenerator(random, context);
+  }
+
+  /**
+   * What a world needs before anything can be sold.
+   *
+   * @param newest whether it begins with the newest behaviour version
+   */
+  public List<Command> opening(boolean newest) {
+    return eventCommandGenerator.opening(newest);
+  }
+
+  /** The next step of a world with a clock of its own; the one before must have been applied. */
+  public SimulationStep next() {
+    if (clock == null) {
+      throw new IllegalStateException("this world's time is somebody else's");
+    }
+    clock.pass();
+    return new SimulationStep(clock.index(), clock.statedLogMillis(), clock.wallMillis(), nextRequest());
+  }
+
+  /** What somebody asks for next. */
+  public Request nextRequest() {
+    boolean opening = context.events().isEmpty();
+    if (!waiting.isEmpty() && (opening || random.chance(60))) {
+      Command command = waiting.removeFirst();
+      return opening ? Request.unkeyed(command) : generator.fresh(command);
+    }
+    int kind = random.between(1, 1000);
+    if (kind <= 12) {
+      return Request.unkeyed(shardCommand(kind));
+    }
+    if (kind <= 20) {
+      Command placement = placements.next();
+      return random.chance(50) ? generator.fresh(placement) : Request.unkeyed(placement);
+    }
+    if (kind <= 60) {
+      return Request.unkeyed(new Tick());
+    }
+    if (kind <= 140 || context.events().isEmpty()) {
+      List<Command> commands = eventCommandGenerator.next();
+      if (commands.size() == 1) {
+        return generator.fresh(commands.getFirst());
+      }
+      waiting.addAll(commands);
+      return waiting.isEmpty() ? Request.unkeyed(new Tick()) : generator.fresh(waiting.removeFirst());
+    }
+    if (kind <= 190 && generator.anySent()) {
+      Request again = generator.again();
+      // What was refused when it was first sent may be done now.
+      boolean tooMuch = again.command() instanceof CreateEvent && !eventCommandGenerator.hasRoom();
+      return tooMuch ? Request.unkeyed(new Tick()) : again;
+    }
+    if (kind > 205 && kind <= 260) {
+      return generator.fresh(waitingRoomCommandGenerator.next());
+    }
+    if (kind == 1000 && random.chance(40)) {
+      waiting.addAll(saleCommandGenerator.manyStatuses());
+      return generator.fresh(waiting.removeFirst());
+    }
+    Command command = random.chance(35) ? orderCommandGenerator.next() : saleCommandGenerator.next();
+    if (kind <= 205 && generator.anySent()) {
+      return random.chance(70) ? generator.misused(command) : generator.nearlySame(command);
+    }
+    return generator.fresh(command);
+  }
+
+  private Command shardCommand(int kind) {
+    if (kind <= 6) {
+      return new Checkpoint(-random.between(0, 4), 0);
+    }
+    if (kind <= 9) {
+      return new SwitchBehaviour(random.between(0, SeatEngine.NEWEST_BEHAVIOUR));
+    }
+    if (random.chance(20)) {
+      return new NumberEvents(random.oneOf(1000, 1, 0), random.oneOf(9999, -1));
+    }
+    return random.chance(90)
+        ? new ConfigureShard(random.between(5, 200), random.between(2000, 100_000))
+        : new ConfigureShard(random.between(-1, 1), random.between(-1, 1));
+  }
+}

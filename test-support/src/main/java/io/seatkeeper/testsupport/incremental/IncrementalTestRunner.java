@@ -1,0 +1,229 @@
+package io.seatkeeper.testsupport.incremental;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Compiles what has changed in the modules that some tests need, without the checks of a build, and
+ * runs these tests. The script {@code try} starts it after Maven has found the libraries.
+ */
+final class IncrementalTestRunner {
+  private static final int MOST_ERRORS = 10;
+  private static final int USAGE = 2;
+  private static final PrintStream OUT = System.out;
+
+  private final Path root;
+  private final Path work;
+  private final PomFile project;
+  private final Map<String, IncrementalModule> modules = new LinkedHashMap<>();
+
+  private IncrementalTestRunner(Path root) throws IOException {
+    this.root = root;
+    work = root.resolve("target/try");
+    project = new PomFile(root);
+    for (String name : project.modules()) {
+      modules.put(name, new IncrementalModule(name, root.resolve(name)));
+    }
+  }
+
+  /** The project's folder, then the tests, separated by commas. */
+  public static void main(String[] arguments) throws IOException, InterruptedException {
+    IncrementalTestRunner testRunner = new IncrementalTestRunner(Path.of(arguments[0]).toRealPath());
+    System.exit(testRunner.run(List.of(arguments[1].split(",", -1))));
+  }
+
+  /** A test as somebody named it. */
+  private record Named(IncrementalModule module, Path source, String method) {
+    /** The class, and the method if there is one. */
+    String test() {
+      Path file = module.folder().resolve("src/test/java").relativize(source);
+      return file.toString().replace(File.separatorChar, '.').replaceFirst("\\.java$", "") + method;
+    }
+  }
+
+  private int run(List<String> names) throws IOException, InterruptedException {
+    Map<IncrementalModule, List<Named>> tests = new LinkedHashMap<>();
+    Map<String, List<Named>> known = known();
+    for (String name : names) {
+      String type = name.strip().replaceFirst("#.*", "");
+      List<Named> found = known.get(type.substring(type.lastIndexOf('.') + 1));
+      if (found == null) {
+        OUT.println("There is no test " + type + ". Close to it:");
+        NameSuggestions.to(type, known.keySet()).forEach(close -> OUT.println("  " + close));
+        return USAGE;
+      }
+      String method = name.strip().substring(type.length());
+      for (Named one : found) {
+        tests
+            .computeIfAbsent(one.module(), _ -> new ArrayList<>())
+            .add(new Named(one.module(), one.source(), method));
+      }
+    }
+    if (!compile(tests.keySet())) {
+      return 1;
+    }
+    StaleJarWarning warning =
+        new StaleJarWarning(root, modules.values().stream().map(IncrementalModule::folder).toList());
+    boolean right = true;
+    for (Map.Entry<IncrementalModule, List<Named>> some : tests.entrySet()) {
+      for (Named one : some.getValue()) {
+        warning.warning(one.source()).ifPresent(OUT::println);
+      }
+      right &= test(some.getKey(), some.getValue());
+    }
+    return right ? 0 : 1;
+  }
+
+  private Map<String, List<Named>> known() throws IOException {
+    Map<String, List<Named>> known = new TreeMap<>();
+    for (IncrementalModule module : modules.values()) {
+      Path folder = module.folder().resolve("src/test/java");
+      if (!Files.isDirectory(folder)) {
+        continue;
+      }
+      try (Stream<Path> files = Files.walk(folder)) {
+        files
+            .filter(file -> file.toString().endsWith("Test.java"))
+            .forEach(
+                file ->
+                    known
+                        .computeIfAbsent(
+                            String.valueOf(file.getFileName()).replaceFirst("\\.java$", ""),
+                            _ -> new ArrayList<>())
+                        .add(new Named(module, file, "")));
+      }
+    }
+    return known;
+  }
+
+  /** Compiles the modules of some tests, and all that these use. */
+  private boolean compile(Collection<IncrementalModule> tested) throws IOException {
+    Files.createDirectories(work);
+    try (FileChannel file =
+            FileChannel.open(
+                work.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        FileLock _ = file.lock()) {
+      Set<Path> needed = new HashSet<>();
+      for (IncrementalModule module : tested) {
+        need(module.testClasses(), needed);
+      }
+      String made = Runtime.version() + " " + Files.getLastModifiedTime(work.resolve("program"));
+      Map<Path, Map<String, ClassAbi>> faces = new HashMap<>();
+      for (IncrementalModule module : modules.values()) {
+        if (needed.contains(module.classes())) {
+          module.copyResources();
+          compile(module.name(), module.sources(), made, faces);
+        }
+        if (needed.contains(module.testClasses())) {
+          compile(module.name() + " (tests)", module.tests(), made, faces);
+        }
+      }
+      return true;
+    } catch (IncrementalSourceSet.Refused e) {
+      List<String> errors = e.errors();
+      errors.stream()
+          .limit(MOST_ERRORS)
+          .forEach(error -> OUT.println(error.replace(root + File.separator, "")));
+      OUT.println(
+          errors.size() > MOST_ERRORS
+              ? "Does not compile: " + errors.size() + " errors, of which these are the first."
+              : "Does not compile.");
+      return false;
+    }
+  }
+
+  /** Adds a folder of classes and those of the modules that they use. */
+  private void need(Path folder, Set<Path> needed) throws IOException {
+    for (IncrementalModule module : modules.values()) {
+      boolean own = folder.equals(module.classes()) || folder.equals(module.testClasses());
+      if (own && needed.add(folder)) {
+        needed.add(module.classes());
+        for (Path library : module.libraries()) {
+          need(library, needed);
+        }
+      }
+    }
+  }
+
+  private static void compile(
+      String name, IncrementalSourceSet folder, String made, Map<Path, Map<String, ClassAbi>> faces)
+      throws IOException, IncrementalSourceSet.Refused {
+    Map<String, ClassAbi> used = new HashMap<>();
+    folder.libraries().forEach(library -> used.putAll(faces.getOrDefault(library, Map.of())));
+    IncrementalSourceSet.Compiled compiled = folder.compile(used, made + " " + folder.libraries());
+    faces.put(folder.classes(), compiled.faces());
+    if (compiled.sources() > 0) {
+      OUT.println(
+          "compiled "
+              + compiled.sources()
+              + (compiled.sources() == 1 ? " source of " : " sources of ")
+              + name);
+    }
+  }
+
+  private boolean test(IncrementalModule module, List<Named> tests)
+      throws IOException, InterruptedException {
+    Path results = work.resolve("results.txt");
+    Path log = work.resolve("tests.log");
+    Files.deleteIfExists(results);
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(new PomFile(module.folder()).jvmOptions(project));
+    command.add("-cp");
+    command.add(
+        Stream.of(
+                Stream.of(module.testClasses(), module.classes()),
+                module.libraries().stream(),
+                launcher())
+            .flatMap(paths -> paths)
+            .map(Path::toString)
+            .collect(Collectors.joining(File.pathSeparator)));
+    command.add(TestProcess.class.getName());
+    command.add(results.toString());
+    tests.forEach(test -> command.add(test.test()));
+    Process process =
+        new ProcessBuilder(command)
+            .directory(module.folder().toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(log.toFile())
+            .start();
+    Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(process::destroy));
+    int exitCode = process.waitFor();
+    if (Files.exists(results)) {
+      Files.readAllLines(results, UTF_8).forEach(OUT::println);
+    } else {
+      OUT.println("The tests' JVM ended before the tests did.");
+    }
+    if (exitCode != 0) {
+      OUT.println("All that the tests said is in " + root.relativize(log) + ".");
+    }
+    return exitCode == 0;
+  }
+
+  /** What starts tests: not every module has it. */
+  private Stream<Path> launcher() throws IOException {
+    IncrementalModule own = new IncrementalModule("test-support", root.resolve("test-support"));
+    return Stream.concat(
+        Stream.of(work.resolve("program")),
+        own.libraries().stream().filter(jar -> jar.toString().contains("junit-platform-launcher")));
+  }
+}

@@ -1,0 +1,45 @@
+package io.seatkeeper.testsupport.incremental;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+
+/** Finds what somebody may have meant. */
+final class NameSuggestions {
+  private static final int MOST = 5;
+
+  private NameSuggestions() {}
+
+  static List<String> to(String name, Collection<String> names) {
+    String wanted = name.toLowerCase(Locale.ROOT);
+    return names.stream()
+        .distinct()
+        .sorted(
+            Comparator.comparingInt((String one) -> distance(wanted, one.toLowerCase(Locale.ROOT)))
+                .thenComparing(Comparator.naturalOrder()))
+        .limit(MOST)
+        .toList();
+  }
+
+  /** How many letters differ; a part of a name is as close as can be. */
+  private static int distance(String wanted, String name) {
+    if (name.contains(wanted)) {
+      return 0;
+    }
+    int[] row = new int[name.length() + 1];
+    for (int column = 0; column < row.length; column++) {
+      row[column] = column;
+    }
+    for (int line = 1; line <= wanted.length(); line++) {
+      int corner = row[0];
+      row[0] = line;
+      for (int column = 1; column < row.length; column++) {
+        int changed = corner + (wanted.charAt(line - 1) == name.charAt(column - 1) ? 0 : 1);
+        corner = row[column];
+        row[column] = Math.min(changed, Math.min(row[column], row[column - 1]) + 1);
+      }
+    }
+    return row[name.length()];
+  }
+}

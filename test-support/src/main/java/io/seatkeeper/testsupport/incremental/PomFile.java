@@ -1,0 +1,144 @@
+package io.seatkeeper.testsupport.incremental;
+
+import java.io.IOException;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.PathMatcher;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.parsers.ParserConfigurationException;
+import org.w3c.dom.Element;
+import org.w3c.dom.Node;
+import org.w3c.dom.NodeList;
+import org.xml.sax.SAXException;
+
+/** What a {@code pom.xml} says of resources and of the tests' JVM. */
+final class PomFile {
+  private static final Pattern PROPERTY = Pattern.compile("[$@]\\{([^}]+)}");
+
+  private final Path folder;
+  private final Element project;
+
+  PomFile(Path folder) throws IOException {
+    this.folder = folder;
+    try {
+      project =
+          DocumentBuilderFactory.newInstance()
+              .newDocumentBuilder()
+              .parse(folder.resolve("pom.xml").toFile())
+              .getDocumentElement();
+    } catch (ParserConfigurationException | SAXException e) {
+      throw new IOException("cannot read " + folder.resolve("pom.xml") + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** The modules, each after those it uses. */
+  List<String> modules() {
+    return below(project, "modules").map(Element::getTextContent).toList();
+  }
+
+  /** The options of the tests' JVM, as the build has them. */
+  List<String> jvmOptions(PomFile parent) {
+    Map<String, String> properties = new TreeMap<>(parent.properties());
+    properties.putAll(properties());
+    String line = argLine().or(parent::argLine).orElseThrow();
+    for (Matcher found = PROPERTY.matcher(line); found.find(); found = PROPERTY.matcher(line)) {
+      line =
+          found.replaceFirst(Matcher.quoteReplacement(properties.getOrDefault(found.group(1), "")));
+    }
+    return Stream.of(line.strip().split("\\s+", -1)).filter(option -> !option.isEmpty()).toList();
+  }
+
+  private Map<String, String> properties() {
+    Map<String, String> properties = new TreeMap<>();
+    below(project, "properties")
+        .forEach(one -> properties.put(one.getTagName(), one.getTextContent().strip()));
+    return properties;
+  }
+
+  private Optional<String> argLine() {
+    NodeList found = project.getElementsByTagName("argLine");
+    return found.getLength() == 0 ? Optional.empty() : Optional.of(found.item(0).getTextContent());
+  }
+
+  /** The module's resources, by where they belong. Maven itself copies those that it fills in. */
+  Map<Path, Path> resources() throws IOException {
+    Map<Path, Path> files = new TreeMap<>();
+    List<Element> entries =
+        below(project, "build").filter(one -> one.getTagName().equals("resources")).toList();
+    if (entries.isEmpty()) {
+      add(files, folder.resolve("src/main/resources"), Path.of(""), List.of("**"));
+    }
+    for (Element entry : entries.stream().flatMap(PomFile::children).toList()) {
+      if (text(entry, "filtering").equals("true")) {
+        continue;
+      }
+      String from = text(entry, "directory").replace("${project.basedir}/", "");
+      List<String> included = below(entry, "includes").map(Element::getTextContent).toList();
+      add(
+          files,
+          folder.resolve(from).normalize(),
+          Path.of(text(entry, "targetPath")),
+          included.isEmpty() ? List.of("**") : included);
+    }
+    return files;
+  }
+
+  Map<Path, Path> testResources() throws IOException {
+    Map<Path, Path> files = new TreeMap<>();
+    add(files, folder.resolve("src/test/resources"), Path.of(""), List.of("**"));
+    return files;
+  }
+
+  private static void add(Map<Path, Path> files, Path from, Path to, List<String> included)
+      throws IOException {
+    if (!Files.isDirectory(from)) {
+      return;
+    }
+    List<PathMatcher> matchers =
+        included.stream()
+            .map(pattern -> FileSystems.getDefault().getPathMatcher("glob:" + pattern))
+            .toList();
+    try (Stream<Path> all = Files.walk(from)) {
+      for (Path file : all.filter(Files::isRegularFile).toList()) {
+        Path path = from.relativize(file);
+        if (matchers.stream().anyMatch(matcher -> matcher.matches(path))) {
+          files.put(to.resolve(path), file);
+        }
+      }
+    }
+  }
+
+  /** The elements in the project's element of that name. */
+  private static Stream<Element> below(Element parent, String name) {
+    return children(parent)
+        .filter(one -> one.getTagName().equals(name))
+        .flatMap(PomFile::children);
+  }
+
+  private static String text(Element parent, String name) {
+    return children(parent)
+        .filter(one -> one.getTagName().equals(name))
+        .map(one -> one.getTextContent().strip())
+        .findFirst()
+        .orElse("");
+  }
+
+  private static Stream<Element> children(Element parent) {
+    List<Element> found = new ArrayList<>();
+    for (Node node = parent.getFirstChild(); node != null; node = node.getNextSibling()) {
+      if (node instanceof Element element) {
+        found.add(element);
+      }
+    }
+    return found.stream();
+  }
+}

@@ -1,0 +1,120 @@
+package io.seatkeeper.testsupport.incremental;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.TestPlan;
+
+/** Counts tests, and says shortly why some failed. */
+final class TestResults implements TestExecutionListener {
+  private static final int FIRST_LINES = 15;
+  private static final int LAST_LINES = 10;
+  private static final int MOST_LETTERS = 2000;
+  private static final int MOST_FRAMES = 3;
+  private static final String OURS = "io.seatkeeper.";
+
+  private final List<String> failures = new ArrayList<>();
+  private final Set<String> reasons = new TreeSet<>();
+  private @Nullable TestPlan plan;
+  private int passed;
+  private int skipped;
+
+  @Override
+  public void testPlanExecutionStarted(TestPlan started) {
+    plan = started;
+  }
+
+  @Override
+  public void executionSkipped(TestIdentifier test, String reason) {
+    skipped++;
+    reasons.add(reason);
+  }
+
+  @Override
+  public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+    switch (result.getStatus()) {
+      case SUCCESSFUL -> passed += test.isTest() ? 1 : 0;
+      case ABORTED -> {
+        skipped++;
+        reasons.add(result.getThrowable().map(Throwable::getMessage).orElse("no reason given"));
+      }
+      case FAILED ->
+          failures.add(
+              "FAILED "
+                  + name(test)
+                  + "\n"
+                  + result.getThrowable().map(TestResults::why).orElse(""));
+    }
+  }
+
+  /** The test's name after those of what is around it, but for the engine's. */
+  private String name(TestIdentifier test) {
+    List<String> names = new ArrayList<>();
+    TestPlan known = plan;
+    for (TestIdentifier one = test; one != null && one.getParentId().isPresent(); ) {
+      names.add(one.getDisplayName());
+      one = known == null ? null : known.getParent(one).orElse(null);
+    }
+    return String.join(" ", names.reversed());
+  }
+
+  private static String why(Throwable thrown) {
+    List<String> lines = new ArrayList<>();
+    for (Throwable one = thrown; one != null; one = one.getCause()) {
+      String said =
+          one instanceof AssertionError && one.getMessage() != null
+              ? one.getMessage()
+              : one.toString();
+      List<String> all =
+          (lines.isEmpty() ? said : "caused by " + said)
+              .strip()
+              .lines()
+              .map(TestResults::inShort)
+              .toList();
+      int left = all.size() - FIRST_LINES - LAST_LINES;
+      if (left > 0) {
+        // The reason is at the beginning or at the end.
+        lines.addAll(all.subList(0, FIRST_LINES));
+        lines.add("… " + left + " more lines …");
+        lines.addAll(all.subList(all.size() - LAST_LINES, all.size()));
+      } else {
+        lines.addAll(all);
+      }
+      Stream.of(one.getStackTrace())
+          .filter(frame -> frame.getClassName().startsWith(OURS))
+          .map(frame -> "at " + frame.getFileName() + ":" + frame.getLineNumber())
+          .distinct()
+          .limit(MOST_FRAMES)
+          .forEach(lines::add);
+    }
+    return String.join("\n", lines).indent(4).stripTrailing();
+  }
+
+  private static String inShort(String line) {
+    return line.length() <= MOST_LETTERS ? line : line.substring(0, MOST_LETTERS) + "…";
+  }
+
+  boolean areRight() {
+    return failures.isEmpty() && passed > 0;
+  }
+
+  boolean areNone() {
+    return failures.isEmpty() && passed + skipped == 0;
+  }
+
+  /** The failures, then the counts. */
+  List<String> lines(String test, String time) {
+    List<String> lines = new ArrayList<>(failures);
+    String left =
+        skipped == 0 ? "" : ", " + skipped + " skipped (" + String.join("; ", reasons) + ")";
+    lines.add(
+        test + ": " + passed + " passed, " + failures.size() + " failed" + left + ", in " + time);
+    return lines;
+  }
+}

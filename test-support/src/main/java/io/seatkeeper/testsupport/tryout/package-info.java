@@ -1,5 +1,0 @@
-/** The script {@code try}: compiles what has changed, and runs the tests that it is told. */
-@NullMarked
-package io.seatkeeper.testsupport.tryout;
-
-import org.jspecify.annotations.NullMarked;

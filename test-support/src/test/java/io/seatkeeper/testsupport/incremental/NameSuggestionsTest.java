@@ -1,0 +1,22 @@
+package io.seatkeeper.testsupport.incremental;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class NameSuggestionsTest {
+  @Test
+  void shouldNameWhatDiffersByTheFewestLettersFirst() {
+    List<String> names = List.of("OrderTest", "HoldTokensTest", "SaleTest");
+
+    assertThat(NameSuggestions.to("HoldTokenTest", names)).first().isEqualTo("HoldTokensTest");
+  }
+
+  @Test
+  void shouldNameWhatContainsAPartOfAName() {
+    assertThat(NameSuggestions.to("tokens", List.of("SaleTest", "HoldTokensTest")))
+        .first()
+        .isEqualTo("HoldTokensTest");
+  }
+}

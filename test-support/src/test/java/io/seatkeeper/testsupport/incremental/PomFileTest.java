@@ -1,0 +1,43 @@
+package io.seatkeeper.testsupport.incremental;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+
+/** Reads this project's own files: what they say must be understood. */
+class PomFileTest {
+  private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+
+  @Test
+  void shouldGiveTestsTheJvmOptionsOfTheirModule() throws IOException {
+    PomFile parent = new PomFile(ROOT);
+
+    assertThat(module("node").jvmOptions(parent))
+        .contains("-XX:+UseG1GC", "--enable-native-access=ALL-UNNAMED")
+        .allMatch(option -> option.startsWith("-"));
+    assertThat(module("simulation").jvmOptions(parent))
+        .contains("-XX:+UseParallelGC")
+        .doesNotContain("-XX:+UseG1GC");
+    assertThat(module("core").jvmOptions(parent)).allMatch(option -> option.startsWith("-"));
+  }
+
+  @Test
+  void shouldFindResourcesThatBelongElsewhere() throws IOException {
+    assertThat(module("node").resources())
+        .containsEntry(
+            Path.of("page/samples/theatre.json"), ROOT.resolve("examples").resolve("theatre.json"))
+        .containsKey(Path.of("logback.xml"))
+        .doesNotContainKey(Path.of("page/samples/drawing.schema.json"));
+  }
+
+  @Test
+  void shouldLeaveResourcesToMavenThatItFillsIn() throws IOException {
+    assertThat(module("replication").resources()).isEmpty();
+  }
+
+  private static PomFile module(String name) throws IOException {
+    return new PomFile(ROOT.resolve(name));
+  }
+}

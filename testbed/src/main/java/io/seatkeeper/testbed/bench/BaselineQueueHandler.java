@@ -1,0 +1,27 @@
+package io.seatkeeper.testbed.bench;
+
+import io.seatkeeper.testbed.comparison.BaselineHttpPeer;
+import io.vertx.core.http.HttpMethod;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Gives a node's answers about a line again, without any work. */
+final class BaselineQueueHandler {
+  private BaselineQueueHandler() {}
+
+  /** Takes a port, and the files of what a node answered who read the line and who joined it. */
+  public static void main(String[] arguments) throws IOException {
+    RecordedResponse line = RecordedResponse.of(Files.readAllBytes(Path.of(arguments[1])));
+    RecordedResponse joined = RecordedResponse.of(Files.readAllBytes(Path.of(arguments[2])));
+    BaselineHttpPeer.serve(
+        Integer.parseInt(arguments[0]),
+        request -> {
+          if (request.method().equals(HttpMethod.GET)) {
+            line.give(request.response());
+          } else {
+            request.body().onSuccess(_ -> joined.give(request.response()));
+          }
+        });
+  }
+}

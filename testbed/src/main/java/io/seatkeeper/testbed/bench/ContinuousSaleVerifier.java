@@ -1,0 +1,68 @@
+package io.seatkeeper.testbed.bench;
+
+import io.seatkeeper.testbed.load.OnSaleException;
+import io.seatkeeper.testbed.load.SaleConsistencyCount;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** The count from the outside, made again and again while a sale goes on. */
+public final class ContinuousSaleVerifier {
+  private static final long EVERY_NANOS = Duration.ofSeconds(3).toNanos();
+
+  private final Counting counting;
+  private CompletableFuture<SaleConsistencyCount> running = new CompletableFuture<>();
+  private @Nullable SaleConsistencyCount last;
+  private long nextNanos = System.nanoTime() + EVERY_NANOS;
+
+  /** Counts a sale. */
+  @FunctionalInterface
+  public interface Counting {
+    SaleConsistencyCount count() throws OnSaleException, InterruptedException;
+  }
+
+  public ContinuousSaleVerifier(Counting counting) {
+    this.counting = counting;
+    running.cancel(false);
+  }
+
+  /** What was counted last, in words; begins the next count when it is time. Does not wait. */
+  public String line() {
+    if (running.isDone()) {
+      if (!running.isCompletedExceptionally()) {
+        last = running.join();
+      }
+      if (System.nanoTime() - nextNanos > 0) {
+        nextNanos = System.nanoTime() + EVERY_NANOS;
+        running = start();
+      }
+    }
+    SaleConsistencyCount count = last;
+    return count == null
+        ? "  counting from the outside ..."
+        : String.format(
+            Locale.ROOT,
+            "  sold twice %,d   acknowledged and lost %,d   (counted from the outside: %,d orders)",
+            count.doubleSold(),
+            count.lostAcks(),
+            count.acknowledged());
+  }
+
+  /** A count that cannot be made, while the node is away, is made the next time. */
+  private CompletableFuture<SaleConsistencyCount> start() {
+    CompletableFuture<SaleConsistencyCount> result = new CompletableFuture<>();
+    Thread.startVirtualThread(
+        () -> {
+          try {
+            result.complete(counting.count());
+          } catch (OnSaleException | RuntimeException e) {
+            result.completeExceptionally(e);
+          } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            result.completeExceptionally(e);
+          }
+        });
+    return result;
+  }
+}

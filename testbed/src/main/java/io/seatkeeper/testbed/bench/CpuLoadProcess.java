@@ -1,0 +1,124 @@
+package io.seatkeeper.testbed.bench;
+
+import io.seatkeeper.server.cli.NodeProcess;
+import io.seatkeeper.testbed.cluster.ShutdownCleanup;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Another program on a node's core that takes half of it all the time, at the same priority, as a
+ * neighbour on a shared machine may.
+ *
+ * <p>It is a process of its own. Like a node it ends with its parent, however the parent ends: when
+ * its standard input comes to its end.
+ */
+final class CpuLoadProcess implements ShutdownCleanup.Part {
+  /** More than a node's busy threads: the system shares a core out by threads. */
+  private static final int THREADS = 4;
+
+  private static final long PERIOD_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+  private static final long GLANCE_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
+  private static final long END_SECONDS = 10;
+
+  private final Process process;
+  private final long startNanos = System.nanoTime();
+
+  private CpuLoadProcess(Process process) {
+    this.process = process;
+  }
+
+  /**
+   * Starts it.
+   *
+   * @param prefix of its command, such as what keeps it on a core
+   */
+  static CpuLoadProcess start(List<String> prefix) throws IOException {
+    return new CpuLoadProcess(
+        new ProcessBuilder(command(prefix))
+            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+            .redirectError(ProcessBuilder.Redirect.DISCARD)
+            .start());
+  }
+
+  static List<String> command(List<String> prefix) {
+    List<String> command = new ArrayList<>(prefix);
+    command.addAll(NodeProcess.javaCommand());
+    command.set(command.size() - 1, CpuLoadProcess.class.getName());
+    return command;
+  }
+
+  /** Whether it runs. */
+  boolean alive() {
+    return process.isAlive();
+  }
+
+  /** What it has had of the core so far; near one half. */
+  double share() {
+    long nanos = process.info().totalCpuDuration().map(Duration::toNanos).orElse(0L);
+    return (double) nanos / (System.nanoTime() - startNanos);
+  }
+
+  @Override
+  public void close() {
+    process.destroy();
+    try {
+      if (!process.waitFor(END_SECONDS, TimeUnit.SECONDS)) {
+        process.destroyForcibly();
+      }
+    } catch (InterruptedException _) {
+      process.destroyForcibly();
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** The program itself. */
+  public static void main(String[] arguments) throws IOException {
+    Half half = new Half();
+    for (int number = 0; number < THREADS; number++) {
+      Thread.ofPlatform().daemon().start(() -> compete(half));
+    }
+    int said;
+    do {
+      // The parent says nothing, it is only there.
+      said = System.in.read();
+    } while (said >= 0);
+  }
+
+  private static void compete(Half half) {
+    ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+    long beforeNanos = threads.getCurrentThreadCpuTime();
+    while (true) {
+      long untilNanos = System.nanoTime() + GLANCE_NANOS;
+      while (System.nanoTime() - untilNanos < 0) {
+        Thread.onSpinWait();
+      }
+      long nowNanos = threads.getCurrentThreadCpuTime();
+      LockSupport.parkNanos(half.take(nowNanos - beforeNanos));
+      beforeNanos = nowNanos;
+    }
+  }
+
+  /** Half of each period. What was not had in one is not made up for in the next. */
+  private static final class Half {
+    private long period;
+    private long leftNanos;
+
+    /** Takes some time that was used; how long to rest now. */
+    synchronized long take(long nanos) {
+      long nowNanos = System.nanoTime();
+      long now = Math.floorDiv(nowNanos, PERIOD_NANOS);
+      if (now != period) {
+        period = now;
+        leftNanos = PERIOD_NANOS / 2;
+      }
+      leftNanos -= nanos;
+      return leftNanos > 0 ? 0 : (now + 1) * PERIOD_NANOS - nowNanos;
+    }
+  }
+}

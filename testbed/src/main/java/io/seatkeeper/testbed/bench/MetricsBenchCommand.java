@@ -1,0 +1,110 @@
+package io.seatkeeper.testbed.bench;
+
+import io.seatkeeper.server.cli.CommandException;
+import io.seatkeeper.server.cli.ExitCode;
+import io.seatkeeper.server.cli.NumberBounds;
+import io.seatkeeper.testbed.cluster.ShutdownCleanup;
+import io.seatkeeper.testbed.cluster.TemporaryFolder;
+import io.seatkeeper.testbed.load.OnSaleException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Measures what a node's meters cost. */
+@Command(
+    name = "metrics",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    description = {
+      "Measures two nodes of its own, one with 'metrics: enabled: true' and one with false, in"
+          + " turn: each holds and releases as fast as it can while /metrics is read every 5 s.",
+      "Both stand on one core, the load comes from another. Needs Linux and two cores, and a"
+          + " machine with nothing else to do. The last line is JSON."
+    },
+    exitCodeListHeading = "%nExit codes:%n",
+    exitCodeList = {
+      "0:with 95 % confidence the meters cost at most 5 % of the throughput",
+      "1:not so, or the runs differ too much to tell: try more pairs, or a quieter machine",
+      "2:the command was not called right, or a node did not work"
+    })
+public final class MetricsBenchCommand implements Callable<Integer> {
+  @Option(
+      names = "--pairs",
+      defaultValue = "10",
+      description = "How many runs of each (default: ${DEFAULT-VALUE}).")
+  private int pairs;
+
+  @Option(
+      names = "--seconds",
+      defaultValue = "10",
+      description = "How long a run lasts (default: ${DEFAULT-VALUE}).")
+  private long seconds;
+
+  @Option(
+      names = "--warm",
+      paramLabel = "SECONDS",
+      defaultValue = "25",
+      description = "How long each node is warmed up before (default: ${DEFAULT-VALUE}).")
+  private long warmSeconds;
+
+  @Option(
+      names = "--connections",
+      defaultValue = "128",
+      description = "How many hold and release at once (default: ${DEFAULT-VALUE}).")
+  private int connections;
+
+  @Option(
+      names = "--node-core",
+      defaultValue = "0",
+      description = "Where the nodes run (default: ${DEFAULT-VALUE}).")
+  private int nodeCore;
+
+  @Option(
+      names = "--load-core",
+      defaultValue = "1",
+      description = "Where the load comes from (default: ${DEFAULT-VALUE}).")
+  private int loadCore;
+
+  @Override
+  public Integer call() throws InterruptedException {
+    NumberBounds.check("--pairs", pairs, MetricsReport.FEWEST_PAIRS, 1_000);
+    NumberBounds.check("--seconds", seconds, 1, 3_600);
+    NumberBounds.check("--warm", warmSeconds, 1, 3_600);
+    NumberBounds.check("--connections", connections, 1, 5_000);
+    NumberBounds.check("--node-core", nodeCore, 0, 1_023);
+    NumberBounds.check("--load-core", loadCore, 0, 1_023);
+    Consumer<String> progress = System.out::println;
+    try (ShutdownCleanup cleanup = ShutdownCleanup.atExit()) {
+      int cores = Runtime.getRuntime().availableProcessors();
+      TemporaryFolder folder = cleanup.add(TemporaryFolder.create("seatkeeper-metrics-"));
+      long diskWritesPerSecond = FsyncProbe.durableWritesPerSecond(folder.path());
+      new PinnedCpuCore(loadCore).keepThisProcess();
+      MetricsBenchNode on = cleanup.add(start(folder.path(), "on", true));
+      MetricsBenchNode off = cleanup.add(start(folder.path(), "off", false));
+      for (MetricsBenchNode each : List.of(on, off)) {
+        progress.accept("Warming up for " + warmSeconds + " s ...");
+        each.warm(warmSeconds);
+      }
+      List<MetricsReport.Pair> measured = new MetricsBench(on, off, progress).measure(pairs);
+      MetricsReport report = new MetricsReport(cores, diskWritesPerSecond, measured);
+      System.out.println(report.text());
+      System.out.println(report.json());
+      return report.ok() ? ExitCode.WELL : ExitCode.NOT_VERIFIED;
+    } catch (OnSaleException | IOException e) {
+      throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  private MetricsBenchNode start(Path folder, String name, boolean metered)
+      throws OnSaleException, IOException, InterruptedException {
+    return MetricsBenchNode.start(
+        folder.resolve(name),
+        metered,
+        new PinnedCpuCore(nodeCore),
+        new MetricsBenchNode.Load(connections, seconds));
+  }
+}

@@ -1,0 +1,67 @@
+package io.seatkeeper.testbed.bench;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** What a node's process takes of the machine's memory, asked from outside. */
+final class NodeMemoryProbe {
+  private static final long ANSWER_SECONDS = 30;
+  private static final Pattern RESIDENT = Pattern.compile("VmRSS:\\s+(\\d+) kB");
+
+  /** The one heap of some collectors, the two generations of others. */
+  private static final Pattern USED = Pattern.compile("\\btotal\\b.*?\\bused (\\d+)K");
+
+  private NodeMemoryProbe() {}
+
+  /**
+   * What it has of the machine's memory now.
+   *
+   * @throws IOException when this machine does not tell
+   */
+  static long residentBytes(long pid) throws IOException {
+    return number(RESIDENT, Files.readString(Path.of("/proc", String.valueOf(pid), "status")));
+  }
+
+  /**
+   * What is left on its heap after a collection, which this causes.
+   *
+   * @throws IOException when the JDK's {@code jcmd} cannot ask it
+   */
+  static long liveHeapBytes(long pid) throws IOException, InterruptedException {
+    jcmd(pid, "GC.run");
+    return number(USED, jcmd(pid, "GC.heap_info"));
+  }
+
+  private static String jcmd(long pid, String command) throws IOException, InterruptedException {
+    List<String> words = new ArrayList<>();
+    words.add(Path.of(System.getProperty("java.home"), "bin", "jcmd").toString());
+    words.add(String.valueOf(pid));
+    words.add(command);
+    Process asking = new ProcessBuilder(words).redirectErrorStream(true).start();
+    String said = new String(asking.getInputStream().readAllBytes(), UTF_8);
+    if (!asking.waitFor(ANSWER_SECONDS, TimeUnit.SECONDS) || asking.exitValue() != 0) {
+      throw new IOException("jcmd " + command + " failed: " + said);
+    }
+    return said;
+  }
+
+  private static long number(Pattern pattern, String text) throws IOException {
+    Matcher found = pattern.matcher(text);
+    if (!found.find()) {
+      throw new IOException("no '" + pattern + "' in: " + text);
+    }
+    long kilobytes = 0;
+    do {
+      kilobytes += Long.parseLong(found.group(1));
+    } while (found.find());
+    return 1024 * kilobytes;
+  }
+}

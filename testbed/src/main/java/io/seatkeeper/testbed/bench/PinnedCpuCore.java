@@ -1,0 +1,36 @@
+package io.seatkeeper.testbed.bench;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A processor core that a measurement keeps a process on, by {@code taskset}: Linux only.
+ *
+ * @param number as the system counts them, from 0
+ */
+record PinnedCpuCore(int number) {
+  private static final long PATIENCE_SECONDS = 10;
+
+  /** What starts a process on this core, in front of its command. */
+  List<String> prefix() {
+    return List.of("taskset", "-c", String.valueOf(number));
+  }
+
+  /**
+   * Keeps this process, with all the threads it has and will have, on the core.
+   *
+   * @throws IOException when that cannot be done here
+   */
+  void keepThisProcess() throws IOException, InterruptedException {
+    String pid = String.valueOf(ProcessHandle.current().pid());
+    Process pinning =
+        new ProcessBuilder("taskset", "-a", "-p", "-c", String.valueOf(number), pid)
+            .redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+            .start();
+    if (!pinning.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS) || pinning.exitValue() != 0) {
+      throw new IOException("taskset cannot keep this process on core " + number + ".");
+    }
+  }
+}

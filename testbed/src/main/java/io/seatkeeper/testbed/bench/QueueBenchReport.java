@@ -1,0 +1,91 @@
+package io.seatkeeper.testbed.bench;
+
+import io.seatkeeper.testbed.load.Median;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.ToDoubleFunction;
+
+/** How fast people join a line and look at it, beside a handler that does nothing. */
+record QueueBenchReport(int clients, Pair joins, Pair looks, Growth growth) {
+  static final double JOINS_WANTED = 0.4;
+  static final double LOOKS_WANTED = 0.8;
+
+  /** Windows of both servers. */
+  record Pair(List<QueueLoadGenerator.Window> node, List<QueueLoadGenerator.Window> bare) {
+    Pair {
+      node = List.copyOf(node);
+      bare = List.copyOf(bare);
+    }
+
+    double share() {
+      return median(node, QueueLoadGenerator.Window::perSecond) / median(bare, QueueLoadGenerator.Window::perSecond);
+    }
+  }
+
+  /**
+   * What people who joined left behind.
+   *
+   * @param heapBytes what a collection left on the node's heap, less what it left before
+   */
+  record Growth(long people, long heapBytes, long logEntries) {}
+
+  private static double median(
+      List<QueueLoadGenerator.Window> windows, ToDoubleFunction<QueueLoadGenerator.Window> figure) {
+    return Median.of(windows.stream().map(figure::applyAsDouble).toList());
+  }
+
+  boolean ok() {
+    return joins.share() >= JOINS_WANTED && looks.share() >= LOOKS_WANTED;
+  }
+
+  String text() {
+    return line("joins", joins, JOINS_WANTED)
+        + line("looks", looks, LOOKS_WANTED)
+        + String.format(
+            Locale.ROOT,
+            "%,d people who joined took %,d KB of heap and %,d entries in the log.",
+            growth.people(),
+            growth.heapBytes() / 1024,
+            growth.logEntries());
+  }
+
+  private static String line(String what, Pair pair, double wanted) {
+    return String.format(
+        Locale.ROOT,
+        "%s: %,.0f a second (p50 %.1f ms, p99 %.1f ms, %.1f µs of processor time each); the bare"
+            + " handler %,.0f (%.1f µs): %.2f of it, wanted are %.1f%n",
+        what,
+        median(pair.node(), QueueLoadGenerator.Window::perSecond),
+        median(pair.node(), QueueLoadGenerator.Window::p50Millis),
+        median(pair.node(), QueueLoadGenerator.Window::p99Millis),
+        median(pair.node(), QueueLoadGenerator.Window::serverMicros),
+        median(pair.bare(), QueueLoadGenerator.Window::perSecond),
+        median(pair.bare(), QueueLoadGenerator.Window::serverMicros),
+        pair.share(),
+        wanted);
+  }
+
+  String json() {
+    return new JsonObject()
+        .put("clients", clients)
+        .put("joins", json(joins))
+        .put("looks", json(looks))
+        .put("people", growth.people())
+        .put("heapBytes", growth.heapBytes())
+        .put("logEntries", growth.logEntries())
+        .put("ok", ok())
+        .encode();
+  }
+
+  private static JsonObject json(Pair pair) {
+    return new JsonObject()
+        .put("perSecond", Math.round(median(pair.node(), QueueLoadGenerator.Window::perSecond)))
+        .put("p50Ms", median(pair.node(), QueueLoadGenerator.Window::p50Millis))
+        .put("p99Ms", median(pair.node(), QueueLoadGenerator.Window::p99Millis))
+        .put("serverMicros", median(pair.node(), QueueLoadGenerator.Window::serverMicros))
+        .put("bareMicros", median(pair.bare(), QueueLoadGenerator.Window::serverMicros))
+        .put("barePerSecond", Math.round(median(pair.bare(), QueueLoadGenerator.Window::perSecond)))
+        .put("share", Math.round(pair.share() * 1000) / 1000.0);
+  }
+}

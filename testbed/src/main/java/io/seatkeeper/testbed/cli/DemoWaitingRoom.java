@@ -1,0 +1,42 @@
+package io.seatkeeper.testbed.cli;
+
+import io.seatkeeper.testbed.load.EventSetup;
+import io.seatkeeper.testbed.load.OnSaleException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Locale;
+
+/** The waiting room of a demonstration: there is time to join it by hand, and not much to wait. */
+final class DemoWaitingRoom {
+  static final int USUAL_FANS = 20_000;
+
+  /** People in line look at it now and then: they share connections, as behind a proxy. */
+  static final int CONNECTIONS = 2_000;
+
+  private static final Duration DOORS = Duration.ofSeconds(45);
+  private static final Duration DRAW = Duration.ofSeconds(10);
+  private static final Duration INSIDE = Duration.ofSeconds(60);
+
+  /** Nobody watches: what fans have walked away from comes back soon. */
+  private static final Duration INSIDE_IN_HASTE = Duration.ofSeconds(10);
+
+  private DemoWaitingRoom() {}
+
+  /** Puts a waiting room in front of a draft, and announces when it goes on sale. */
+  static void open(EventSetup setup, String event, boolean inHaste)
+      throws OnSaleException, InterruptedException {
+    setup.openWaitingRoom(event, DOORS.multipliedBy(2), DRAW, inHaste ? INSIDE_IN_HASTE : INSIDE);
+    setup.announce(event, Instant.now().plus(DOORS));
+  }
+
+  /** What a newcomer can do. */
+  static String invitation(int fans) {
+    return String.format(
+        Locale.ROOT,
+        "%,d fans join the waiting room. Join it, too, on this page: the draw closes in %d seconds,"
+            + " the doors open in %d.",
+        fans,
+        DOORS.minus(DRAW).toSeconds(),
+        DOORS.toSeconds());
+  }
+}

@@ -1,0 +1,82 @@
+package io.seatkeeper.testbed.cluster;
+
+import io.seatkeeper.server.cli.LocalNode;
+import io.seatkeeper.server.cli.NodeProcess;
+import io.seatkeeper.server.cli.ProcessSupervisor;
+import io.seatkeeper.server.cli.ProgramBuild;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** What a cluster on this machine is made of: this program in other processes, and HAProxy. */
+public interface ClusterProcessFactory {
+  /**
+   * Several JVMs that share a few cores compile for as long as they sell: three nodes and their
+   * fans on two cores sold 17,794 seats in 54 s with the quick compiler alone, in 128 s with both.
+   */
+  NodeProcess.Surroundings SHARED_MACHINE =
+      Runtime.getRuntime().availableProcessors() < 8
+          ? new NodeProcess.Surroundings(
+              List.of(), Map.of("JDK_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1"))
+          : NodeProcess.Surroundings.NONE;
+
+  /** The real ones. */
+  ClusterProcessFactory PROCESSES = processes(SHARED_MACHINE);
+
+  /** Real processes in other surroundings. */
+  static ClusterProcessFactory processes(NodeProcess.Surroundings surroundings) {
+    return new ClusterProcessFactory() {
+      @Override
+      public ProcessSupervisor.Child serve(LocalNode node, ProgramBuild build, List<String> options)
+          throws IOException, InterruptedException {
+        return NodeProcess.start(node.log(), surroundings.running(build), options);
+      }
+
+      @Override
+      public AdminCommandResult admin(Path folder, ProgramBuild build, List<String> arguments)
+          throws IOException, InterruptedException {
+        return AdminCommandResult.run(folder, build, arguments);
+      }
+
+      @Override
+      public Optional<Path> haproxy() {
+        return HaproxyProcess.program();
+      }
+    };
+  }
+
+  /**
+   * Starts a node and waits until it answers.
+   *
+   * @param build what it runs
+   * @param options of {@code serve}
+   * @throws IOException when it does not start; the message holds what it said last
+   */
+  ProcessSupervisor.Child serve(LocalNode node, ProgramBuild build, List<String> options)
+      throws IOException, InterruptedException;
+
+  /**
+   * Runs {@code admin} to its end.
+   *
+   * @param folder for what it says while it runs
+   * @param build whose {@code admin}
+   * @throws IOException when it cannot be run
+   */
+  AdminCommandResult admin(Path folder, ProgramBuild build, List<String> arguments)
+      throws IOException, InterruptedException;
+
+  /** The IP address that a new node gets, by its name. */
+  default String host(String node) {
+    return LocalNode.LOOPBACK;
+  }
+
+  /** More lines of every new node's configuration; they follow its section {@code cluster}. */
+  default String settings() {
+    return "";
+  }
+
+  /** HAProxy, where it is installed. */
+  Optional<Path> haproxy();
+}

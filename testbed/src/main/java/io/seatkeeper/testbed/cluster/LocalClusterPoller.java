@@ -1,0 +1,92 @@
+package io.seatkeeper.testbed.cluster;
+
+import io.seatkeeper.server.cli.LocalNode;
+import io.seatkeeper.server.cli.NodeReadiness;
+import io.seatkeeper.server.cli.ProcessSupervisor;
+import java.net.http.HttpClient;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Looks at a cluster four times a second: at its processes, and at what its nodes say. */
+final class LocalClusterPoller implements AutoCloseable {
+  private static final long LOOK_MILLIS = 250;
+  private static final long WAIT_MILLIS = 20;
+
+  private final HttpClient client = NodeReadiness.client();
+  private final List<LocalNode> nodes;
+  private final Function<String, @Nullable ProcessSupervisor> supervisors;
+  private final Thread thread;
+  private volatile LocalClusterStatus localClusterStatus = new LocalClusterStatus(List.of());
+
+  private LocalClusterPoller(
+      List<LocalNode> nodes, Function<String, @Nullable ProcessSupervisor> supervisors) {
+    this.nodes = nodes;
+    this.supervisors = supervisors;
+    this.thread = Thread.ofPlatform().name("cluster watch").daemon().unstarted(this::watch);
+  }
+
+  /**
+   * Begins to look.
+   *
+   * @param supervisors what keeps a node running; null while nothing does
+   */
+  static LocalClusterPoller start(
+      List<LocalNode> nodes, Function<String, @Nullable ProcessSupervisor> supervisors) {
+    LocalClusterPoller poller = new LocalClusterPoller(nodes, supervisors);
+    poller.thread.start();
+    return poller;
+  }
+
+  /** How the cluster looked a moment ago. */
+  LocalClusterStatus view() {
+    return localClusterStatus;
+  }
+
+  /** Waits until the cluster looks as wanted; false when it does not in time. */
+  boolean await(long millis, Predicate<LocalClusterStatus> wanted) throws InterruptedException {
+    long startNanos = System.nanoTime();
+    while (!wanted.test(localClusterStatus)) {
+      if (TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos) > millis) {
+        return false;
+      }
+      Thread.sleep(WAIT_MILLIS);
+    }
+    return true;
+  }
+
+  private void watch() {
+    try {
+      while (true) {
+        localClusterStatus = look();
+        Thread.sleep(LOOK_MILLIS);
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private LocalClusterStatus look() throws InterruptedException {
+    List<LocalClusterStatus.Member> members = new ArrayList<>();
+    for (LocalNode node : nodes) {
+      ProcessSupervisor supervisor = supervisors.apply(node.name());
+      if (supervisor != null) {
+        ProcessSupervisor.Status status = supervisor.status();
+        NodeReadiness health =
+            status.pid() == 0 ? NodeReadiness.AWAY : NodeReadiness.ask(client, node.url());
+        members.add(new LocalClusterStatus.Member(node.name(), node.url(), status, health));
+      }
+    }
+    return new LocalClusterStatus(members);
+  }
+
+  /** Looks no more. */
+  @Override
+  public void close() {
+    thread.interrupt();
+    client.shutdownNow();
+  }
+}

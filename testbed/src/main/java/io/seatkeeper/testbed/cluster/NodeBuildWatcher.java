@@ -1,0 +1,84 @@
+package io.seatkeeper.testbed.cluster;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.seatkeeper.server.cli.LocalNode;
+import io.seatkeeper.server.cli.ProcessSupervisor;
+import io.seatkeeper.server.cli.ProgramBuild;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Starts a supervised node anew when another build is named for it, which {@code admin upgrade}
+ * does in another process.
+ */
+final class NodeBuildWatcher implements AutoCloseable {
+  private static final Logger LOGGER = LoggerFactory.getLogger(NodeBuildWatcher.class);
+  private static final long LOOK_MILLIS = 200;
+
+  private final Function<String, @Nullable ProcessSupervisor> supervisors;
+  private final Map<LocalNode, ProgramBuild> taken = new ConcurrentHashMap<>();
+  private final Map<String, LocalNode> watched = new ConcurrentHashMap<>();
+  private final CountDownLatch closed = new CountDownLatch(1);
+
+  /**
+   * A watch over nothing yet.
+   *
+   * @param supervisors what keeps a node running; null while nothing does
+   */
+  NodeBuildWatcher(Function<String, @Nullable ProcessSupervisor> supervisors) {
+    this.supervisors = supervisors;
+    Thread.ofPlatform().name("build watch").daemon().start(this::run);
+  }
+
+  /** The build that a node is to run, which it is started with now. */
+  ProgramBuild taken(LocalNode node) throws IOException {
+    ProgramBuild build = node.build();
+    taken.put(node, build);
+    return build;
+  }
+
+  /** Begins to look at a node that is supervised, and says so in its folder. */
+  void watch(LocalNode node) throws IOException {
+    Files.writeString(node.keeperFile(), ProcessHandle.current().pid() + "\n", UTF_8);
+    watched.put(node.name(), node);
+  }
+
+  private void run() {
+    try {
+      while (!closed.await(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
+        watched.values().forEach(this::look);
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void look(LocalNode node) {
+    try {
+      ProgramBuild runs = taken.get(node);
+      ProcessSupervisor supervisor = supervisors.apply(node.name());
+      ProgramBuild wanted = node.build();
+      if (runs != null && supervisor != null && !runs.equals(wanted)) {
+        LOGGER.info("{} is to run {}", node.name(), wanted.words());
+        taken.put(node, wanted);
+        supervisor.restart();
+      }
+    } catch (IOException e) {
+      LOGGER.warn("{} cannot be read: {}", node.buildFile(), e.getMessage());
+    }
+  }
+
+  @Override
+  public void close() {
+    closed.countDown();
+  }
+}

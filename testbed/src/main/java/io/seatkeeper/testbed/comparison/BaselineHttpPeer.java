@@ -1,0 +1,79 @@
+package io.seatkeeper.testbed.comparison;
+
+import io.seatkeeper.server.cli.NodeProcess;
+import io.seatkeeper.testbed.cluster.AttachedProcess;
+import io.vertx.core.DeploymentOptions;
+import io.vertx.core.Future;
+import io.vertx.core.Handler;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.http.HttpServerRequest;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The nodes' HTTP library with nothing behind it, on all cores: shows what HTTP itself costs. */
+public final class BaselineHttpPeer extends VerticleBase {
+  private static final int BACKLOG = 8192;
+
+  private final int port;
+  private final Handler<HttpServerRequest> handler;
+
+  private BaselineHttpPeer(int port, Handler<HttpServerRequest> handler) {
+    this.port = port;
+    this.handler = handler;
+  }
+
+  /**
+   * Starts a program that {@link #serve serves}, in a process of its own on the nodes' Java.
+   *
+   * @param port its first argument
+   * @param more its other arguments
+   * @throws IOException when it does not start
+   */
+  public static AttachedProcess startProcess(Class<?> program, int port, Path log, Path... more)
+      throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(NodeProcess.javaCommand());
+    command.set(command.size() - 1, program.getName());
+    command.add(String.valueOf(port));
+    for (Path each : more) {
+      command.add(each.toString());
+    }
+    AttachedProcess server = AttachedProcess.start(command, log);
+    PortWaiter.await("The bare handler", server, addressOf(port), _ -> {});
+    return server;
+  }
+
+  /** Where such a program listens. */
+  public static InetSocketAddress addressOf(int port) {
+    return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+  }
+
+  /** Serves on a port of this machine until the process is ended. */
+  public static void serve(int port, Handler<HttpServerRequest> handler) {
+    int loops = Runtime.getRuntime().availableProcessors();
+    Vertx vertx =
+        Vertx.vertx(new VertxOptions().setEventLoopPoolSize(loops).setPreferNativeTransport(true));
+    vertx
+        .deployVerticle(
+            () -> new BaselineHttpPeer(port, handler), new DeploymentOptions().setInstances(loops))
+        .onFailure(
+            failure -> {
+              System.err.println(failure);
+              System.exit(1);
+            });
+  }
+
+  @Override
+  public Future<?> start() {
+    return vertx
+        .createHttpServer(new HttpServerOptions().setTcpNoDelay(true).setAcceptBacklog(BACKLOG))
+        .requestHandler(handler)
+        .listen(port, "127.0.0.1");
+  }
+}

@@ -1,0 +1,85 @@
+package io.seatkeeper.testbed.comparison;
+
+import io.seatkeeper.testbed.cluster.AttachedProcess;
+import io.seatkeeper.testbed.cluster.TemporaryFolder;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServerRequest;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.List;
+
+/**
+ * What HTTP itself costs: reads each request as the nodes' HTTP library does, and answers what a
+ * node would, without having done anything. This stays as it is when the nodes change: it is the
+ * limit that they are measured against.
+ */
+final class BaselineHttpServer {
+  private static final Buffer HELD =
+      Buffer.buffer(
+          "{\"holdToken\":\"ARUDNAzjiI7kAAAAAAANx_QADbugBG1haW4AAFrpnrjxuqg0VIriWub452tzwtBx-s_carEQ"
+              + "CCmZKRZB\",\"remainingMillis\":899926,\"objects\":[{\"label\":\"1-1\",\"quantity\":1,"
+              + "\"category\":\"1\"},{\"label\":\"1-2\",\"quantity\":1,\"category\":\"1\"}]}");
+
+  private static final Buffer RELEASED = Buffer.buffer("{\"released\":2}");
+
+  private static final Buffer REFUSED =
+      Buffer.buffer(
+          "{\"type\":\"/docs#OBJECT_NOT_FREE\",\"title\":\"Object not free.\",\"status\":409,"
+              + "\"detail\":\"1-1 is not free any more. Choose another.\",\"code\":"
+              + "\"OBJECT_NOT_FREE\",\"number\":16,\"objects\":[\"1-1\"],\"requestId\":"
+              + "\"011bb7607c5ad4de\"}");
+
+  private BaselineHttpServer() {}
+
+  /**
+   * Starts it in a process of its own, on the same Java as the nodes.
+   *
+   * @throws IOException when it does not start
+   */
+  static BenchmarkedSystem startProcess(int port) throws IOException, InterruptedException {
+    TemporaryFolder folder = TemporaryFolder.create("seatkeeper-bare-");
+    try {
+      AttachedProcess server =
+          BaselineHttpPeer.startProcess(BaselineHttpServer.class, port, folder.path().resolve("log"));
+      InetSocketAddress address = BaselineHttpPeer.addressOf(port);
+      return new BenchmarkedServer(
+          BenchmarkedSystemKind.BARE,
+          folder,
+          List.of(server),
+          address,
+          () -> new SeatkeeperBenchProtocol(address, "sk_bare"),
+          Integer.MAX_VALUE);
+    } catch (IOException | InterruptedException | RuntimeException e) {
+      folder.close();
+      throw e;
+    }
+  }
+
+  /** Serves on a port of this machine until it is ended. */
+  public static void main(String[] arguments) {
+    BaselineHttpPeer.serve(Integer.parseInt(arguments[0]), BaselineHttpServer::answer);
+  }
+
+  private static void answer(HttpServerRequest request) {
+    boolean soldOut = request.path().contains("/" + BenchVenueLayout.GONE.key() + "/");
+    Buffer answer = soldOut ? REFUSED : request.path().endsWith("/releases") ? RELEASED : HELD;
+    request
+        .body()
+        .onSuccess(
+            _ -> {
+              request
+                  .response()
+                  .setStatusCode(soldOut ? 409 : 201)
+                  .putHeader("x-content-type-options", "nosniff")
+                  .putHeader("x-request-id", "8520dbd51e6f22f9")
+                  .putHeader("cache-control", "no-store")
+                  .putHeader("access-control-allow-origin", "*")
+                  .putHeader(
+                      "access-control-expose-headers",
+                      "seatkeeper-token, retry-after, etag, x-request-id")
+                  .putHeader("seatkeeper-token", "142pygksm37y6.main.1.5")
+                  .putHeader("content-type", "application/json")
+                  .end(answer);
+            });
+  }
+}

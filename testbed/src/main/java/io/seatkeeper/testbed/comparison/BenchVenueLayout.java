@@ -1,0 +1,60 @@
+package io.seatkeeper.testbed.comparison;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+
+/** The houses that every system has: 500 rows of 100 seats, the best in front. */
+enum BenchVenueLayout {
+  /** Seats are chosen one by one. */
+  SHOW("show"),
+  /** Everybody wants the best. */
+  HOT("hot"),
+  /** All seats are sold. */
+  GONE("gone");
+
+  static final int SEATS = 50_000;
+  static final int SEATS_A_ROW = 100;
+
+  private final String key;
+
+  BenchVenueLayout(String key) {
+    this.key = key;
+  }
+
+  /** Names the event, the table or the keys. */
+  String key() {
+    return key;
+  }
+
+  /** What a seat is called in the drawing, by its number from 0. */
+  static String label(int seat) {
+    return (seat / SEATS_A_ROW + 1) + "-" + (seat % SEATS_A_ROW + 1);
+  }
+
+  /** The house as an organiser would upload it. */
+  static byte[] drawing() {
+    JsonArray rows = new JsonArray();
+    for (int row = 0; row < SEATS / SEATS_A_ROW; row++) {
+      JsonArray seats = new JsonArray();
+      for (int seat = 0; seat < SEATS_A_ROW; seat++) {
+        seats.add(
+            new JsonObject()
+                .put("label", String.valueOf(seat + 1))
+                .put("x", 20 * seat)
+                .put("y", 25 * row)
+                .put("categoryKey", 1));
+      }
+      rows.add(new JsonObject().put("label", String.valueOf(row + 1)).put("seats", seats));
+    }
+    JsonObject category = new JsonObject().put("key", 1).put("label", "Seats");
+    JsonObject stage = new JsonObject().put("x", 10 * SEATS_A_ROW).put("y", -100);
+    return new JsonObject()
+        .put("name", "Five hundred rows")
+        .put("categories", new JsonObject().put("list", new JsonArray().add(category)))
+        .put("subChart", new JsonObject().put("focalPoint", stage).put("rows", rows))
+        .encode()
+        .getBytes(UTF_8);
+  }
+}

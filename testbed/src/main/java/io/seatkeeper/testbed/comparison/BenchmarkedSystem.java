@@ -1,0 +1,27 @@
+package io.seatkeeper.testbed.comparison;
+
+import io.seatkeeper.testbed.cluster.ShutdownCleanup;
+import java.net.InetSocketAddress;
+import java.util.List;
+
+/** A system that was started, with all houses in it. */
+interface BenchmarkedSystem extends ShutdownCleanup.Part {
+  BenchmarkedSystemKind kind();
+
+  /** Where its servers listen. */
+  List<InetSocketAddress> addresses();
+
+  /** How to talk to it; for one thread. */
+  BenchProtocol dialect();
+
+  /** How many connections so many clients share. */
+  int connections(int clients);
+
+  /** The processes whose time is what it costs, with all that they start. */
+  List<Long> processes();
+
+  /** How many entries its logs have had; 0 for a system that does not say. */
+  default long entries() throws InterruptedException {
+    return 0;
+  }
+}

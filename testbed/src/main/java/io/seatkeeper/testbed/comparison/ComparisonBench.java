@@ -1,0 +1,168 @@
+package io.seatkeeper.testbed.comparison;
+
+import io.seatkeeper.server.cli.FreePort;
+import io.seatkeeper.server.cli.ProgramBuild;
+import io.seatkeeper.testbed.cluster.ShutdownCleanup;
+import io.seatkeeper.testbed.load.OnSaleException;
+import io.seatkeeper.testbed.comparison.ComparisonLoadGenerator.Window;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Has several systems do the same work in turn, in short windows: what changes with time (the disk,
+ * the machine's other work) meets all of them.
+ */
+public final class ComparisonBench {
+  private static final long FIRST_NUMBER = 1;
+  private static final long ROUND_SECONDS = 6;
+
+  /** How much of a core the compilers of a system that is warm may take. */
+  private static final long CALM_PERCENT = 10;
+
+  /** How many times the wanted warming may last, while a system compiles. */
+  private static final long LONGEST_WARM = 10;
+
+  private final Options options;
+  private final Consumer<String> progress;
+  private long nextNumber = FIRST_NUMBER;
+
+  /**
+   * What to measure.
+   *
+   * @param clients how many at once; each number is a measurement of its own
+   * @param seconds how long a window lasts
+   * @param windows of each system, for each work and number of clients
+   * @param warmSeconds how long each system works before at least, all kinds of work together
+   * @param onSchedule whether each system is also measured at half of what it did at most, with
+   *     requests that come whatever it does
+   * @param askLeader whether clients ask only the node that leads
+   * @param earlier what {@link BenchmarkedSystemKind#EARLIER} and {@link BenchmarkedSystemKind#EARLIER3} run
+   */
+  public record Options(
+      List<BenchWorkload> works,
+      List<BenchmarkedSystemKind> systems,
+      List<Integer> clients,
+      long seconds,
+      int windows,
+      long warmSeconds,
+      boolean onSchedule,
+      boolean askLeader,
+      ProgramBuild earlier) {
+    public Options {
+      works = List.copyOf(works);
+      systems = List.copyOf(systems);
+      clients = List.copyOf(clients);
+    }
+  }
+
+  /**
+   * A measurement.
+   *
+   * @param progress is told what happens, a line each
+   */
+  public ComparisonBench(Options options, Consumer<String> progress) {
+    this.options = options;
+    this.progress = progress;
+  }
+
+  /**
+   * Starts the systems and measures them.
+   *
+   * @param cleanup gets what must be ended
+   * @throws IOException when a system does not start, or does something else than it is asked for
+   */
+  public ComparisonReport measure(ShutdownCleanup cleanup)
+      throws IOException, OnSaleException, InterruptedException {
+    List<BenchmarkedSystem> peers = new ArrayList<>();
+    for (BenchmarkedSystemKind kind : options.systems()) {
+      progress.accept("Starting " + kind + " ...");
+      peers.add(cleanup.add(start(kind)));
+    }
+    int most = options.clients().stream().mapToInt(Integer::intValue).max().orElseThrow();
+    if (options.warmSeconds() > 0) {
+      for (BenchmarkedSystem benchmarkedSystem : peers) {
+        warm(benchmarkedSystem, most);
+      }
+    }
+    ComparisonReport report = new ComparisonReport();
+    for (BenchWorkload workload : options.works()) {
+      for (int clients : options.clients()) {
+        progress.accept(workload + ", " + clients + " clients ...");
+        for (int window = 0; window < options.windows(); window++) {
+          for (BenchmarkedSystem benchmarkedSystem : peers) {
+            Window measured = run(benchmarkedSystem, workload, clients, options.seconds(), 0);
+            report.add(new ComparisonReport.Run(workload, benchmarkedSystem.kind(), clients, 0), measured);
+          }
+        }
+      }
+      if (options.onSchedule()) {
+        measureOnSchedule(peers, workload, most, report);
+      }
+    }
+    return report;
+  }
+
+  /** A JVM that still compiles would be measured with its compilers. */
+  private void warm(BenchmarkedSystem benchmarkedSystem, int clients) throws IOException, InterruptedException {
+    progress.accept("Warming up " + benchmarkedSystem.kind() + " ...");
+    long roundSeconds = Math.min(ROUND_SECONDS, options.warmSeconds());
+    long eachSeconds = Math.ceilDiv(roundSeconds, options.works().size());
+    long seconds = 0;
+    long compilingPercent;
+    do {
+      ThreadStatistics before = new ThreadStatistics(benchmarkedSystem.processes());
+      long beforeNanos = System.nanoTime();
+      for (BenchWorkload workload : options.works()) {
+        run(benchmarkedSystem, workload, clients, eachSeconds, 0);
+        seconds += eachSeconds;
+      }
+      long compilingNanos = new ThreadStatistics(benchmarkedSystem.processes()).compilingSince(before).toNanos();
+      compilingPercent = 100 * compilingNanos / (System.nanoTime() - beforeNanos);
+    } while (seconds < options.warmSeconds()
+        || (compilingPercent > CALM_PERCENT && seconds < LONGEST_WARM * options.warmSeconds()));
+    if (compilingPercent > CALM_PERCENT) {
+      progress.accept(
+          "After %d s %s still compiles with %d %% of a core: a longer --warm is fairer."
+              .formatted(seconds, benchmarkedSystem.kind(), compilingPercent));
+    }
+  }
+
+  private void measureOnSchedule(List<BenchmarkedSystem> peers, BenchWorkload workload, int clients, ComparisonReport report)
+      throws IOException, InterruptedException {
+    progress.accept(workload + ", on schedule at half of the most ...");
+    for (int window = 0; window < options.windows(); window++) {
+      for (BenchmarkedSystem benchmarkedSystem : peers) {
+        double half = Math.round(report.mostPerSecond(workload, benchmarkedSystem.kind()) / 2);
+        Window measured = run(benchmarkedSystem, workload, clients, options.seconds(), half);
+        report.add(new ComparisonReport.Run(workload, benchmarkedSystem.kind(), clients, half), measured);
+      }
+    }
+  }
+
+  private Window run(BenchmarkedSystem benchmarkedSystem, BenchWorkload workload, int clients, long seconds, double perSecond)
+      throws IOException, InterruptedException {
+    long firstNumber = nextNumber;
+    nextNumber += clients;
+    try {
+      return ComparisonLoadGenerator.measure(benchmarkedSystem, workload, clients, firstNumber, seconds, perSecond);
+    } catch (IOException e) {
+      throw new IOException(
+          benchmarkedSystem.kind() + " could not be measured with " + workload + ": " + e.getMessage(), e);
+    }
+  }
+
+  private BenchmarkedSystem start(BenchmarkedSystemKind kind) throws IOException, OnSaleException, InterruptedException {
+    return switch (kind) {
+      case POSTGRES -> PostgresServer.start(kind, 0);
+      case POSTGRES3 -> PostgresServer.start(kind, 2);
+      case REDIS -> RedisServer.start(FreePort.any());
+      case SEATKEEPER1 -> BenchmarkedSeatkeeper.start(kind, 1, ProgramBuild.STARTERS, false);
+      case SEATKEEPER3 -> BenchmarkedSeatkeeper.start(kind, 3, ProgramBuild.STARTERS, options.askLeader());
+      case BARE -> BaselineHttpServer.startProcess(FreePort.any());
+      case EARLIER -> BenchmarkedSeatkeeper.start(kind, 1, options.earlier(), false);
+      case EARLIER3 -> BenchmarkedSeatkeeper.start(kind, 3, options.earlier(), options.askLeader());
+    };
+  }
+}

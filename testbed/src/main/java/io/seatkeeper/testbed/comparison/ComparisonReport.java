@@ -1,0 +1,157 @@
+package io.seatkeeper.testbed.comparison;
+
+import io.seatkeeper.testbed.load.Median;
+import io.seatkeeper.testbed.comparison.ComparisonLoadGenerator.Window;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.ToDoubleFunction;
+
+/** What was measured: medians of each system's windows. */
+public final class ComparisonReport {
+  private final Map<Run, List<Window>> windows = new LinkedHashMap<>();
+
+  /**
+   * What one figure is about.
+   *
+   * @param onSchedulePerSecond how many requests came a second; 0 when clients asked as fast as
+   *     they were answered
+   */
+  record Run(BenchWorkload work, BenchmarkedSystemKind system, int clients, double onSchedulePerSecond) {
+    boolean onSchedule() {
+      return onSchedulePerSecond > 0;
+    }
+  }
+
+  void add(Run run, Window window) {
+    windows.computeIfAbsent(run, _ -> new ArrayList<>()).add(window);
+  }
+
+  private double median(Run run, ToDoubleFunction<Window> figure) {
+    List<Window> measured = windows.getOrDefault(run, List.of());
+    return Median.of(measured.stream().map(figure::applyAsDouble).toList());
+  }
+
+  /** The most that a system did a second, of all numbers of clients. */
+  double mostPerSecond(BenchWorkload work, BenchmarkedSystemKind system) {
+    return windows.keySet().stream()
+        .filter(run -> run.work() == work && run.system() == system && !run.onSchedule())
+        .mapToDouble(run -> median(run, Window::perSecond))
+        .max()
+        .orElse(0);
+  }
+
+  /** A table for people. */
+  public String text() {
+    StringBuilder text = new StringBuilder();
+    String title = "";
+    for (Run run : windows.keySet()) {
+      String newTitle = title(run);
+      if (!newTitle.equals(title)) {
+        title = newTitle;
+        text.append(String.format(Locale.ROOT, "%n%s%n", title));
+        text.append(
+            String.format(
+                Locale.ROOT,
+                "  %-12s %10s %12s %9s %9s %12s %10s  %s%n",
+                "",
+                "a second",
+                "seatkeeper",
+                "p50 ms",
+                "p99 ms",
+                "server µs",
+                "load µs",
+                "a log entry"));
+      }
+      text.append(line(run));
+    }
+    return text.toString().stripTrailing();
+  }
+
+  private static String title(Run run) {
+    return run.work()
+        + (run.onSchedule()
+            ? ", on schedule at half of the most"
+            : ", " + run.clients() + " clients")
+        + " ("
+        + run.work().words()
+        + ")";
+  }
+
+  private String line(Run run) {
+    Run own =
+        new Run(run.work(), run.system().counterpart(), run.clients(), run.onSchedulePerSecond());
+    double ratio = median(own, Window::perSecond) / median(run, Window::perSecond);
+    return String.format(
+        Locale.ROOT,
+        "  %-12s %,10.0f %12s %9.2f %9.2f %12.1f %10.1f%s%n",
+        run.system(),
+        median(run, Window::perSecond),
+        ratio > 0 && !run.equals(own) ? String.format(Locale.ROOT, "× %.2f", ratio) : "",
+        median(run, Window::p50Millis),
+        median(run, Window::p99Millis),
+        median(run, Window::serverMicros),
+        median(run, Window::loadMicros),
+        entryWords(entry(run)));
+  }
+
+  private LogEntryCost entry(Run run) {
+    return new LogEntryCost(
+        median(run, window -> window.entry().millis()),
+        median(run, window -> window.entry().requests()),
+        median(run, window -> window.entry().switches()));
+  }
+
+  private static String entryWords(LogEntryCost entry) {
+    return entry.equals(LogEntryCost.NONE)
+        ? ""
+        : String.format(
+            Locale.ROOT,
+            "  %.2f ms, %.1f requests, %.0f thread switches",
+            entry.millis(),
+            entry.requests(),
+            entry.switches());
+  }
+
+  /** One JSON object. */
+  public String json() {
+    JsonArray results = new JsonArray();
+    JsonArray onSchedule = new JsonArray();
+    windows.keySet().forEach(run -> (run.onSchedule() ? onSchedule : results).add(json(run)));
+    JsonObject report = new JsonObject().put("results", results);
+    if (!onSchedule.isEmpty()) {
+      report.put("onSchedule", onSchedule);
+    }
+    return report.encodePrettily();
+  }
+
+  private JsonObject json(Run run) {
+    JsonObject figures =
+        new JsonObject()
+            .put("work", run.work().toString())
+            .put("system", run.system().toString())
+            .put("clients", run.clients())
+            .put("perSecond", rounded(median(run, Window::perSecond), 1))
+            .put("p50Ms", rounded(median(run, Window::p50Millis), 3))
+            .put("p99Ms", rounded(median(run, Window::p99Millis), 3))
+            .put("cpuMicros", rounded(median(run, Window::serverMicros), 1))
+            .put("loadCpuMicros", rounded(median(run, Window::loadMicros), 1));
+    LogEntryCost entry = entry(run);
+    if (!entry.equals(LogEntryCost.NONE)) {
+      figures
+          .put("entryCpuMs", rounded(entry.millis(), 3))
+          .put("entryRequests", rounded(entry.requests(), 1))
+          .put("entrySwitches", rounded(entry.switches(), 1));
+    }
+    return figures;
+  }
+
+  private static double rounded(double value, int digits) {
+    double scale = Math.pow(10, digits);
+    return Math.round(value * scale) / scale;
+  }
+}

@@ -1,0 +1,40 @@
+package io.seatkeeper.testbed.comparison;
+
+/**
+ * What all nodes together spend on one log entry, with the requests in it; all 0 for a system that
+ * does not count entries.
+ *
+ * @param millis of processor time
+ * @param switches how often a thread waited for another one, the disk or the network
+ */
+record LogEntryCost(double millis, double requests, double switches) {
+  static final LogEntryCost NONE = new LogEntryCost(0, 0, 0);
+
+  /** Counts from when it is made. */
+  static final class Meter {
+    private final BenchmarkedSystem benchmarkedSystem;
+    private final long entries;
+    private final ThreadStatistics threads;
+    private final ProcessorTime time;
+
+    Meter(BenchmarkedSystem benchmarkedSystem) throws InterruptedException {
+      this.benchmarkedSystem = benchmarkedSystem;
+      this.entries = benchmarkedSystem.entries();
+      this.threads = new ThreadStatistics(benchmarkedSystem.processes());
+      this.time = new ProcessorTime(benchmarkedSystem.processes());
+      time.begin();
+    }
+
+    /**
+     * @param serverMicros processor time of one request meanwhile
+     */
+    LogEntryCost read(double serverMicros) throws InterruptedException {
+      double millis = time.sinceBegin().toNanos() / 1e6;
+      double switches = new ThreadStatistics(benchmarkedSystem.processes()).switchesSince(threads);
+      long made = benchmarkedSystem.entries() - entries;
+      return made <= 0 || serverMicros <= 0
+          ? NONE
+          : new LogEntryCost(millis / made, millis / made * 1000 / serverMicros, switches / made);
+    }
+  }
+}

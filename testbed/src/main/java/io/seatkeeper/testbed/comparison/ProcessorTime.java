@@ -1,0 +1,41 @@
+package io.seatkeeper.testbed.comparison;
+
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** What processes, and all that they have started, take of the processors. */
+public final class ProcessorTime {
+  private final List<Long> pids;
+  private final Map<ProcessHandle, Duration> before = new LinkedHashMap<>();
+
+  /** The time of these processes. */
+  public ProcessorTime(List<Long> pids) {
+    this.pids = List.copyOf(pids);
+  }
+
+  /** Counts from now on. */
+  public void begin() {
+    before.clear();
+    processes().forEach(process -> before.put(process, taken(process)));
+  }
+
+  /** What they have taken since then. */
+  public Duration sinceBegin() {
+    return processes()
+        .map(process -> taken(process).minus(before.getOrDefault(process, Duration.ZERO)))
+        .reduce(Duration.ZERO, Duration::plus);
+  }
+
+  private Stream<ProcessHandle> processes() {
+    return pids.stream()
+        .flatMap(pid -> ProcessHandle.of(pid).stream())
+        .flatMap(process -> Stream.concat(Stream.of(process), process.descendants()));
+  }
+
+  private static Duration taken(ProcessHandle process) {
+    return process.info().totalCpuDuration().orElse(Duration.ZERO);
+  }
+}

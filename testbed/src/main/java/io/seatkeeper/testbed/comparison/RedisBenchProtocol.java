@@ -1,0 +1,151 @@
+package io.seatkeeper.testbed.comparison;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+
+/** Redis' protocol, with the scripts of a shop that keeps its seats there. */
+final class RedisBenchProtocol implements BenchProtocol {
+  /** A key a seat, which ends by itself with the hold. */
+  static final String HOLD =
+      "if redis.call('EXISTS', KEYS[1], KEYS[2]) > 0 then return 0 end "
+          + "redis.call('SET', KEYS[1], ARGV[1], 'PX', 900000) "
+          + "redis.call('SET', KEYS[2], ARGV[1], 'PX', 900000) return 1";
+
+  static final String RELEASE =
+      "if redis.call('GET', KEYS[1]) ~= ARGV[1] or redis.call('GET', KEYS[2]) ~= ARGV[1] then"
+          + " return 0 end redis.call('DEL', KEYS[1], KEYS[2]) return 1";
+
+  /** The free seats in order, and a key for each seat that is held. */
+  static final String HOLD_BEST =
+      "local best = redis.call('ZPOPMIN', KEYS[1], 2) "
+          + "if #best < 4 then return 'none' end "
+          + "redis.call('SET', KEYS[1] .. best[1], ARGV[1]) "
+          + "redis.call('SET', KEYS[1] .. best[3], ARGV[1]) return best[1] .. ' ' .. best[3]";
+
+  static final String RELEASE_BEST =
+      "local first = KEYS[1] .. ARGV[2] local second = KEYS[1] .. ARGV[3] "
+          + "if redis.call('GET', first) ~= ARGV[1] or redis.call('GET', second) ~= ARGV[1] then"
+          + " return 0 end redis.call('DEL', first, second) "
+          + "redis.call('ZADD', KEYS[1], ARGV[2], ARGV[2], ARGV[3], ARGV[3]) return 1";
+
+  private static final int MOST_BYTES = 4 * 1024;
+  private static final byte[] PING = "*1\r\n$4\r\nPING\r\n".getBytes(ISO_8859_1);
+
+  private final byte[] bytes = new byte[MOST_BYTES];
+  private final ByteBuffer answer = ByteBuffer.wrap(bytes);
+  private final ByteBuffer buffer = ByteBuffer.allocateDirect(MOST_BYTES);
+  private final Scripts scripts;
+
+  /** The digests by which Redis knows the scripts. */
+  record Scripts(String hold, String release, String holdBest, String releaseBest) {}
+
+  RedisBenchProtocol(Scripts scripts) {
+    this.scripts = scripts;
+  }
+
+  @Override
+  public ByteBuffer hold(BenchVenueLayout layout, BenchClient benchClient) {
+    return chosen(scripts.hold(), layout, benchClient);
+  }
+
+  @Override
+  public ByteBuffer holdBest(BenchVenueLayout layout, BenchClient benchClient) {
+    return call(scripts.holdBest(), "1", layout.key(), String.valueOf(benchClient.number()));
+  }
+
+  @Override
+  public ByteBuffer release(BenchVenueLayout layout, BenchClient benchClient) {
+    return layout == BenchVenueLayout.HOT
+        ? call(
+            scripts.releaseBest(),
+            "1",
+            layout.key(),
+            String.valueOf(benchClient.number()),
+            String.valueOf(benchClient.firstSeat()),
+            String.valueOf(benchClient.secondSeat()))
+        : chosen(scripts.release(), layout, benchClient);
+  }
+
+  @Override
+  public ByteBuffer look() {
+    return buffer.clear().put(PING).flip();
+  }
+
+  private ByteBuffer chosen(String script, BenchVenueLayout layout, BenchClient benchClient) {
+    return call(
+        script,
+        "2",
+        layout.key() + benchClient.firstSeat(),
+        layout.key() + benchClient.secondSeat(),
+        String.valueOf(benchClient.number()));
+  }
+
+  private ByteBuffer call(String script, String... arguments) {
+    write(buffer.clear(), "EVALSHA", script, arguments);
+    return buffer.flip();
+  }
+
+  /** Writes a command as Redis reads it. */
+  static void write(ByteBuffer to, String command, String first, String... others) {
+    StringBuilder text = new StringBuilder(256);
+    text.append('*').append(2 + others.length).append("\r\n");
+    word(text, command);
+    word(text, first);
+    for (String other : others) {
+      word(text, other);
+    }
+    to.put(text.toString().getBytes(ISO_8859_1));
+  }
+
+  private static void word(StringBuilder text, String word) {
+    text.append('$').append(word.length()).append("\r\n").append(word).append("\r\n");
+  }
+
+  @Override
+  public ByteBuffer startWith(byte[] begun) {
+    return answer.clear().put(begun);
+  }
+
+  @Override
+  public byte[] soFar() {
+    return Arrays.copyOf(bytes, answer.position());
+  }
+
+  @Override
+  public boolean complete() throws IOException {
+    int end = answer.position();
+    if (end < 3 || bytes[end - 1] != '\n') {
+      return false;
+    }
+    if (bytes[0] != '$') {
+      return true;
+    }
+    int line = text().indexOf('\n');
+    return line + 1 < end;
+  }
+
+  private String text() {
+    return new String(bytes, 0, answer.position(), ISO_8859_1);
+  }
+
+  @Override
+  public boolean granted() throws IOException {
+    if (bytes[0] == '-') {
+      throw new IOException("Redis answered " + text().strip());
+    }
+    return !(bytes[0] == ':' && bytes[1] == '0');
+  }
+
+  @Override
+  public void takeBest(BenchClient benchClient) throws IOException {
+    String[] lines = text().split("\r\n", -1);
+    String[] seats = lines.length < 2 ? new String[0] : lines[1].split(" ", -1);
+    if (seats.length != 2) {
+      throw new IOException("Redis has no seats left: " + text().strip());
+    }
+    benchClient.take(Integer.parseInt(seats[0]), Integer.parseInt(seats[1]));
+  }
+}

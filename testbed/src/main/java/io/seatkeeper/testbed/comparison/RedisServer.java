@@ -1,0 +1,106 @@
+package io.seatkeeper.testbed.comparison;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.seatkeeper.testbed.cluster.AttachedProcess;
+import io.seatkeeper.testbed.cluster.ExecutableFinder;
+import io.seatkeeper.testbed.cluster.TemporaryFolder;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Redis with its seats in keys, changed by scripts; each change is durable before its answer. */
+final class RedisServer {
+  /** A house whose seats are all free, and one whose seats are all sold. */
+  private static final String FILL =
+      "for seat = 0, ARGV[1] - 1 do redis.call('ZADD', ARGV[2], seat, seat) "
+          + "redis.call('SET', ARGV[3] .. seat, 'sold') end return 1";
+
+  private static final int MOST_BYTES = 4 * 1024;
+
+  private RedisServer() {}
+
+  /**
+   * Starts it on a folder of its own.
+   *
+   * @throws IOException when it is not installed or does not start
+   */
+  static BenchmarkedSystem start(int port) throws IOException, InterruptedException {
+    Path program =
+        ExecutableFinder.find("redis-server")
+            .orElseThrow(() -> new IOException(PortWaiter.missing("Redis", "redis-server")));
+    TemporaryFolder folder = TemporaryFolder.create("seatkeeper-redis-");
+    try {
+      AttachedProcess server =
+          AttachedProcess.start(command(program, port, folder), folder.path().resolve("log"));
+      InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+      PortWaiter.await("Redis", server, address, _ -> {});
+      RedisBenchProtocol.Scripts scripts = prepare(address);
+      return new BenchmarkedServer(
+          BenchmarkedSystemKind.REDIS,
+          folder,
+          List.of(server),
+          address,
+          () -> new RedisBenchProtocol(scripts),
+          Integer.MAX_VALUE);
+    } catch (IOException | InterruptedException | RuntimeException e) {
+      folder.close();
+      throw e;
+    }
+  }
+
+  private static List<String> command(Path program, int port, TemporaryFolder folder) {
+    return List.of(
+        program.toString(),
+        "--port",
+        String.valueOf(port),
+        "--bind",
+        "127.0.0.1",
+        "--dir",
+        folder.path().toString(),
+        "--save",
+        "",
+        "--appendonly",
+        "yes",
+        "--appendfsync",
+        "always",
+        // Its log is rewritten by a second process, which would take a core meanwhile.
+        "--auto-aof-rewrite-percentage",
+        "0");
+  }
+
+  private static RedisBenchProtocol.Scripts prepare(InetSocketAddress address) throws IOException {
+    try (SocketChannel channel = SocketChannel.open(address)) {
+      String seats = String.valueOf(BenchVenueLayout.SEATS);
+      ask(channel, "EVAL", FILL, "0", seats, BenchVenueLayout.HOT.key(), BenchVenueLayout.GONE.key());
+      return new RedisBenchProtocol.Scripts(
+          load(channel, RedisBenchProtocol.HOLD),
+          load(channel, RedisBenchProtocol.RELEASE),
+          load(channel, RedisBenchProtocol.HOLD_BEST),
+          load(channel, RedisBenchProtocol.RELEASE_BEST));
+    }
+  }
+
+  private static String load(SocketChannel channel, String script) throws IOException {
+    return ask(channel, "SCRIPT", "LOAD", script).split("\r\n", -1)[1];
+  }
+
+  private static String ask(SocketChannel channel, String command, String first, String... others)
+      throws IOException {
+    ByteBuffer buffer = ByteBuffer.allocate(MOST_BYTES);
+    RedisBenchProtocol.write(buffer, command, first, others);
+    channel.write(buffer.flip());
+    buffer.clear();
+    // Answers are short, and come in one piece.
+    int length = channel.read(buffer);
+    String answer = new String(buffer.array(), 0, Math.max(0, length), ISO_8859_1);
+    if (answer.isEmpty() || answer.startsWith("-")) {
+      throw new IOException("Redis could not be prepared: " + answer.strip());
+    }
+    return answer;
+  }
+}

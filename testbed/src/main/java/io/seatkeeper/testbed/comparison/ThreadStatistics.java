@@ -1,0 +1,71 @@
+package io.seatkeeper.testbed.comparison;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+
+/** What Linux says of the threads of some processes at one moment; elsewhere there are none. */
+final class ThreadStatistics {
+  private static final String WAITS = "voluntary_ctxt_switches:";
+
+  private final Map<Path, Figures> threads = new HashMap<>();
+
+  /**
+   * @param compilingNanos processor time, if the thread is one of a JVM's compilers
+   * @param switches how often it gave up the processor to wait
+   */
+  private record Figures(long compilingNanos, long switches) {}
+
+  ThreadStatistics(List<Long> pids) {
+    for (long pid : pids) {
+      try (Stream<Path> all = Files.list(Path.of("/proc", String.valueOf(pid), "task"))) {
+        all.forEach(this::read);
+      } catch (IOException _) {
+        // It is no Linux.
+      }
+    }
+  }
+
+  private void read(Path thread) {
+    try {
+      List<String> status = Files.readAllLines(thread.resolve("status"), ISO_8859_1);
+      long switches =
+          status.stream()
+              .filter(line -> line.startsWith(WAITS))
+              .mapToLong(line -> Long.parseLong(line.substring(WAITS.length()).strip()))
+              .sum();
+      boolean compiles = status.stream().limit(1).anyMatch(name -> name.contains(" CompilerThre"));
+      String nanos = compiles ? Files.readString(thread.resolve("schedstat")) : "0";
+      threads.put(thread, new Figures(Long.parseLong(nanos.split(" ", 2)[0]), switches));
+    } catch (IOException _) {
+      // The thread has ended.
+    }
+  }
+
+  Duration compilingSince(ThreadStatistics before) {
+    return Duration.ofNanos(since(before, Figures::compilingNanos));
+  }
+
+  /** Those of threads that have ended meanwhile are missing. */
+  long switchesSince(ThreadStatistics before) {
+    return since(before, Figures::switches);
+  }
+
+  private long since(ThreadStatistics before, ToLongFunction<Figures> figure) {
+    Figures none = new Figures(0, 0);
+    return threads.entrySet().stream()
+        .mapToLong(
+            thread ->
+                figure.applyAsLong(thread.getValue())
+                    - figure.applyAsLong(before.threads.getOrDefault(thread.getKey(), none)))
+        .sum();
+  }
+}

@@ -1,0 +1,104 @@
+package io.seatkeeper.testbed.draw;
+
+import io.seatkeeper.core.command.Bytes;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** Checks everybody who was let in. */
+final class AdmissionOrderCheck {
+  private static final int NAMED = 5;
+
+  private final PublicDraw draw;
+  private final QueuePositions positions;
+  private final Map<Fault, List<Integer>> faults = new EnumMap<>(Fault.class);
+  private int guests;
+
+  /** What can be wrong with somebody who was let in. */
+  private enum Fault {
+    PLACE("place", "Let in without a place in line"),
+    ANOTHER("another", "Let in with a place that is not of their slip, but another's"),
+    EARLY("early", "Let in before their place was called"),
+    TWICE("twice", "Let in a second time with the same slip");
+
+    private final String check;
+    private final String words;
+
+    Fault(String check, String words) {
+      this.check = check;
+      this.words = words;
+    }
+  }
+
+  AdmissionOrderCheck(PublicDraw draw, QueuePositions positions) {
+    this.draw = draw;
+    this.positions = positions;
+  }
+
+  void check(DrawVerdict verdict) {
+    Map<Bytes, Integer> batches = new HashMap<>();
+    for (int number = 0; number < draw.entries().size(); number++) {
+      switch (draw.entries().get(number)) {
+        case PublicDraw.Guest _ -> guests++;
+        case PublicDraw.Place place -> {
+          Integer before = batches.put(place.slip(), place.batch());
+          if (before != null && !hasJoinedAgain(before, place.batch())) {
+            add(Fault.TWICE, number);
+          }
+          check(number, positions.position(place));
+        }
+      }
+    }
+    int came = draw.entries().size() - guests;
+    if (faults.isEmpty()) {
+      verdict.right(
+          "entries",
+          String.format(
+              Locale.ROOT,
+              "%,d came in from the line, each once, with a place that was called.",
+              came));
+    }
+    faults.forEach((fault, numbers) -> verdict.wrong(fault.check, wrong(fault, numbers)));
+    verdict.right(
+        "guests",
+        String.format(
+            Locale.ROOT,
+            "%,d guests came in past the line: %.1f %% of all %,d who were let in.",
+            guests,
+            100.0 * guests / Math.max(1, draw.entries().size()),
+            draw.entries().size()));
+  }
+
+  /** Whose time inside is over may stand behind everybody once more. */
+  private boolean hasJoinedAgain(int before, int batch) {
+    return batch > before && draw.drawOf(batch) == null;
+  }
+
+  private void check(int number, long position) {
+    if (position == QueuePositions.NOWHERE) {
+      add(Fault.PLACE, number);
+    } else if (position == QueuePositions.OF_ANOTHER) {
+      add(Fault.ANOTHER, number);
+    } else if (position >= draw.called()) {
+      add(Fault.EARLY, number);
+    }
+  }
+
+  private void add(Fault fault, int number) {
+    faults.computeIfAbsent(fault, _ -> new ArrayList<>()).add(number + 1);
+  }
+
+  private static String wrong(Fault fault, List<Integer> numbers) {
+    List<String> first = numbers.stream().limit(NAMED).map(String::valueOf).toList();
+    return String.format(
+        Locale.ROOT,
+        "%s: %,d, by the order of entry no. %s%s.",
+        fault.words,
+        numbers.size(),
+        String.join(", ", first),
+        numbers.size() > NAMED ? " and others" : "");
+  }
+}

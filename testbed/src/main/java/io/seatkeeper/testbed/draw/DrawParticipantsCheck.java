@@ -1,0 +1,123 @@
+package io.seatkeeper.testbed.draw;
+
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.state.JoinBatch;
+import io.seatkeeper.core.waitingroom.DrawHashes;
+import io.seatkeeper.core.waitingroom.DrawSeedChain;
+import java.util.Locale;
+import java.util.SortedSet;
+import java.util.function.Consumer;
+
+/** Checks who is in a draw, and that its seed was made from nothing else. */
+final class DrawParticipantsCheck {
+  private final PublicDraw shown;
+  private final PublicDraw.Draw draw;
+  private final DrawVerdict verdict;
+
+  DrawParticipantsCheck(PublicDraw shown, PublicDraw.Draw draw, DrawVerdict verdict) {
+    this.shown = shown;
+    this.draw = draw;
+    this.verdict = verdict;
+  }
+
+  /**
+   * Checks.
+   *
+   * @param progress is told how far it is, a line each
+   */
+  void check(Consumer<String> progress) throws InterruptedException {
+    if (shown.batches().size() < draw.batches() || draw.batches() < draw.firstBatch()) {
+      verdict.wrong("line", "The node does not show all batches of the draw.");
+    } else {
+      checkLine();
+      checkPeople();
+    }
+    checkSeed(progress);
+  }
+
+  private void checkLine() {
+    DrawHashes hashes = new DrawHashes();
+    byte[] line = hashes.line(shown.event(), shown.puzzle().toArray());
+    long added = 0;
+    boolean wasRight = isLine(line);
+    for (JoinBatch batch : shown.batches().subList(0, draw.batches())) {
+      line = hashes.line(line, batch.root().toArray(), batch.people());
+      added = wasRight ? added + batch.people() : 0;
+      wasRight |= isLine(line);
+    }
+    if (added > 0) {
+      verdict.wrong(
+          "line",
+          String.format(Locale.ROOT, "People were added after the draw had closed: %,d.", added));
+    } else if (wasRight) {
+      verdict.right(
+          "line",
+          String.format(
+              Locale.ROOT,
+              "%,d people in %,d batches give the line's hash: %s",
+              draw.people(),
+              draw.batches() - draw.firstBatch(),
+              draw.line()));
+    } else {
+      verdict.wrong(
+          "line",
+          "The batches do not give the line's hash: people were exchanged, added or taken out"
+              + " after the draw had closed.");
+    }
+  }
+
+  private void checkPeople() {
+    long people = 0;
+    for (JoinBatch batch : shown.batches().subList(draw.firstBatch(), draw.batches())) {
+      people += batch.people();
+    }
+    if (people != draw.people()) {
+      verdict.wrong(
+          "people",
+          String.format(
+              Locale.ROOT,
+              "Places were drawn for %,d people, but %,d are in the draw.",
+              draw.people(),
+              people));
+    }
+  }
+
+  private void checkSeed(Consumer<String> progress) throws InterruptedException {
+    Bytes milestones = draw.milestones();
+    if (milestones.length() == 0) {
+      if (draw.people() > 0) {
+        verdict.wrong("seed", "People were let in before there was a seed.");
+      }
+      return;
+    }
+    DrawSeedCheck.Found found =
+        DrawSeedCheck.check(draw.start(), shown.chainSteps(), milestones.toArray(), progress);
+    if (found.wrong().isEmpty()) {
+      verdict.right(
+          "seed",
+          String.format(
+              Locale.ROOT,
+              "The seed follows from the line's hash in %,d steps, for which one core here needs"
+                  + " %.1f s: %s",
+              shown.chainSteps(),
+              found.seconds(),
+              Bytes.copyOf(DrawSeedChain.seed(milestones.toArray()))));
+    } else {
+      verdict.wrong("seed", wrongSeed(found.wrong()));
+    }
+  }
+
+  /** Only the first part begins with the line's hash; the others would go on from any. */
+  private static String wrongSeed(SortedSet<Integer> parts) {
+    return parts.size() == 1 && parts.getFirst() == 0
+        ? "The seed is of another line: it was not made from this line's hash."
+        : "The seed was not worked out from the line's hash: these of its "
+            + DrawSeedChain.MILESTONES
+            + " parts are wrong: "
+            + String.join(", ", parts.stream().map(part -> String.valueOf(part + 1)).toList());
+  }
+
+  private boolean isLine(byte[] hash) {
+    return draw.line().equals(Bytes.copyOf(hash));
+  }
+}

@@ -1,0 +1,78 @@
+package io.seatkeeper.testbed.draw;
+
+import io.seatkeeper.core.waitingroom.DrawSeedChain;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.CompletionService;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorCompletionService;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** Works the milestones of a seed out again, on all cores. */
+final class DrawSeedCheck {
+  private static final long TELL_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+  private DrawSeedCheck() {}
+
+  /**
+   * What was found.
+   *
+   * @param wrong the numbers of the parts that do not lead to their milestones, from 0
+   * @param seconds how long one core would need for all of them
+   */
+  record Found(SortedSet<Integer> wrong, double seconds) {}
+
+  private record Part(int number, boolean right, long nanos) {}
+
+  /**
+   * Checks all parts.
+   *
+   * @param progress is told how far it is, a line each
+   */
+  static Found check(byte[] line, long steps, byte[] milestones, Consumer<String> progress)
+      throws InterruptedException {
+    SortedSet<Integer> wrong = new TreeSet<>();
+    long nanos = 0;
+    long toldNanos = System.nanoTime();
+    ExecutorService cores =
+        Executors.newFixedThreadPool(
+            Runtime.getRuntime().availableProcessors(),
+            Thread.ofPlatform().name("seed-", 0).daemon().factory());
+    try {
+      CompletionService<Part> parts = new ExecutorCompletionService<>(cores);
+      for (int number = 0; number < DrawSeedChain.MILESTONES; number++) {
+        int part = number;
+        parts.submit(() -> check(line, steps, milestones, part));
+      }
+      for (int done = 1; done <= DrawSeedChain.MILESTONES; done++) {
+        Part part = parts.take().get();
+        nanos += part.nanos();
+        if (!part.right()) {
+          wrong.add(part.number());
+        }
+        if (System.nanoTime() - toldNanos > TELL_NANOS) {
+          toldNanos = System.nanoTime();
+          progress.accept(
+              done + " of " + DrawSeedChain.MILESTONES + " parts of the seed checked ...");
+        }
+      }
+    } catch (ExecutionException e) {
+      throw new IllegalStateException("hashing does not fail", e);
+    } finally {
+      cores.shutdownNow();
+    }
+    return new Found(wrong, nanos / 1e9);
+  }
+
+  private static Part check(byte[] line, long steps, byte[] milestones, int number) {
+    ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+    long startNanos = threads.getCurrentThreadCpuTime();
+    boolean right = DrawSeedChain.isRight(line, steps, milestones, number);
+    return new Part(number, right, threads.getCurrentThreadCpuTime() - startNanos);
+  }
+}

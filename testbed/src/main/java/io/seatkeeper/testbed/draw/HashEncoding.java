@@ -1,0 +1,36 @@
+package io.seatkeeper.testbed.draw;
+
+import io.seatkeeper.core.command.Bytes;
+import java.util.Base64;
+import java.util.HexFormat;
+
+/** Bytes as the API writes them. */
+final class HashEncoding {
+  private static final int HEX = 64;
+
+  private HashEncoding() {}
+
+  /**
+   * The bytes of a text in base64url, or of a hash in hexadecimal, which the line's document has.
+   *
+   * @throws IllegalArgumentException when it is neither
+   */
+  static Bytes bytes(String text) {
+    return Bytes.copyOf(
+        text.length() == HEX ? HexFormat.of().parseHex(text) : Base64.getUrlDecoder().decode(text));
+  }
+
+  /**
+   * Bytes of a known number.
+   *
+   * @throws IllegalArgumentException when there are more or fewer
+   */
+  static Bytes bytes(String text, int length) {
+    Bytes bytes = bytes(text);
+    if (bytes.length() != length) {
+      throw new IllegalArgumentException(
+          "'" + text + "' has " + bytes.length() + " bytes, not " + length);
+    }
+    return bytes;
+  }
+}

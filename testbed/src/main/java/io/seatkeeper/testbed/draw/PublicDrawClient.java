@@ -1,0 +1,100 @@
+package io.seatkeeper.testbed.draw;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+
+/** Asks a node, without a key, for all that it shows of a draw. */
+final class PublicDrawClient implements AutoCloseable {
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final int OK = 200;
+
+  private final URI node;
+  private final String event;
+  private final HttpClient client = HttpClient.newBuilder().connectTimeout(PATIENCE).build();
+
+  PublicDrawClient(URI node, String event) {
+    this.node = node;
+    this.event = event;
+  }
+
+  /**
+   * What {@link PublicDraw#of} reads.
+   *
+   * @throws DrawException when the node does not answer, or there is no such draw
+   */
+  JsonObject read() throws DrawException, InterruptedException {
+    JsonObject draw = get("draw");
+    JsonArray entries = new JsonArray();
+    JsonArray batches = new JsonArray();
+    if (draw.getValue("line") != null) {
+      // People go on joining and coming in: what is read later knows all that was read before.
+      entries = all("entries");
+      batches = all("batches");
+      draw = get("draw");
+    }
+    return new JsonObject()
+        .put("event", event)
+        .put("draw", draw)
+        .put("batches", batches)
+        .put("entries", entries);
+  }
+
+  private JsonArray all(String what) throws DrawException, InterruptedException {
+    JsonArray all = new JsonArray();
+    Long after = 0L;
+    while (after != null) {
+      JsonObject page = get(what + "?after=" + after);
+      try {
+        all.addAll(page.getJsonArray("items", new JsonArray()));
+        Long next = page.getLong("next");
+        if (next != null && next <= after) {
+          throw new DrawException("The node's pages of " + what + " have no end.");
+        }
+        after = next;
+      } catch (ClassCastException e) {
+        throw new DrawException(node + " is no node: it answers something else.", e);
+      }
+    }
+    return all;
+  }
+
+  /** One of the line's documents. */
+  JsonObject get(String what) throws DrawException, InterruptedException {
+    String key = URLEncoder.encode(event, UTF_8).replace("+", "%20");
+    try {
+      HttpRequest request =
+          HttpRequest.newBuilder(node.resolve("/v1/events/" + key + "/line/" + what))
+              .timeout(PATIENCE)
+              .build();
+      HttpResponse<String> answer = client.send(request, BodyHandlers.ofString(UTF_8));
+      JsonObject body = new JsonObject(answer.body());
+      if (answer.statusCode() != OK) {
+        throw new DrawException(
+            "The node refuses: " + body.getValue("detail", "status " + answer.statusCode()));
+      }
+      return body;
+    } catch (IOException e) {
+      throw new DrawException(node + " does not answer: " + e, e);
+    } catch (IllegalArgumentException e) {
+      throw new DrawException("'" + node + "' is no node's URL, like http://host:8080.", e);
+    } catch (DecodeException e) {
+      throw new DrawException(node + " is no node: it answers something else.", e);
+    }
+  }
+
+  @Override
+  public void close() {
+    client.close();
+  }
+}

@@ -1,0 +1,67 @@
+package io.seatkeeper.testbed.draw;
+
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.state.JoinBatch;
+import io.seatkeeper.core.waitingroom.DrawHashes;
+import io.seatkeeper.server.waitingroom.JoinBatchReceipt;
+import java.time.Instant;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What somebody was answered who joined, as the line's page writes it: {@code
+ * PEOPLE.MILLIS.drawn.SIGNATURE}, or with {@code late}.
+ */
+record QueueJoinReceipt(int people, long atMillis, boolean late, Bytes signature) {
+
+  private static final Pattern TEXT =
+      Pattern.compile("([0-9]{1,7})\\.([0-9]{1,18})\\.(drawn|late)\\.([\\w-]{86})");
+
+  /** The receipt in a text; null when it is none. */
+  static @Nullable QueueJoinReceipt of(String text) {
+    Matcher parts = TEXT.matcher(text);
+    return parts.matches()
+        ? new QueueJoinReceipt(
+            Integer.parseInt(parts.group(1)),
+            Long.parseLong(parts.group(2)),
+            parts.group(3).equals("late"),
+            HashEncoding.bytes(parts.group(4)))
+        : null;
+  }
+
+  void check(PublicDraw shown, PublicDraw.Place place, DrawVerdict verdict) {
+    byte[] root =
+        new DrawHashes().root(place.slip().toArray(), place.leaf(), people, place.path().toArray());
+    JoinBatch batch = new JoinBatch(root == null ? Bytes.EMPTY : Bytes.copyOf(root), people);
+    JoinBatchReceipt receipt =
+        new JoinBatchReceipt(
+            shown.event(),
+            shown.puzzle(),
+            place.batch(),
+            atMillis,
+            JoinBatchReceipt.Kind.of(late),
+            List.of(batch));
+    String signed = "The node has signed that you joined at " + Instant.ofEpochMilli(atMillis);
+    if (!shown.hasSigned(receipt, signature)) {
+      verdict.wrong(
+          "receipt",
+          "Your receipt is not signed by the key of this line: one of the two was changed.");
+    } else if (place.batch() >= shown.batches().size()
+        || !shown.batches().get(place.batch()).equals(batch)) {
+      verdict.wrong(
+          "receipt", signed + ", and has left you out. Your receipt proves it to everybody.");
+    } else if (!late && shown.drawOf(place.batch()) == null && shown.isDecided(place.batch())) {
+      verdict.wrong(
+          "receipt",
+          signed
+              + ", in time for the draw, and has put you behind it. Your receipt proves it to"
+              + " everybody.");
+    } else if (late && shown.drawOf(place.batch()) != null) {
+      verdict.wrong("receipt", signed + ", after the draw, and has put you into it.");
+    } else {
+      verdict.right("receipt", signed + ", and shows you there.");
+    }
+  }
+}

@@ -1,0 +1,57 @@
+package io.seatkeeper.testbed.draw;
+
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.state.JoinBatch;
+import io.seatkeeper.core.waitingroom.DrawHashes;
+import io.seatkeeper.core.waitingroom.DrawSeedChain;
+
+/** Where people stand in a line, worked out from their slips. */
+final class QueuePositions {
+  /** The position of somebody who names no batch, or no leaf, that there is. */
+  static final long NOWHERE = -1;
+
+  /** The position of a slip that is not where it says. */
+  static final long OF_ANOTHER = -2;
+
+  private final PublicDraw draw;
+  private final long[] before;
+  private final DrawHashes hashes = new DrawHashes();
+
+  QueuePositions(PublicDraw draw) {
+    this.draw = draw;
+    this.before = new long[draw.batches().size() + 1];
+    for (int batch = 0; batch < draw.batches().size(); batch++) {
+      before[batch + 1] = before[batch] + draw.batches().get(batch).people();
+    }
+  }
+
+  /** How many people have joined. */
+  long people() {
+    return before[before.length - 1];
+  }
+
+  /** The position of a slip, from 0, or one of the numbers above. */
+  long position(PublicDraw.Place place) {
+    if (place.batch() < 0 || place.batch() >= draw.batches().size()) {
+      return NOWHERE;
+    }
+    JoinBatch batch = draw.batches().get(place.batch());
+    if (place.leaf() < 0 || place.leaf() >= batch.people()) {
+      return NOWHERE;
+    }
+    byte[] slip = place.slip().toArray();
+    byte[] root = hashes.root(slip, place.leaf(), batch.people(), place.path().toArray());
+    if (root == null || !batch.root().equals(Bytes.copyOf(root))) {
+      return OF_ANOTHER;
+    }
+    PublicDraw.Draw its = draw.drawOf(place.batch());
+    if (its == null) {
+      return before[place.batch()] + place.leaf();
+    }
+    byte[] seed =
+        its.milestones().length() == 0
+            ? new byte[DrawHashes.BYTES]
+            : DrawSeedChain.seed(its.milestones().toArray());
+    return before[its.firstBatch()] + hashes.position(seed, slip, its.people());
+  }
+}

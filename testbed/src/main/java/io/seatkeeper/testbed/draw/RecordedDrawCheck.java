@@ -1,0 +1,116 @@
+package io.seatkeeper.testbed.draw;
+
+import static io.seatkeeper.testbed.draw.DrawFields.bytes;
+import static io.seatkeeper.testbed.draw.DrawFields.hash;
+import static io.seatkeeper.testbed.draw.DrawFields.items;
+import static io.seatkeeper.testbed.draw.DrawFields.millis;
+import static io.seatkeeper.testbed.draw.DrawFields.number;
+
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.state.JoinBatch;
+import io.seatkeeper.server.waitingroom.JoinBatchReceipt;
+import io.vertx.core.json.JsonObject;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+
+/** Compares what a node says of a draw with what somebody has seen while people joined. */
+final class RecordedDrawCheck {
+
+  private final JsonObject seen;
+  private final PublicDraw shown;
+  private final DrawVerdict verdict;
+
+  /** What {@link DrawRecorder} has recorded, beside what is shown now. */
+  RecordedDrawCheck(JsonObject seen, PublicDraw shown, DrawVerdict verdict) {
+    this.seen = seen;
+    this.shown = shown;
+    this.verdict = verdict;
+  }
+
+  void check() throws DrawException {
+    try {
+      if (!bytes(seen, "key").equals(shown.key())
+          || !bytes(seen, "puzzle").equals(shown.puzzle())
+          || number(seen, "chainSteps", Long.MAX_VALUE) != shown.chainSteps()) {
+        verdict.wrong("witness", "The witness has seen another key, puzzle or number of steps.");
+        return;
+      }
+      checkPages();
+      items(seen, "closes").forEach(this::checkClose);
+    } catch (ClassCastException | IllegalArgumentException e) {
+      throw new DrawException("This is no record of a witness: " + e.getMessage(), e);
+    }
+  }
+
+  private void checkPages() {
+    long people = 0;
+    for (JsonObject page : items(seen, "pages")) {
+      int first = (int) number(page, "first", Integer.MAX_VALUE / 2);
+      List<JoinBatch> batches = DrawFields.batches(page, "items");
+      long atMillis = millis(page, "atMillis");
+      JoinBatchReceipt receipt =
+          new JoinBatchReceipt(
+              shown.event(),
+              shown.puzzle(),
+              first,
+              atMillis,
+              JoinBatchReceipt.Kind.LISTED,
+              batches);
+      if (!shown.hasSigned(receipt, bytes(page, "signature"))) {
+        verdict.wrong(
+            "witness",
+            "The witness's page from batch " + first + " is not signed by the key of this line.");
+        return;
+      }
+      int end = first + batches.size();
+      if (end > shown.batches().size() || !shown.batches().subList(first, end).equals(batches)) {
+        verdict.wrong(
+            "witness",
+            "At "
+                + Instant.ofEpochMilli(atMillis)
+                + " the node has signed other batches, from number "
+                + first
+                + " on. The witness's page proves it to everybody.");
+        return;
+      }
+      people += batches.stream().mapToLong(JoinBatch::people).sum();
+    }
+    verdict.right(
+        "witness",
+        String.format(
+            Locale.ROOT,
+            "The witness saw %,d people join, and all of them are still there.",
+            people));
+  }
+
+  private void checkClose(JsonObject close) {
+    Bytes line = hash(close, "line");
+    long seenAtMillis = millis(close, "seenAtMillis");
+    PublicDraw.Draw draw =
+        shown.draws().stream().filter(each -> each.line().equals(line)).findFirst().orElse(null);
+    PublicDraw.Mixed mixed = draw == null ? null : draw.mixed();
+    if (draw == null) {
+      verdict.wrong("witness", "The witness saw a draw close with another hash: " + line);
+    } else if (!Objects.equals(
+            close.getString("beaconKey"), mixed == null ? null : mixed.beacon().publicKey())
+        || !Objects.equals(close.getLong("round"), mixed == null ? null : mixed.round())) {
+      verdict.wrong(
+          "witness", "The witness saw the draw close with another beacon, or another round of it.");
+    } else if (!close.getBoolean("watched", false)) {
+      verdict.note("witness", "The witness came after the draw had closed.");
+    } else if (mixed != null && seenAtMillis >= mixed.beacon().wallMillisOf(mixed.round())) {
+      verdict.weak(
+          "witness",
+          "The witness saw the line's hash only after the beacon had spoken, by the witness's"
+              + " clock: the line could have been chosen to suit it.");
+    } else {
+      verdict.right(
+          "witness",
+          "The witness saw the line's hash at "
+              + Instant.ofEpochMilli(seenAtMillis)
+              + (mixed == null ? "." : ", before the beacon spoke."));
+    }
+  }
+}

@@ -1,0 +1,82 @@
+package io.seatkeeper.testbed.draw;
+
+import io.seatkeeper.server.waitingroom.DrandBeacon;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * Checks that nobody could choose a draw's seed: by its beacon, or else by the work that it takes.
+ *
+ * @param leastSteps what the checker asks of a draw without a beacon
+ * @param beaconKeys those that the checker trusts besides quicknet's, hexadecimal
+ */
+record SeedFairnessCheck(long leastSteps, List<String> beaconKeys) {
+
+  /** Several seconds on the quickest processors. */
+  static final long LEAST_STEPS = 100_000_000;
+
+  void check(PublicDraw shown, PublicDraw.Draw draw, DrawVerdict verdict) {
+    if (draw.people() < 2 || draw.awaitsSeed()) {
+      return;
+    }
+    PublicDraw.Mixed mixed = draw.mixed();
+    if (mixed != null) {
+      check(mixed, draw, verdict);
+    } else if (shown.chainSteps() < leastSteps) {
+      verdict.weak(
+          "work",
+          String.format(
+              Locale.ROOT,
+              "The seed takes only %,d steps, not %,d: whoever joined last could try out many draws"
+                  + " and choose one.",
+              shown.chainSteps(),
+              leastSteps));
+    } else {
+      verdict.note(
+          "work",
+          "No beacon is mixed in: an organiser with much quicker machines could have tried out"
+              + " draws in the last seconds.");
+    }
+  }
+
+  private void check(PublicDraw.Mixed mixed, PublicDraw.Draw draw, DrawVerdict verdict) {
+    DrandBeacon beacon = mixed.beacon();
+    long round = beacon.roundAfter(draw.closedAtMillis());
+    if (mixed.value().length() == 0) {
+      verdict.weak(
+          "beacon",
+          "A beacon was named and then given up: the organiser could choose between two draws.");
+    } else if (mixed.round() != round) {
+      verdict.wrong(
+          "beacon",
+          "Round " + mixed.round() + " of the beacon is mixed in, not round " + round + ".");
+    } else if (!beacon.hasSaid(round, mixed.value().toArray())) {
+      verdict.wrong(
+          "beacon", "The beacon has not said what is mixed in as its round " + round + ".");
+    } else if (isKnown(beacon)) {
+      verdict.right(
+          "beacon",
+          "Round "
+              + round
+              + " of the beacon is mixed in; it was made at "
+              + Instant.ofEpochMilli(beacon.wallMillisOf(round))
+              + ".");
+    } else {
+      verdict.weak(
+          "beacon",
+          "This beacon is not known here, and may be the organiser's own. If you trust its key and"
+              + " its times, give --beacon-key "
+              + beacon.publicKey());
+    }
+  }
+
+  /** With other times than its own, a known beacon's round could be an old one. */
+  private boolean isKnown(DrandBeacon beacon) {
+    DrandBeacon usual = DrandBeacon.QUICKNET;
+    return beacon.publicKey().equalsIgnoreCase(usual.publicKey())
+        ? beacon.genesisSeconds() == usual.genesisSeconds()
+            && beacon.periodSeconds() == usual.periodSeconds()
+        : beaconKeys.stream().anyMatch(beacon.publicKey()::equalsIgnoreCase);
+  }
+}

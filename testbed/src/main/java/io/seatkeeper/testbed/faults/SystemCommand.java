@@ -1,0 +1,90 @@
+package io.seatkeeper.testbed.faults;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** A short command of the machine's, run to its end. */
+final class SystemCommand {
+  private static final String[] USUAL_FOLDERS = {"/usr/sbin", "/sbin", "/usr/bin", "/bin"};
+  private static final long END_SECONDS = 20;
+
+  private SystemCommand() {}
+
+  /** A command that did not do its work; the message is what it said. */
+  static final class FailedException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    FailedException(String message) {
+      super(message);
+    }
+  }
+
+  /**
+   * Where a program is.
+   *
+   * @param debianPackage what brings it, for the message
+   * @throws LabUnavailableException when it is not installed
+   */
+  static Path find(String program, String debianPackage) throws LabUnavailableException {
+    String path = Optional.ofNullable(System.getenv("PATH")).orElse("");
+    return Stream.concat(Stream.of(path.split(File.pathSeparator, -1)), Stream.of(USUAL_FOLDERS))
+        .filter(folder -> !folder.isEmpty())
+        .map(folder -> Path.of(folder, program))
+        .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new LabUnavailableException(
+                    "the program "
+                        + program
+                        + " is not installed (Debian package "
+                        + debianPackage
+                        + ")"));
+  }
+
+  /** Runs a command that may fail; what it said. */
+  static String attempt(String... command) {
+    try {
+      return run("", command);
+    } catch (FailedException e) {
+      return "";
+    }
+  }
+
+  /**
+   * Runs a command.
+   *
+   * @return what it said
+   * @throws FailedException when it did not do its work
+   */
+  static String run(String input, String... command) {
+    try {
+      Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+      try (OutputStream typed = process.getOutputStream()) {
+        typed.write(input.getBytes(UTF_8));
+      }
+      String said = new String(process.getInputStream().readAllBytes(), UTF_8);
+      if (!process.waitFor(END_SECONDS, TimeUnit.SECONDS)) {
+        process.destroyForcibly();
+        throw new FailedException(String.join(" ", command) + " does not end");
+      }
+      if (process.exitValue() != 0) {
+        throw new FailedException(String.join(" ", command) + ": " + said.strip());
+      }
+      return said;
+    } catch (IOException e) {
+      throw new FailedException(String.join(" ", command) + ": " + e.getMessage());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new FailedException("interrupted");
+    }
+  }
+}

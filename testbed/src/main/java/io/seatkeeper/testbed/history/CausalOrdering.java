@@ -1,0 +1,48 @@
+package io.seatkeeper.testbed.history;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.List;
+
+/** Puts reads with causal tokens behind what they must show. */
+final class CausalOrdering {
+  private CausalOrdering() {}
+
+  /** The same steps; reads that are linearizable by themselves need nothing but their times. */
+  static List<ObjectOperation> ordered(List<ObjectOperation> steps, CausalDependencies causalDependencies) {
+    IdentityHashMap<ObjectOperation, ObjectOperation> ordered = new IdentityHashMap<>();
+    List<ObjectOperation> result = new ArrayList<>(steps.size());
+    List<ObjectOperation> sources = new ArrayList<>();
+    for (ObjectOperation operation : byLine(steps)) {
+      HistoryEntry read = operation.entry();
+      ObjectOperation placed = operation;
+      if (read != null
+          && operation.kind() == ObjectOperation.Kind.SEE
+          && read.reading() != HistoryEntry.Reading.LINEARIZABLE) {
+        List<ObjectOperation> behind = new ArrayList<>();
+        for (ObjectOperation source : sources) {
+          HistoryEntry earlier = source.entry();
+          if (earlier != null && causalDependencies.isCause(read, earlier)) {
+            behind.add(source);
+          }
+        }
+        placed = operation.behind(behind);
+      }
+      ordered.put(operation, placed);
+      if (read != null && placed.mustHappen() && !read.causal().isEmpty()) {
+        sources.add(placed);
+      }
+    }
+    for (ObjectOperation operation : steps) {
+      result.add(ordered.getOrDefault(operation, operation));
+    }
+    return result;
+  }
+
+  private static List<ObjectOperation> byLine(List<ObjectOperation> steps) {
+    return steps.stream()
+        .sorted(Comparator.comparingInt(operation -> operation.entry() == null ? 0 : operation.entry().line()))
+        .toList();
+  }
+}

@@ -1,0 +1,114 @@
+package io.seatkeeper.testbed.history;
+
+import java.util.List;
+
+/**
+ * One request of a client with all its retries, as the client saw it: a line of a history.
+ *
+ * @param line the line's number in its file, from 1
+ * @param fan the client's number; what one client asks, it asks one after the other
+ * @param token the hold token; empty for none
+ * @param order the order's reference; empty for none
+ * @param code the problem's code; empty for none
+ * @param asked what the request names
+ * @param saw what the answer to a change gives
+ * @param seen what the answer to a read shows
+ * @param about the object that a refusal names; empty for none
+ * @param after the causal token that a read brought; empty for none
+ * @param causal the causal token that the answer gave; empty for none
+ * @param remainingMillis how long what is held stays held, by the answer's word
+ */
+record HistoryEntry(
+    int line,
+    int fan,
+    Action action,
+    String token,
+    String order,
+    long startMicros,
+    long endMicros,
+    Ending ending,
+    String code,
+    List<Part> asked,
+    List<Part> saw,
+    List<Seen> seen,
+    String about,
+    Reading reading,
+    String after,
+    String causal,
+    long remainingMillis) {
+  HistoryEntry {
+    asked = List.copyOf(asked);
+    saw = List.copyOf(saw);
+    seen = List.copyOf(seen);
+  }
+
+  /** What was asked for. */
+  enum Action {
+    TOKEN,
+    HOLD,
+    BEST,
+    BOOK,
+    RELEASE,
+    END,
+    LOOK,
+    MAP,
+    OWNERS;
+
+    boolean isRead() {
+      return this == LOOK || this == MAP || this == OWNERS;
+    }
+  }
+
+  /** What the client knows of it. */
+  enum Ending {
+    /** It was carried out between its start and its end. */
+    OK,
+    /** It was refused at some moment between its start and its end, and never carried out. */
+    REFUSED,
+    /** It may have been carried out at any time after its start, or never. */
+    OPEN
+  }
+
+  /** How new a read must be. */
+  enum Reading {
+    /** It shows what its causal token stands for, or something later. */
+    SESSION,
+    /** It brought the newest causal token that any client had been given when it began. */
+    NEWEST,
+    /** It shows a state between its start and its end. */
+    LINEARIZABLE
+  }
+
+  /** So much of an object. */
+  record Part(String label, int quantity) {}
+
+  /**
+   * An object, or one owner's share of it, in the answer to a read.
+   *
+   * @param status {@code free}, {@code held}, {@code booked}, or something else, which says nothing
+   * @param order whose it is; empty when the answer does not say
+   * @param token the short name of the token that holds it; empty when the answer does not say
+   * @param quantity the share's; 1 for what is no area
+   * @param held an area's count of all that is held; below 0 when the answer does not say
+   * @param booked an area's count of all that is booked; below 0 when the answer does not say
+   */
+  record Seen(
+      String label, String status, String order, String token, int quantity, int held, int booked) {
+    boolean isCount() {
+      return held >= 0;
+    }
+  }
+
+  boolean ok() {
+    return ending == Ending.OK;
+  }
+
+  boolean refused(String as) {
+    return ending == Ending.REFUSED && code.equals(as);
+  }
+
+  /** What it did, or would have done, to each object; not for reads. */
+  List<Part> parts() {
+    return saw.isEmpty() ? asked : saw;
+  }
+}

@@ -1,0 +1,79 @@
+package io.seatkeeper.testbed.history;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * When a hold's deadline passes, told by the clock of the clients.
+ *
+ * <p>Deadlines live in the log's elapsed time, which runs with the leader's monotonic clock and
+ * stands still without a leader. It is never faster than the clients' clock, but for what two
+ * quartzes differ by: a hold cannot have ended before what remained of it has passed since its
+ * request was sent. By how much it was slower is not known: a time in which no change was
+ * acknowledged promptly may have been one without a leader, and counts for nothing.
+ */
+final class HoldExpiryBounds {
+  /** Two clocks differ by at most one part in so many. */
+  private static final long DRIFT = 1_000;
+
+  /** What rounding to milliseconds may cost. */
+  private static final long ROUNDING_MICROS = 5_000;
+
+  /** Leaders replaced faster than anybody could notice, and the tick that ends what has lapsed. */
+  private static final long SLACK_MICROS = 3_000_000;
+
+  /** A change acknowledged as fast as this shows that there was a leader meanwhile. */
+  private static final long PROMPT_MICROS = 100_000;
+
+  /** Between prompt changes closer than this there was a leader. */
+  private static final long GAP_MICROS = 250_000;
+
+  private final List<Gap> silence = new ArrayList<>();
+
+  /** The last prompt change so far; before the first one nobody knows either. */
+  private long lastMicros;
+
+  /** A time in which nobody knows whether there was a leader. */
+  private record Gap(long fromMicros, long untilMicros) {}
+
+  /** The bounds that hold for a history. */
+  HoldExpiryBounds(List<HistoryEntry> entries) {
+    List<HistoryEntry> prompt =
+        entries.stream()
+            .filter(HoldExpiryBounds::isPrompt)
+            .sorted(Comparator.comparingLong(HistoryEntry::startMicros))
+            .toList();
+    for (HistoryEntry entry : prompt) {
+      if (entry.endMicros() - lastMicros > GAP_MICROS) {
+        silence.add(new Gap(lastMicros, entry.endMicros()));
+      }
+      lastMicros = Math.max(lastMicros, entry.startMicros());
+    }
+  }
+
+  private static boolean isPrompt(HistoryEntry entry) {
+    return entry.ok()
+        && !entry.action().isRead()
+        && entry.action() != HistoryEntry.Action.TOKEN
+        && entry.endMicros() - entry.startMicros() <= PROMPT_MICROS;
+  }
+
+  /** Before this moment what an answer says remains of a hold cannot have passed. */
+  static long earliestEndMicros(HistoryEntry held) {
+    long remaining = held.remainingMillis() * 1_000;
+    return held.startMicros() + Math.max(0, remaining - remaining / DRIFT - ROUNDING_MICROS);
+  }
+
+  /** After this moment it must have passed; {@link ObjectOperation#NEVER} when nobody can tell. */
+  long latestEndMicros(HistoryEntry held) {
+    long remaining = held.remainingMillis() * 1_000;
+    long latest = held.endMicros() + remaining + remaining / DRIFT + SLACK_MICROS;
+    for (Gap gap : silence) {
+      if (gap.untilMicros() > held.startMicros() && gap.fromMicros() < latest) {
+        latest += gap.untilMicros() - Math.max(gap.fromMicros(), held.startMicros());
+      }
+    }
+    return latest <= lastMicros ? latest : ObjectOperation.NEVER;
+  }
+}

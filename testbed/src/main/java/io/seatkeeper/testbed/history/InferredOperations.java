@@ -1,0 +1,71 @@
+package io.seatkeeper.testbed.history;
+
+import io.seatkeeper.testbed.history.HistoryEntry.Action;
+import io.seatkeeper.testbed.history.HistoryEntry.Ending;
+import io.seatkeeper.testbed.history.HistoryEntry.Seen;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Requests whose answer never came and which reads show to have been carried out all the same. One
+ * command is all or nothing: what shows on one of its objects has happened to all.
+ */
+final class InferredOperations {
+  private final Map<Integer, Long> provenMicros = new HashMap<>();
+
+  InferredOperations(HistoryFile file) {
+    Map<String, Long> seen = new HashMap<>();
+    Map<String, Integer> asked = new HashMap<>();
+    for (HistoryEntry entry : file.entries()) {
+      for (Seen each : entry.ok() ? entry.seen() : List.<Seen>of()) {
+        String owner = owner(file, each);
+        if (!owner.isEmpty() && each.quantity() > 0) {
+          seen.merge(owner + ' ' + each.label(), entry.endMicros(), Math::min);
+        }
+      }
+      if (isTaking(entry) && entry.ending() != Ending.REFUSED) {
+        asked.merge(owner(entry), 1, Integer::sum);
+      }
+    }
+    for (HistoryEntry entry : file.entries()) {
+      if (entry.ending() != Ending.OPEN
+          || !isTaking(entry)
+          || !Integer.valueOf(1).equals(asked.get(owner(entry)))) {
+        continue;
+      }
+      for (HistoryEntry.Part part : entry.asked()) {
+        Long micros = seen.get(owner(entry) + ' ' + part.label());
+        if (micros != null && micros >= entry.startMicros()) {
+          provenMicros.merge(entry.line(), micros, Math::min);
+        }
+      }
+    }
+  }
+
+  private static boolean isTaking(HistoryEntry entry) {
+    return switch (entry.action()) {
+      case HOLD, BEST, BOOK -> true;
+      case TOKEN, RELEASE, END, LOOK, MAP, OWNERS -> false;
+    };
+  }
+
+  private static String owner(HistoryEntry entry) {
+    return entry.action() == Action.BOOK ? "order " + entry.order() : "token " + entry.token();
+  }
+
+  private static String owner(HistoryFile file, Seen seen) {
+    if (seen.status().equals("booked") && !seen.order().isEmpty()) {
+      return "order " + seen.order();
+    }
+    String token = file.tokenNames().getOrDefault(seen.token(), "");
+    return seen.status().equals("held") && !token.isEmpty() ? "token " + token : "";
+  }
+
+  /** Before this moment a request was carried out; {@link ObjectOperation#NEVER} when nobody knows. */
+  long doneMicros(HistoryEntry entry) {
+    return entry.ok()
+        ? entry.endMicros()
+        : provenMicros.getOrDefault(entry.line(), ObjectOperation.NEVER);
+  }
+}

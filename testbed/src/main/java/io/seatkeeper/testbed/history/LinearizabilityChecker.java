@@ -1,0 +1,92 @@
+package io.seatkeeper.testbed.history;
+
+import io.seatkeeper.testbed.history.ObjectHistoryCheck.Finding;
+import io.seatkeeper.testbed.history.ObjectHistoryCheck.Kind;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Decides whether histories could have come from a house in which each change happened at one
+ * moment, one after the other; {@code docs/CHECKING.md} says what is decided and what is not.
+ */
+public final class LinearizabilityChecker {
+  private static final int MOST_CLASHES = 100;
+
+  private final LinearizationSearch.Bounds bounds;
+  private final List<String> clashes = new ArrayList<>();
+  private long clashCount;
+  private boolean linearizable = true;
+  private boolean sessionsHold = true;
+  private long operations;
+  private long objects;
+  private long undecided;
+
+  private LinearizabilityChecker(LinearizationSearch.Bounds bounds) {
+    this.bounds = bounds;
+  }
+
+  /**
+   * Checks histories, each by itself.
+   *
+   * @throws HistoryException when one cannot be read, or is not whole
+   */
+  public static LinearizabilityResult check(List<Path> files) throws HistoryException {
+    return check(files, LinearizationSearch.Bounds.USUAL);
+  }
+
+  static LinearizabilityResult check(List<Path> files, LinearizationSearch.Bounds bounds) throws HistoryException {
+    LinearizabilityChecker checker = new LinearizabilityChecker(bounds);
+    for (Path file : files) {
+      checker.check(HistoryFile.read(file), files.size() > 1);
+    }
+    return checker.verdict();
+  }
+
+  private void check(HistoryFile file, boolean naming) {
+    ViolationFormatter violationFormatter = new ViolationFormatter(file, naming);
+    TokenLifetimes lifetimes = new TokenLifetimes(file);
+    List<ObjectHistory> places = HistoryPartitioner.of(file, lifetimes);
+    operations += file.entries().size();
+    objects += places.size();
+    for (String clash : TokenExpiryCheck.clashes(lifetimes, violationFormatter)) {
+      linearizable = false;
+      tell(clash);
+    }
+    List<Finding> findings =
+        places.parallelStream()
+            .map(place -> new ObjectHistoryCheck(place, bounds, violationFormatter).find())
+            .toList();
+    findings.stream().filter(finding -> finding.kind() != Kind.WELL).forEach(this::add);
+  }
+
+  private void add(Finding finding) {
+    switch (finding.kind()) {
+      case WELL -> {
+        // Nothing to say.
+      }
+      case NOT_LINEARIZABLE -> linearizable = false;
+      case SESSION_BROKEN -> sessionsHold = false;
+      case UNDECIDED -> {
+        undecided++;
+        linearizable = false;
+        sessionsHold = false;
+      }
+    }
+    tell(finding.sentence());
+  }
+
+  private void tell(String clash) {
+    clashCount++;
+    if (clashes.size() < MOST_CLASHES) {
+      clashes.add(clash);
+    }
+  }
+
+  private LinearizabilityResult verdict() {
+    if (clashCount > clashes.size()) {
+      clashes.add("and " + (clashCount - clashes.size()) + " more");
+    }
+    return new LinearizabilityResult(linearizable, sessionsHold, operations, objects, undecided, clashes);
+  }
+}

@@ -1,0 +1,180 @@
+package io.seatkeeper.testbed.history;
+
+import io.seatkeeper.testbed.history.HistoryEntry.Seen;
+import io.seatkeeper.testbed.history.ObjectOperation.Kind;
+import io.seatkeeper.testbed.history.ObjectObservation.Share;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Gathers what a history tells of one object. */
+final class ObjectHistoryBuilder {
+  /** The first numbers are the phantom's and the stranger's. */
+  private static final int FIRST_NUMBER = 2;
+
+  private final String label;
+  private final int capacity;
+  private final boolean area;
+  private final TokenLifetimes lifetimes;
+  private final Map<String, Integer> tokens = new LinkedHashMap<>();
+  private final Map<String, Integer> orders = new LinkedHashMap<>();
+  private final List<ObjectOperation> steps = new ArrayList<>();
+  private int heldBefore;
+  private int bookedBefore;
+
+  ObjectHistoryBuilder(String label, int capacity, boolean area, TokenLifetimes lifetimes) {
+    this.label = label;
+    this.capacity = capacity;
+    this.area = area;
+    this.lifetimes = lifetimes;
+  }
+
+  /** What the map showed when the history began. */
+  void before(Seen seen) {
+    if (seen.isCount()) {
+      heldBefore = seen.held();
+      bookedBefore = seen.booked();
+    } else if (seen.status().equals("held")) {
+      heldBefore = 1;
+    } else if (!seen.status().equals("free")) {
+      bookedBefore = 1;
+    }
+  }
+
+  /**
+   * A change or a refusal.
+   *
+   * @param doneMicros before when it took effect; {@link ObjectOperation#NEVER} when perhaps never
+   */
+  void step(HistoryEntry entry, Kind kind, int quantity, long doneMicros) {
+    boolean unexplained =
+        area && kind == Kind.NO_ROOM && lifetimes.firstWildcardMicros() <= entry.endMicros();
+    if (!unexplained) {
+      steps.add(
+          new ObjectOperation(
+              kind,
+              entry.token().isEmpty() ? -1 : token(entry.token()),
+              entry.order().isEmpty() ? -1 : order(entry.order()),
+              quantity,
+              entry.startMicros(),
+              doneMicros,
+              entry,
+              null,
+              List.of()));
+    }
+  }
+
+  /**
+   * A read.
+   *
+   * @param seen all that it shows of this object
+   * @param complete whether nobody has anything but those whom it names
+   * @param known the orders of the history
+   */
+  void see(HistoryEntry entry, List<Seen> seen, boolean complete, HistoryFile file, Set<String> known) {
+    Map<Integer, Integer> held = new LinkedHashMap<>();
+    Map<Integer, Integer> booked = new LinkedHashMap<>();
+    int heldTotal = 0;
+    int bookedTotal = 0;
+    for (Seen each : seen) {
+      if (each.isCount()) {
+        continue;
+      }
+      switch (each.status()) {
+        case "held" -> {
+          heldTotal += each.quantity();
+          String token = file.tokenNames().getOrDefault(each.token(), "");
+          if (!token.isEmpty()) {
+            held.merge(token(token), each.quantity(), Integer::sum);
+          }
+        }
+        case "booked" -> {
+          bookedTotal += each.quantity();
+          if (!each.order().isEmpty()) {
+            boolean strange = !known.contains(each.order());
+            int order = strange ? ObjectHistory.STRANGER : order(each.order());
+            booked.merge(order, each.quantity(), Integer::sum);
+          }
+        }
+        case "free" -> {
+          // Nobody has it.
+        }
+        default -> {
+          return;
+        }
+      }
+    }
+    List<Share> shares = new ArrayList<>();
+    held.forEach((token, quantity) -> shares.add(new Share(false, token, quantity)));
+    booked.forEach((order, quantity) -> shares.add(new Share(true, order, quantity)));
+    boolean whole = complete || !area;
+    ObjectObservation objectObservation = new ObjectObservation(whole ? heldTotal : -1, whole ? bookedTotal : -1, shares);
+    if (whole || !shares.isEmpty()) {
+      long start =
+          entry.reading() == HistoryEntry.Reading.LINEARIZABLE ? entry.startMicros() : ObjectOperation.EVER;
+      steps.add(
+          new ObjectOperation(Kind.SEE, -1, -1, 0, start, entry.endMicros(), entry, objectObservation, List.of()));
+    }
+  }
+
+  private int token(String token) {
+    return tokens.computeIfAbsent(token, _ -> tokens.size() + FIRST_NUMBER);
+  }
+
+  private int order(String order) {
+    return orders.computeIfAbsent(order, _ -> orders.size() + FIRST_NUMBER);
+  }
+
+  ObjectHistory build(CausalDependencies causalDependencies) {
+    Map<Integer, Integer> most = new HashMap<>();
+    steps.forEach(step -> most.merge(step.token(), step.quantity(), Math::max));
+    tokens.forEach(
+        (token, number) -> live(token, number, Math.max(1, most.getOrDefault(number, 1))));
+    if (heldBefore > 0) {
+      steps.add(end(ObjectHistory.STRANGER, ObjectOperation.EVER, ObjectOperation.NEVER, null));
+    }
+    steps.sort(Comparator.comparingLong(ObjectOperation::startMicros));
+    return new ObjectHistory(
+        label,
+        capacity,
+        tokens.size() + FIRST_NUMBER,
+        orders.size() + FIRST_NUMBER,
+        heldBefore,
+        bookedBefore,
+        area ? ObjectOperation.NEVER : lifetimes.firstWildcardMicros(),
+        CausalOrdering.ordered(steps, causalDependencies));
+  }
+
+  /** How a token may have ended, and what it may have taken without anybody knowing. */
+  private void live(String token, int number, int quantity) {
+    TokenLifetimes.Life life = lifetimes.of(token);
+    for (HistoryEntry wildcard : life.wildcards()) {
+      steps.add(
+          new ObjectOperation(
+              Kind.HOLD,
+              number,
+              -1,
+              quantity,
+              wildcard.startMicros(),
+              ObjectOperation.NEVER,
+              wildcard,
+              null,
+              List.of()));
+    }
+    for (HistoryEntry ending : life.ends()) {
+      long until = ending.ok() ? ending.endMicros() : ObjectOperation.NEVER;
+      steps.add(end(number, ending.startMicros(), until, ending));
+    }
+    steps.add(end(number, life.earliestEndMicros(), life.latestEndMicros(), null));
+  }
+
+  private static ObjectOperation end(
+      int token, long fromMicros, long untilMicros, @Nullable HistoryEntry entry) {
+    return new ObjectOperation(Kind.END, token, -1, 0, fromMicros, untilMicros, entry, null, List.of());
+  }
+}

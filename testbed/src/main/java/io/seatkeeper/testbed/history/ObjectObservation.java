@@ -1,0 +1,46 @@
+package io.seatkeeper.testbed.history;
+
+import java.util.List;
+
+/**
+ * What a read showed of one object.
+ *
+ * @param heldTotal places held by whomever; below 0 when it does not say
+ * @param bookedTotal places booked by whomever; below 0 when it does not say
+ * @param shares what it says single owners have
+ */
+record ObjectObservation(int heldTotal, int bookedTotal, List<Share> shares) {
+  ObjectObservation {
+    shares = List.copyOf(shares);
+  }
+
+  /** A token's or an order's part, by its number among those of the object. */
+  record Share(boolean booked, int owner, int quantity) {}
+
+  /** What it says a token holds; below 0 when it does not say. */
+  int heldBy(int token) {
+    return share(false, token, heldTotal >= 0 && heldTotal == listed(false));
+  }
+
+  /** What it says an order has booked; below 0 when it does not say. */
+  int bookedBy(int order) {
+    return share(true, order, bookedTotal >= 0 && bookedTotal == listed(true));
+  }
+
+  private int share(boolean booked, int owner, boolean complete) {
+    for (Share share : shares) {
+      if (share.booked() == booked && share.owner() == owner) {
+        return share.quantity();
+      }
+    }
+    return complete ? 0 : -1;
+  }
+
+  private int listed(boolean booked) {
+    int listed = 0;
+    for (Share share : shares) {
+      listed += share.booked() == booked ? share.quantity() : 0;
+    }
+    return listed;
+  }
+}

@@ -1,0 +1,101 @@
+package io.seatkeeper.testbed.history;
+
+import io.seatkeeper.testbed.history.HistoryEntry.Action;
+import io.seatkeeper.testbed.history.HistoryEntry.Ending;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** What must be true of a hold token over all objects: it ends once, and not too early. */
+final class TokenExpiryCheck {
+  private final TokenLifetimes lives;
+  private final ViolationFormatter violationFormatter;
+  private final List<String> clashes = new ArrayList<>();
+
+  private TokenExpiryCheck(TokenLifetimes lives, ViolationFormatter violationFormatter) {
+    this.lives = lives;
+    this.violationFormatter = violationFormatter;
+  }
+
+  /** A sentence for each token that is not well. */
+  static List<String> clashes(TokenLifetimes lives, ViolationFormatter violationFormatter) {
+    TokenExpiryCheck check = new TokenExpiryCheck(lives, violationFormatter);
+    check.lives.all().values().forEach(check::check);
+    return check.clashes;
+  }
+
+  private void check(TokenLifetimes.Life life) {
+    HistoryEntry gone = firstGone(life);
+    HistoryEntry alive = lastAlive(life);
+    if (gone != null && alive != null && alive.startMicros() > gone.endMicros()) {
+      clashes.add(violationFormatter.ofToken(alive, "the token had ended by then: ", gone));
+      return;
+    }
+    for (HistoryEntry entry : life.entries()) {
+      if (entry.refused("TOKEN_EXPIRED")
+          && entry.endMicros() < life.earliestEndMicros()
+          && life.ends().stream().noneMatch(end -> end.startMicros() <= entry.endMicros())) {
+        HistoryEntry held = longest(life);
+        if (held != null) {
+          clashes.add(
+              violationFormatter.ofToken(
+                  entry, "its hold had " + held.remainingMillis() + " ms left after ", held));
+          return;
+        }
+      }
+    }
+  }
+
+  /** By which request it was first known to have ended. */
+  private static @Nullable HistoryEntry firstGone(TokenLifetimes.Life life) {
+    HistoryEntry first = null;
+    for (HistoryEntry entry : life.entries()) {
+      boolean gone = entry.refused("TOKEN_EXPIRED") || (entry.action() == Action.END && entry.ok());
+      if (gone && (first == null || entry.endMicros() < first.endMicros())) {
+        first = entry;
+      }
+    }
+    return first;
+  }
+
+  /** The last request that a token which had ended could not have got. */
+  private static @Nullable HistoryEntry lastAlive(TokenLifetimes.Life life) {
+    HistoryEntry last = null;
+    for (HistoryEntry entry : life.entries()) {
+      boolean alive =
+          switch (entry.action()) {
+            case HOLD, BEST, RELEASE -> entry.ok();
+            case BOOK -> entry.ok() && isOnlyBooking(life, entry);
+            case TOKEN, END, LOOK, MAP, OWNERS -> false;
+          };
+      if (alive && (last == null || entry.startMicros() > last.startMicros())) {
+        last = entry;
+      }
+    }
+    return last;
+  }
+
+  /** An order that has its objects already is told so for ever, whatever became of the token. */
+  private static boolean isOnlyBooking(TokenLifetimes.Life life, HistoryEntry booking) {
+    return life.entries().stream()
+        .noneMatch(
+            entry ->
+                entry.line() != booking.line()
+                    && entry.action() == Action.BOOK
+                    && entry.ending() != Ending.REFUSED
+                    && entry.order().equals(booking.order()));
+  }
+
+  private static @Nullable HistoryEntry longest(TokenLifetimes.Life life) {
+    HistoryEntry longest = null;
+    for (HistoryEntry entry : life.entries()) {
+      boolean held = entry.ok() && (entry.action() == Action.HOLD || entry.action() == Action.BEST);
+      if (held
+          && (longest == null
+              || HoldExpiryBounds.earliestEndMicros(entry) > HoldExpiryBounds.earliestEndMicros(longest))) {
+        longest = entry;
+      }
+    }
+    return longest;
+  }
+}

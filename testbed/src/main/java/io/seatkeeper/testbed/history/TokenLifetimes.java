@@ -1,0 +1,84 @@
+package io.seatkeeper.testbed.history;
+
+import io.seatkeeper.testbed.history.HistoryEntry.Action;
+import io.seatkeeper.testbed.history.HistoryEntry.Ending;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** What a history tells of each hold token, over all objects. */
+final class TokenLifetimes {
+  private final Map<String, Life> lives = new HashMap<>();
+  private long firstWildcardMicros = ObjectOperation.NEVER;
+
+  /** One token's requests, and when by its answers its deadline passes. */
+  static final class Life {
+    private final List<HistoryEntry> entries = new ArrayList<>();
+    private long earliestEndMicros = ObjectOperation.EVER;
+    private long latestEndMicros = ObjectOperation.NEVER;
+
+    /** All that was asked for the token, in the order of the lines. */
+    List<HistoryEntry> entries() {
+      return entries;
+    }
+
+    /** Before this moment it cannot have ended by itself. */
+    long earliestEndMicros() {
+      return earliestEndMicros;
+    }
+
+    /** After this moment it must have ended; {@link ObjectOperation#NEVER} when nobody can tell. */
+    long latestEndMicros() {
+      return Math.max(earliestEndMicros, latestEndMicros);
+    }
+
+    /** Requests to end it, carried out or perhaps. */
+    List<HistoryEntry> ends() {
+      return entries.stream()
+          .filter(entry -> entry.action() == Action.END && entry.ending() != Ending.REFUSED)
+          .toList();
+    }
+
+    /** Requests for the best available of which nobody knows what they took. */
+    List<HistoryEntry> wildcards() {
+      return entries.stream().filter(TokenLifetimes::isWildcard).toList();
+    }
+  }
+
+  TokenLifetimes(HistoryFile file) {
+    HoldExpiryBounds clock = new HoldExpiryBounds(file.entries());
+    for (HistoryEntry entry : file.entries()) {
+      if (entry.token().isEmpty() || entry.action() == Action.TOKEN) {
+        continue;
+      }
+      Life life = lives.computeIfAbsent(entry.token(), _ -> new Life());
+      life.entries.add(entry);
+      if (isWildcard(entry)) {
+        firstWildcardMicros = Math.min(firstWildcardMicros, entry.startMicros());
+      }
+      if (entry.ok() && (entry.action() == Action.HOLD || entry.action() == Action.BEST)) {
+        long earliest = HoldExpiryBounds.earliestEndMicros(entry);
+        life.earliestEndMicros = Math.max(life.earliestEndMicros, earliest);
+        life.latestEndMicros = Math.min(life.latestEndMicros, clock.latestEndMicros(entry));
+      }
+    }
+  }
+
+  static boolean isWildcard(HistoryEntry entry) {
+    return entry.action() == Action.BEST && entry.ending() == Ending.OPEN;
+  }
+
+  Life of(String token) {
+    return lives.getOrDefault(token, new Life());
+  }
+
+  Map<String, Life> all() {
+    return lives;
+  }
+
+  /** From when on something may have taken what nobody knows; never, mostly. */
+  long firstWildcardMicros() {
+    return firstWildcardMicros;
+  }
+}

@@ -1,0 +1,137 @@
+package io.seatkeeper.testbed.history;
+
+import io.seatkeeper.testbed.history.ObjectObservation.Share;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What an area's history tells of one hold token and its orders, as if there were room for
+ * everybody. Where the whole can be explained each of these can, and they are quickly decided: what
+ * is wrong with one owner's share shows here.
+ */
+final class TokenProjection {
+  private static final int ROOM = Integer.MAX_VALUE / 2;
+  private static final int FIRST_NUMBER = 2;
+
+  private final ObjectHistory place;
+
+  /** The token whose places an order has; the order itself, negative, where it had none. */
+  private final Map<Integer, Integer> groupOfOrder = new HashMap<>();
+
+  private TokenProjection(ObjectHistory place) {
+    this.place = place;
+    for (ObjectOperation operation : place.steps()) {
+      if (operation.order() >= 0) {
+        int group = operation.token() >= 0 ? operation.token() : -operation.order();
+        groupOfOrder.merge(operation.order(), group, Math::max);
+      }
+    }
+  }
+
+  /** A history for each token of an area. */
+  static List<ObjectHistory> of(ObjectHistory place) {
+    return new TokenProjection(place).histories();
+  }
+
+  private List<ObjectHistory> histories() {
+    Map<Integer, List<ObjectOperation>> groups = new LinkedHashMap<>();
+    for (ObjectOperation operation : place.steps()) {
+      if (operation.sight() != null) {
+        see(operation, groups);
+      } else if (operation.kind() != ObjectOperation.Kind.NO_ROOM && operation.token() != ObjectHistory.STRANGER) {
+        int group = operation.order() >= 0 ? group(operation.order()) : operation.token();
+        groups.computeIfAbsent(group, _ -> new ArrayList<>()).add(operation);
+      }
+    }
+    return groups.values().stream().map(this::history).toList();
+  }
+
+  private int group(int order) {
+    return groupOfOrder.getOrDefault(order, -order);
+  }
+
+  private ObjectHistory history(List<ObjectOperation> steps) {
+    Map<Integer, Integer> tokens = new HashMap<>();
+    Map<Integer, Integer> orders = new HashMap<>();
+    IdentityHashMap<ObjectOperation, ObjectOperation> renumbered = new IdentityHashMap<>();
+    List<ObjectOperation> own = new ArrayList<>(steps.size());
+    for (ObjectOperation operation : steps) {
+      ObjectOperation mine =
+          new ObjectOperation(
+              operation.kind(),
+              operation.token() < 0 ? -1 : number(tokens, operation.token()),
+              operation.order() < 0 ? -1 : number(orders, operation.order()),
+              operation.quantity(),
+              operation.startMicros(),
+              operation.endMicros(),
+              operation.entry(),
+              operation.sight() == null ? null : renumber(operation.sight(), tokens, orders),
+              List.of());
+      renumbered.put(operation, mine);
+      own.add(mine);
+    }
+    for (int at = 0; at < own.size(); at++) {
+      List<ObjectOperation> behind = new ArrayList<>();
+      for (ObjectOperation before : steps.get(at).behind()) {
+        ObjectOperation mine = renumbered.get(before);
+        if (mine != null) {
+          behind.add(mine);
+        }
+      }
+      own.set(at, behind.isEmpty() ? own.get(at) : own.get(at).behind(behind));
+    }
+    return new ObjectHistory(
+        place.label(),
+        ROOM,
+        tokens.size() + FIRST_NUMBER,
+        orders.size() + FIRST_NUMBER,
+        0,
+        0,
+        ObjectOperation.NEVER,
+        own);
+  }
+
+  private static ObjectObservation renumber(
+      ObjectObservation objectObservation, Map<Integer, Integer> tokens, Map<Integer, Integer> orders) {
+    List<Share> shares = new ArrayList<>();
+    for (Share share : objectObservation.shares()) {
+      int owner = number(share.booked() ? orders : tokens, share.owner());
+      shares.add(new Share(share.booked(), owner, share.quantity()));
+    }
+    return new ObjectObservation(-1, -1, shares);
+  }
+
+  private static int number(Map<Integer, Integer> numbers, int of) {
+    return numbers.computeIfAbsent(of, _ -> numbers.size() + FIRST_NUMBER);
+  }
+
+  /** Shows each owner's share to the owner alone. */
+  private void see(ObjectOperation read, Map<Integer, List<ObjectOperation>> groups) {
+    Map<Integer, List<Share>> shares = new LinkedHashMap<>();
+    ObjectObservation objectObservation = read.sight();
+    if (objectObservation == null) {
+      return;
+    }
+    for (int token = ObjectHistory.STRANGER + 1; token < place.tokens(); token++) {
+      add(shares, token, new Share(false, token, objectObservation.heldBy(token)));
+    }
+    for (int order = ObjectHistory.STRANGER + 1; order < place.orders(); order++) {
+      add(shares, group(order), new Share(true, order, objectObservation.bookedBy(order)));
+    }
+    shares.forEach(
+        (group, own) ->
+            groups
+                .computeIfAbsent(group, _ -> new ArrayList<>())
+                .add(read.showing(new ObjectObservation(-1, -1, own))));
+  }
+
+  private static void add(Map<Integer, List<Share>> shares, int group, Share share) {
+    if (share.quantity() >= 0) {
+      shares.computeIfAbsent(group, _ -> new ArrayList<>()).add(share);
+    }
+  }
+}

@@ -1,0 +1,199 @@
+package io.seatkeeper.testbed.history;
+
+import io.seatkeeper.testbed.history.HistoryEntry.Seen;
+import java.util.Locale;
+import java.util.Map;
+import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
+
+/** Facts of a history in words for people, each with its line. */
+final class ViolationFormatter {
+  private static final int TOKEN_CHARACTERS = 16;
+
+  /** Shares of an area that a read names. */
+  private static final int MOST_SHARES = 6;
+
+  private final HistoryFile file;
+  private final boolean naming;
+
+  /**
+   * Words for one file.
+   *
+   * @param naming whether there are several files, so that each fact must name its own
+   */
+  ViolationFormatter(HistoryFile file, boolean naming) {
+    this.file = file;
+    this.naming = naming;
+  }
+
+  /** What excludes each other about one object. */
+  String clash(ObjectHistory place, LinearizationSearch.Stuck stuck) {
+    HistoryEntry entry = stuck.step().entry();
+    HistoryEntry other = other(stuck, entry);
+    String first = entry == null ? "a hold must have ended" : fact(entry, place.label());
+    String second = other == null ? "" : fact(other, place.label());
+    String name = name(place);
+    return switch (stuck.step().kind()) {
+      case HOLD, BOOK, GIVE_BACK, UNBOOK, END ->
+          name
+              + " "
+              + first
+              + (second.isEmpty()
+                  ? "; but that was not possible at any moment in between."
+                  : "; but " + second + ", and no order of events allows both.");
+      case NO_ROOM ->
+          name
+              + " "
+              + first
+              + "; but it was to be had then"
+              + (second.isEmpty()
+                  ? ": nobody in the history had it."
+                  : ": the last before was " + second + ".");
+      case NOT_HELD, NOT_BOOKED ->
+          name + " " + first + "; but it was so" + (second.isEmpty() ? "." : ": " + second + ".");
+      case SEE ->
+          name
+              + " "
+              + first
+              + (second.isEmpty()
+                  ? "; but nothing in the history made it so."
+                  : "; but " + second + ", and no moment that the read may show is like that.");
+    };
+  }
+
+  private static @Nullable HistoryEntry other(LinearizationSearch.Stuck stuck, @Nullable HistoryEntry entry) {
+    int line = entry == null ? 0 : entry.line();
+    HistoryEntry owner = stuck.owner() == null ? null : stuck.owner().entry();
+    if (owner != null && owner.line() != line) {
+      return owner;
+    }
+    HistoryEntry before = stuck.before() == null ? null : stuck.before().entry();
+    if (before != null && before.line() != line) {
+      return before;
+    }
+    return null;
+  }
+
+  /** A read that shows less than an earlier one of the same client. */
+  String backwards(ObjectHistory place, HistoryEntry read, HistoryEntry earlier) {
+    return name(place)
+        + " "
+        + fact(read, place.label())
+        + "; but its client had seen more already: "
+        + fact(earlier, place.label())
+        + ".";
+  }
+
+  /** Two facts about a hold token. */
+  String ofToken(HistoryEntry one, String between, HistoryEntry other) {
+    return prefix()
+        + "Token "
+        + token(one.token())
+        + ": "
+        + fact(one, label(one))
+        + "; but "
+        + between
+        + fact(other, label(other))
+        + ".";
+  }
+
+  /** What could not be decided about an object. */
+  String undecided(ObjectHistory place) {
+    return name(place)
+        + " not decided: "
+        + place.steps().size()
+        + " steps have too many orders to try them all within the bounds.";
+  }
+
+  private static String label(HistoryEntry entry) {
+    return entry.parts().isEmpty() ? "" : entry.parts().getFirst().label();
+  }
+
+  private String name(ObjectHistory place) {
+    String capacity =
+        file.isArea(place.label()) ? " (for " + file.capacity(place.label()) + ")" : "";
+    return prefix() + place.label() + capacity + ":";
+  }
+
+  private String prefix() {
+    return naming ? file.path().getFileName() + ", " : "";
+  }
+
+  /** One line, as it concerns one object. */
+  String fact(HistoryEntry entry, String label) {
+    return String.format(
+        Locale.ROOT,
+        "line %d (fan %d %s, %.6f to %.6f s)",
+        entry.line(),
+        entry.fan(),
+        what(entry, label),
+        entry.startMicros() / 1e6,
+        entry.endMicros() / 1e6);
+  }
+
+  private String what(HistoryEntry entry, String label) {
+    String places = quantity(entry, label);
+    String done =
+        switch (entry.action()) {
+          case TOKEN -> "got a token";
+          case HOLD, BEST -> "held " + places + " for token " + token(entry.token()) + left(entry);
+          case BOOK -> "booked " + places + " for order " + entry.order();
+          case RELEASE -> "gave back " + places;
+          case END -> "ended token " + token(entry.token());
+          case LOOK, MAP, OWNERS -> "read it as " + seen(entry, label);
+        };
+    return switch (entry.ending()) {
+      case OK -> entry.action().isRead() ? done : done + ", acknowledged";
+      case REFUSED -> "was refused, as " + entry.code() + ", what would have " + done;
+      case OPEN -> "perhaps " + done + ", nobody said";
+    };
+  }
+
+  private static String left(HistoryEntry entry) {
+    return entry.ok() && entry.remainingMillis() > 0
+        ? " with " + entry.remainingMillis() + " ms to go"
+        : "";
+  }
+
+  private String quantity(HistoryEntry entry, String label) {
+    if (!file.isArea(label)) {
+      return label.isEmpty() ? "nothing" : label;
+    }
+    int quantity =
+        entry.parts().stream()
+            .filter(part -> part.label().equals(label))
+            .mapToInt(HistoryEntry.Part::quantity)
+            .sum();
+    return quantity + " places of " + label;
+  }
+
+  private String seen(HistoryEntry entry, String label) {
+    StringJoiner shares = new StringJoiner(", ");
+    int told = 0;
+    for (Seen seen : entry.seen()) {
+      if (seen.label().equals(label) && !seen.isCount()) {
+        String owner =
+            !seen.order().isEmpty()
+                ? " by order " + seen.order()
+                : !seen.token().isEmpty() ? " by token " + seen.token() : "";
+        String quantity = file.isArea(label) ? seen.quantity() + " " : "";
+        if (++told <= MOST_SHARES) {
+          shares.add(quantity + seen.status() + owner);
+        }
+      }
+    }
+    if (told > MOST_SHARES) {
+      shares.add("and " + (told - MOST_SHARES) + " other shares");
+    }
+    return shares.length() == 0 ? "free" : shares.toString();
+  }
+
+  private String token(String token) {
+    for (Map.Entry<String, String> name : file.tokenNames().entrySet()) {
+      if (name.getValue().equals(token)) {
+        return name.getKey();
+      }
+    }
+    return token.length() <= TOKEN_CHARACTERS ? token : token.substring(0, TOKEN_CHARACTERS) + "…";
+  }
+}

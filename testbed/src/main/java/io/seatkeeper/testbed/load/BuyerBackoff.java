@@ -1,0 +1,69 @@
+package io.seatkeeper.testbed.load;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * How a fan waits before asking again: as long as the server asked for, outside, so that others may
+ * shop meanwhile; but not with a hold token that would have ended by then. Such a fan stays away as
+ * long, and then begins anew, as somebody does who reloads the page.
+ */
+final class BuyerBackoff implements RetryingCaller.Pause {
+  private final BuyerPacer buyerPacer;
+  private final RetryPolicy retries;
+  private boolean hasToken;
+  private long tokenEndNanos;
+  private boolean away;
+  private long backNanos;
+
+  BuyerBackoff(BuyerPacer buyerPacer, RetryPolicy retries) {
+    this.buyerPacer = buyerPacer;
+    this.retries = retries;
+  }
+
+  /** The fan has a hold token until then. */
+  void tokenUntil(long nanos) {
+    hasToken = true;
+    tokenEndNanos = nanos;
+  }
+
+  @Override
+  public boolean before(int sends, long askedMillis, boolean uncertain, double random)
+      throws InterruptedException {
+    boolean told = askedMillis > 0;
+    long ownMillis = retries.pauseMillis(sends, 0, random);
+    long millis = told ? retries.toldMillis(sends, askedMillis, random) : ownMillis;
+    if (uncertain) {
+      // Only an answer says whether something was bought, also when the sale is over meanwhile.
+      if (!wait(told, millis)) {
+        Thread.sleep(ownMillis);
+      }
+      return true;
+    }
+    long nextNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+    boolean tooLate = hasToken ? nextNanos - tokenEndNanos >= 0 : told;
+    if (tooLate) {
+      away = true;
+      backNanos = nextNanos;
+      return false;
+    }
+    return wait(told, millis);
+  }
+
+  private boolean wait(boolean told, long millis) throws InterruptedException {
+    return told ? buyerPacer.stepOut(millis) : buyerPacer.rest(millis);
+  }
+
+  /** Whether there is no use in asking for anything more on this visit. */
+  boolean away() {
+    return away;
+  }
+
+  /** Stays away as long as it takes, outside; the next visit begins without a token. */
+  void stayAway() throws InterruptedException {
+    if (away) {
+      buyerPacer.rest(TimeUnit.NANOSECONDS.toMillis(Math.max(0, backNanos - System.nanoTime())));
+    }
+    away = false;
+    hasToken = false;
+  }
+}

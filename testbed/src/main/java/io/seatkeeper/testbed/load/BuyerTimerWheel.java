@@ -1,0 +1,74 @@
+package io.seatkeeper.testbed.load;
+
+import java.util.Arrays;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * People who come back later, by the hundredth of a second: a list for each, so that hundreds of
+ * thousands may wait and none of them costs anything until then.
+ */
+final class BuyerTimerWheel {
+  private static final long SLOT_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+  /** More than anybody waits: 82 seconds. */
+  private static final int SLOTS = 8192;
+
+  private final @Nullable OpenLoopBuyer[] slots = new OpenLoopBuyer[SLOTS];
+  private long slot;
+  private int waiting;
+
+  BuyerTimerWheel(long nowNanos) {
+    slot = Math.floorDiv(nowNanos, SLOT_NANOS);
+  }
+
+  /** Notes when somebody comes back: at {@link OpenLoopBuyer#backNanos}, or as late as can be noted. */
+  void add(OpenLoopBuyer openLoopBuyer) {
+    long due = Math.clamp(Math.ceilDiv(openLoopBuyer.backNanos, SLOT_NANOS), slot + 1, slot + SLOTS - 1);
+    int at = (int) Math.floorMod(due, (long) SLOTS);
+    openLoopBuyer.next = slots[at];
+    slots[at] = openLoopBuyer;
+    waiting++;
+  }
+
+  /** Has all who are due join the line. */
+  void moveDue(long nowNanos, ConnectionWaitQueue queue) {
+    long now = Math.floorDiv(nowNanos, SLOT_NANOS);
+    while (slot < now) {
+      slot++;
+      int at = (int) Math.floorMod(slot, (long) SLOTS);
+      OpenLoopBuyer openLoopBuyer = slots[at];
+      slots[at] = null;
+      while (openLoopBuyer != null) {
+        OpenLoopBuyer next = openLoopBuyer.next;
+        openLoopBuyer.next = null;
+        openLoopBuyer.wantedNanos = nowNanos;
+        queue.add(openLoopBuyer);
+        waiting--;
+        openLoopBuyer = next;
+      }
+    }
+  }
+
+  /** How many are to come back. */
+  int waiting() {
+    return waiting;
+  }
+
+  /** Sends everybody home who holds nothing. */
+  void sendHome() {
+    OpenLoopBuyer[] all = Arrays.copyOf(slots, SLOTS);
+    Arrays.fill(slots, null);
+    waiting = 0;
+    for (OpenLoopBuyer first : all) {
+      OpenLoopBuyer openLoopBuyer = first;
+      while (openLoopBuyer != null) {
+        OpenLoopBuyer next = openLoopBuyer.next;
+        if (openLoopBuyer.step == OpenLoopBuyer.Step.BOOKING) {
+          add(openLoopBuyer);
+        }
+        openLoopBuyer = next;
+      }
+    }
+  }
+}

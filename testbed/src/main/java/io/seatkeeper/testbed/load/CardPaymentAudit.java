@@ -1,0 +1,162 @@
+package io.seatkeeper.testbed.load;
+
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/**
+ * The end of the money of orders that were paid by card: the provider's word against the orders',
+ * and theirs against the places.
+ *
+ * @param orders how many were opened
+ * @param paid how many are paid
+ * @param inSeats money for places that are booked, in minor units
+ * @param returned money that was returned
+ * @param due money that is due to buyers
+ * @param faults what is wrong; empty when all money ended in seats, was returned or is due
+ */
+public record CardPaymentAudit(
+    int orders, int paid, long inSeats, long returned, long due, List<String> faults) {
+  private static final int FAULTS_TOLD = 20;
+  private static final int PAGE = 1_000;
+  private static final long LOOK_MILLIS = 1_000;
+
+  /** Money of an order as its provider knows it, in minor units. */
+  public record Money(long reserved, long taken) {
+    /** None. */
+    public static final Money NONE = new Money(0, 0);
+  }
+
+  public CardPaymentAudit {
+    faults = List.copyOf(faults);
+  }
+
+  /** Whether nothing is wrong. */
+  public boolean ok() {
+    return faults.isEmpty();
+  }
+
+  /** The fields of a report. */
+  public JsonObject json() {
+    return new JsonObject()
+        .put("orders", orders)
+        .put("paid", paid)
+        .put("inSeats", inSeats)
+        .put("returned", returned)
+        .put("due", due)
+        .put("faults", new JsonArray(faults));
+  }
+
+  /** The same in a line for people. */
+  public String text() {
+    return String.format(
+        Locale.ROOT,
+        "%,d orders by card, %,d paid: %,.2f for seats, %,.2f returned, %,.2f due to buyers",
+        orders,
+        paid,
+        inSeats / 100.0,
+        returned / 100.0,
+        due / 100.0);
+  }
+
+  /**
+   * Counts, as soon as nothing is under way any more.
+   *
+   * @param provider says how an order's money stands there
+   * @param patienceMillis how long that may take
+   */
+  public static CardPaymentAudit of(
+      SimulatedCardBuyers buyers, List<String> orders, Function<String, Money> provider, long patienceMillis)
+      throws InterruptedException {
+    long startNanos = System.nanoTime();
+    Map<String, JsonObject> settled = new HashMap<>();
+    List<String> left = new ArrayList<>(orders);
+    List<String> faults = new ArrayList<>();
+    while (!left.isEmpty()) {
+      List<String> now = List.copyOf(left);
+      faults.clear();
+      for (String order : now) {
+        JsonObject known = buyers.read("/orders/" + order + "?consistency=linearizable");
+        String fault = fault(order, known, provider.apply(order));
+        if (fault.isEmpty()) {
+          settled.put(order, known);
+          left.remove(order);
+        } else if (faults.size() < FAULTS_TOLD) {
+          faults.add(fault);
+        }
+      }
+      if (System.nanoTime() - startNanos > TimeUnit.MILLISECONDS.toNanos(patienceMillis)) {
+        break;
+      }
+      Thread.sleep(left.isEmpty() ? 0 : LOOK_MILLIS);
+    }
+    compareWithSeats(buyers, settled, faults);
+    List<JsonObject> paid = settled.values().stream().filter(CardPaymentAudit::isPaid).toList();
+    return new CardPaymentAudit(
+        orders.size(),
+        paid.size(),
+        paid.stream().mapToLong(order -> order.getLong("total", 0L)).sum(),
+        settled.values().stream().mapToLong(order -> order.getLong("refunded", 0L)).sum(),
+        settled.values().stream().mapToLong(order -> order.getLong("refundDue", 0L)).sum(),
+        faults);
+  }
+
+  private static boolean isPaid(JsonObject order) {
+    return order.getString("state", "").equals("captured");
+  }
+
+  /** The reason why an order and its money are not at rest and alike; empty for none. */
+  private static String fault(String reference, JsonObject order, Money money) {
+    String state = order.getString("state", "not to be read");
+    long due = order.getLong("refundDue", 0L);
+    long owned = isPaid(order) ? order.getLong("total", 0L) : 0;
+    boolean over =
+        order.containsKey("state") && !state.equals("open") && !state.equals("confirmed");
+    return over && money.reserved == 0 && money.taken == owned + due
+        ? ""
+        : "%s is %s, costs %d and has %d due; %d are reserved for it and %d taken"
+            .formatted(
+                reference, state, order.getLong("total", 0L), due, money.reserved, money.taken);
+  }
+
+  /** Paid orders have their places, others have none, and no seat has two orders. */
+  private static void compareWithSeats(
+      SimulatedCardBuyers buyers, Map<String, JsonObject> orders, List<String> faults)
+      throws InterruptedException {
+    Map<String, Map<String, Integer>> booked = new HashMap<>();
+    JsonObject page;
+    String after = "";
+    do {
+      page = buyers.read("/owners?limit=" + PAGE + after);
+      for (Object each : page.getJsonArray("items", new JsonArray())) {
+        JsonObject owner = (JsonObject) each;
+        if (owner.getString("status", "").equals("booked")) {
+          booked
+              .computeIfAbsent(owner.getString("order", ""), _ -> new HashMap<>())
+              .merge(owner.getString("label"), owner.getInteger("quantity", 1), Integer::sum);
+        }
+      }
+      after = "&after=" + page.getValue("next");
+    } while (page.getValue("next") != null);
+    orders.forEach(
+        (reference, order) -> {
+          Map<String, Integer> bought = new HashMap<>();
+          for (Object each : order.getJsonArray("lines", new JsonArray())) {
+            JsonObject line = (JsonObject) each;
+            if (isPaid(order)) {
+              bought.merge(line.getString("label"), line.getInteger("quantity"), Integer::sum);
+            }
+          }
+          Map<String, Integer> has = booked.getOrDefault(reference, Map.of());
+          if (!has.equals(bought) && faults.size() < FAULTS_TOLD) {
+            faults.add("%s has paid for %s and has %s".formatted(reference, bought, has));
+          }
+        });
+  }
+}

@@ -1,0 +1,22 @@
+package io.seatkeeper.testbed.load;
+
+import java.io.IOException;
+
+/** What requests to the nodes of one cluster go over. */
+@FunctionalInterface
+interface ClusterTransport {
+  /**
+   * Sends, and reads the answer. Where a node cannot be reached the others are tried at once.
+   *
+   * @throws NotSentException when no node can be reached
+   * @throws IOException when the connection broke: the node may or may not have acted
+   */
+  Timed exchange(LoadHttpRequest request) throws IOException, InterruptedException;
+
+  /**
+   * An answer and the time since its request went out, in nanoseconds.
+   *
+   * @param wireNanos without the wait for a connection
+   */
+  record Timed(LoadHttpResponse answer, long wireNanos) {}
+}

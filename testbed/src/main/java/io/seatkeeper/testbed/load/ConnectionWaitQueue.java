@@ -1,0 +1,41 @@
+package io.seatkeeper.testbed.load;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.NoSuchElementException;
+
+/**
+ * People who wait for a connection. Those whom the node has let in go first: with a browser they
+ * would have kept theirs.
+ */
+final class ConnectionWaitQueue {
+  private final Deque<OpenLoopBuyer> letIn = new ArrayDeque<>();
+  private final Deque<OpenLoopBuyer> others = new ArrayDeque<>();
+
+  void add(OpenLoopBuyer openLoopBuyer) {
+    (openLoopBuyer.step == OpenLoopBuyer.Step.TOKEN ? others : letIn).add(openLoopBuyer);
+  }
+
+  boolean isEmpty() {
+    return letIn.isEmpty() && others.isEmpty();
+  }
+
+  int size() {
+    return letIn.size() + others.size();
+  }
+
+  /**
+   * The next one.
+   *
+   * @throws NoSuchElementException when nobody waits
+   */
+  OpenLoopBuyer remove() {
+    return letIn.isEmpty() ? others.remove() : letIn.remove();
+  }
+
+  /** Sends everybody home who holds nothing. */
+  void sendHome() {
+    others.clear();
+    letIn.removeIf(openLoopBuyer -> openLoopBuyer.step != OpenLoopBuyer.Step.BOOKING);
+  }
+}

@@ -1,0 +1,125 @@
+package io.seatkeeper.testbed.load;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.net.URLEncoder;
+import java.util.List;
+import java.util.SplittableRandom;
+
+/**
+ * One fan's looks at single objects, for the history: whether a node shows the fan's own changes to
+ * who brings their causal token, and the truth to who asks for it. Without a history nobody looks.
+ */
+final class ConsistencyReadProbe {
+  private static final int SESSION_PERCENT = 12;
+  private static final int LINEARIZABLE_PERCENT = 3;
+
+  private final int fan;
+  private final String event;
+  private final RetryingCaller caller;
+  private final HistoryRecorder history;
+  private final SplittableRandom random;
+  private String newest = "";
+
+  ConsistencyReadProbe(int fan, String event, RetryingCaller caller, HistoryRecorder history, long seed) {
+    this.fan = fan;
+    this.event = event;
+    this.caller = caller;
+    this.history = history;
+    this.random = new SplittableRandom(seed);
+  }
+
+  /** An answer about the event gave a causal token; an empty one says nothing. */
+  void given(String causalToken) {
+    if (!causalToken.isEmpty()) {
+      newest = causalToken;
+    }
+  }
+
+  /** Perhaps looks at one of the places that the fan just changed, or wanted to. */
+  void lookAt(List<ObjectQuantity> places, String holdToken, String order) throws InterruptedException {
+    if (!history.isKept() || places.isEmpty()) {
+      return;
+    }
+    int chance = random.nextInt(100);
+    ObjectQuantity place = places.get(random.nextInt(places.size()));
+    if (chance < SESSION_PERCENT) {
+      look(place, false, holdToken, order);
+    } else if (chance < SESSION_PERCENT + LINEARIZABLE_PERCENT) {
+      look(place, true, holdToken, order);
+    }
+  }
+
+  private void look(ObjectQuantity place, boolean linearizable, String holdToken, String order)
+      throws InterruptedException {
+    String path =
+        "/v1/events/"
+            + event
+            + "/objects/"
+            + URLEncoder.encode(place.label(), UTF_8).replace("+", "%20")
+            + (linearizable ? "?consistency=linearizable" : "");
+    String after = linearizable ? "" : newest;
+    FinalReply reply = caller.call(LoadHttpRequest.get(path).notBefore(after), random::nextDouble);
+    if (!reply.ok()) {
+      return;
+    }
+    try {
+      JsonArray saw = saw(new JsonObject(reply.body()), TokenName.of(holdToken), order);
+      String reading = linearizable ? "linearizable" : "session";
+      history.read(fan, "look", reading, after, "", saw, reply);
+    } catch (DecodeException | ClassCastException _) {
+      // Not what a node answers: nothing was seen.
+    }
+  }
+
+  /** An object's owner; of an area its counts and what is the fan's own. */
+  private static JsonArray saw(JsonObject object, String tokenName, String order) {
+    String label = object.getString("label");
+    JsonObject area = object.getJsonObject("area");
+    if (area == null) {
+      JsonObject one = new JsonObject().put("label", label);
+      one.put("status", object.getString("status", ""));
+      put(one, "order", object.getString("order", ""));
+      put(one, "token", object.getString("token", ""));
+      return new JsonArray().add(one);
+    }
+    JsonArray saw = new JsonArray();
+    saw.add(
+        new JsonObject()
+            .put("label", label)
+            .put("held", area.getInteger("held"))
+            .put("booked", area.getInteger("booked")));
+    if (!tokenName.isEmpty()) {
+      saw.add(share(object, label, "held", "token", tokenName));
+    }
+    if (!order.isEmpty()) {
+      saw.add(share(object, label, "booked", "order", order));
+    }
+    return saw;
+  }
+
+  private static JsonObject share(
+      JsonObject area, String label, String status, String by, String owner) {
+    int quantity = 0;
+    for (Object each : area.getJsonArray("owners", new JsonArray())) {
+      JsonObject share = (JsonObject) each;
+      if (share.getString("status", "").equals(status) && owner.equals(share.getString(by))) {
+        quantity += share.getInteger("quantity", 1);
+      }
+    }
+    return new JsonObject()
+        .put("label", label)
+        .put("status", status)
+        .put(by, owner)
+        .put("quantity", quantity);
+  }
+
+  private static void put(JsonObject into, String name, String text) {
+    if (!text.isEmpty()) {
+      into.put(name, text);
+    }
+  }
+}

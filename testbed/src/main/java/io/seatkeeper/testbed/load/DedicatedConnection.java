@@ -1,0 +1,117 @@
+package io.seatkeeper.testbed.load;
+
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One keep-alive connection to a cluster, opened when it is first needed, used by one at a time.
+ *
+ * <p>It has a node where it belongs. While that one is avoided it goes to the next that is not, and
+ * comes home afterwards.
+ */
+final class DedicatedConnection implements ClusterTransport, AutoCloseable {
+  private static final int ANSWER_MILLIS = 15_000;
+
+  /** Unused for longer, it may have been closed by the server, which is no failure. */
+  private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  private final ClusterNodes nodes;
+  private final int home;
+  private final int connectMillis;
+  private @Nullable HttpConnection connection;
+  private @Nullable NodeEndpointHealth node;
+  private long generation;
+  private long usedNanos;
+
+  /**
+   * A connection that is not open yet.
+   *
+   * @param home the number of the node where it belongs, in turn
+   * @param connectMillis how long to wait for a node that neither accepts nor refuses
+   */
+  DedicatedConnection(ClusterNodes nodes, int home, int connectMillis) {
+    this.nodes = nodes;
+    this.home = home;
+    this.connectMillis = connectMillis;
+  }
+
+  @Override
+  public Timed exchange(LoadHttpRequest request) throws IOException {
+    long sentNanos = System.nanoTime();
+    HttpConnection open = connect();
+    NodeEndpointHealth to = node();
+    LoadHttpResponse response = null;
+    boolean silent = false;
+    try {
+      response = open.exchange(nodes.wire(request, to.host()));
+      to.answered();
+    } catch (SocketTimeoutException e) {
+      silent = true;
+      to.silent(generation, sentNanos);
+      throw e;
+    } finally {
+      if (response == null && !silent) {
+        to.failed(generation);
+      }
+      if (response == null || !open.reusable()) {
+        close();
+      }
+    }
+    usedNanos = System.nanoTime();
+    return new Timed(response, usedNanos - sentNanos);
+  }
+
+  /** The connection, opened to the first of the nodes that can be reached. */
+  private HttpConnection connect() throws NotSentException {
+    List<NodeEndpointHealth> wanted = nodes.inOrder(home);
+    HttpConnection open = connection;
+    if (open != null) {
+      boolean right = node == wanted.getFirst() && generation == node().generation();
+      if (right && (System.nanoTime() - usedNanos < FRESH_NANOS || open.stillOpen())) {
+        return open;
+      }
+      close();
+    }
+    NotSentException failure = null;
+    for (NodeEndpointHealth each : wanted) {
+      long current = each.generation();
+      long startNanos = System.nanoTime();
+      try {
+        HttpConnection opened = HttpConnection.open(each.address(), connectMillis, ANSWER_MILLIS);
+        connection = opened;
+        node = each;
+        generation = current;
+        return opened;
+      } catch (NotSentException e) {
+        if (e.getCause() instanceof SocketTimeoutException) {
+          each.silent(current, startNanos);
+        } else {
+          each.failed(current);
+        }
+        failure = e;
+      }
+    }
+    if (failure == null) {
+      throw new IllegalStateException("a cluster has nodes");
+    }
+    throw failure;
+  }
+
+  private NodeEndpointHealth node() {
+    if (node == null) {
+      throw new IllegalStateException("a connection leads to a node");
+    }
+    return node;
+  }
+
+  @Override
+  public void close() {
+    if (connection != null) {
+      connection.close();
+      connection = null;
+    }
+  }
+}

@@ -1,0 +1,141 @@
+package io.seatkeeper.testbed.load;
+
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * What the server says at the end: who owns what, and the map that should agree.
+ *
+ * @param quiet whether the map and every page of owners show one version of the event, so that they
+ *     may be compared
+ */
+record FinalSeatOwnership(ClientVenueModel house, SeatMapSnapshot map, List<Owned> owned, boolean quiet) {
+  private static final int PAGE = 1_000;
+
+  /** Longer than a node hands out one map to everyone who asks. */
+  private static final long PAUSE_MILLIS = 50;
+
+  /**
+   * One owner's part of one object.
+   *
+   * @param booked true for an order's, false for a token's
+   * @param order empty for a hold
+   * @param token the short name of a hold's token; empty for a booking
+   */
+  record Owned(String label, boolean booked, String order, String token, int quantity) {}
+
+  FinalSeatOwnership {
+    owned = List.copyOf(owned);
+  }
+
+  /** All owners, page by page, and the event's version on each page. */
+  private record Owners(List<Owned> owned, Set<Long> versions) {}
+
+  /**
+   * Reads map and owners, again while others still change them.
+   *
+   * @param newest what every read must show at least
+   * @param patienceMillis for how long to read again while it changes
+   * @throws IOException when the server does not give them
+   */
+  static FinalSeatOwnership read(
+      RetryingCaller caller, ClientVenueModel house, String event, NewestCausalToken newest, long patienceMillis)
+      throws IOException, InterruptedException {
+    long startNanos = System.nanoTime();
+    String path = "/v1/events/" + event;
+    String token = newest.token();
+    while (true) {
+      SeatMapSnapshot map = readMap(caller, house, path, token);
+      Owners owners = readOwners(caller, path, token);
+      boolean quiet = owners.versions().equals(Set.of(map.version()));
+      long elapsedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+      if (quiet || elapsedMillis >= patienceMillis) {
+        return new FinalSeatOwnership(house, map, owners.owned(), quiet);
+      }
+      Thread.sleep(PAUSE_MILLIS);
+    }
+  }
+
+  /**
+   * Keeps in a history who owns what, by one who had been told everything when it was read.
+   *
+   * @param token what the read showed at least
+   * @param startNanos when it began
+   */
+  void tell(HistoryRecorder history, String token, long startNanos) throws InterruptedException {
+    if (!history.isKept()) {
+      return;
+    }
+    JsonArray saw = new JsonArray();
+    for (Owned each : owned) {
+      JsonObject share = new JsonObject().put("label", each.label());
+      share.put("status", each.booked() ? "booked" : "held");
+      if (!each.order().isEmpty()) {
+        share.put("order", each.order());
+      }
+      if (!each.token().isEmpty()) {
+        share.put("token", each.token());
+      }
+      if (each.quantity() != 1) {
+        share.put("quantity", each.quantity());
+      }
+      saw.add(share);
+    }
+    long endNanos = System.nanoTime();
+    FinalReply reply =
+        new FinalReply(FinalReply.Verdict.OK, 200, "", "", "", 1, startNanos, endNanos, 0, false);
+    history.read(SeatMapHistory.WATCHER, "owners", "newest", token, "", saw, reply);
+  }
+
+  private static SeatMapSnapshot readMap(RetryingCaller caller, ClientVenueModel house, String path, String token)
+      throws IOException, InterruptedException {
+    return SeatMapSnapshot.parse(house, get(caller, path + "/objects", token));
+  }
+
+  private static Owners readOwners(RetryingCaller caller, String path, String token)
+      throws IOException, InterruptedException {
+    List<Owned> owned = new ArrayList<>();
+    Set<Long> versions = new HashSet<>();
+    String after = "";
+    while (true) {
+      JsonObject page;
+      try {
+        page = new JsonObject(get(caller, path + "/owners?limit=" + PAGE + after, token));
+      } catch (DecodeException e) {
+        throw new IOException("a page of owners is no JSON", e);
+      }
+      versions.add(page.getLong("version"));
+      for (Object each : page.getJsonArray("items", new JsonArray())) {
+        JsonObject item = (JsonObject) each;
+        owned.add(
+            new Owned(
+                item.getString("label"),
+                "booked".equals(item.getString("status")),
+                item.getString("order", ""),
+                item.getString("token", ""),
+                item.getInteger("quantity", 1)));
+      }
+      Object next = page.getValue("next");
+      if (next == null) {
+        return new Owners(owned, versions);
+      }
+      after = "&after=" + next;
+    }
+  }
+
+  private static String get(RetryingCaller caller, String path, String token)
+      throws IOException, InterruptedException {
+    FinalReply reply = caller.call(LoadHttpRequest.get(path).notBefore(token), () -> 0.5);
+    if (!reply.ok()) {
+      throw new IOException("GET " + path + " was answered " + reply.status() + " " + reply.code());
+    }
+    return reply.body();
+  }
+}

@@ -1,0 +1,257 @@
+package io.seatkeeper.testbed.load;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.BufferedWriter;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What each fan asked and saw, written to a file as JSON lines; {@code docs/CHECKING.md} describes
+ * them.
+ *
+ * <p>A history without a file swallows everything. Fans wait when the disk cannot keep up.
+ */
+final class HistoryRecorder implements AutoCloseable {
+  private static final int FORMAT = 2;
+  private static final int WAITING_LINES = 16_384;
+  private static final String LAST = "";
+
+  private final long startNanos = System.nanoTime();
+  private final BlockingQueue<String> lines = new ArrayBlockingQueue<>(WAITING_LINES);
+  private final AtomicReference<@Nullable IOException> failure = new AtomicReference<>();
+  private final AtomicInteger underWay = new AtomicInteger();
+  private final @Nullable Thread writer;
+  private volatile boolean closed;
+
+  private HistoryRecorder(@Nullable Thread writer) {
+    this.writer = writer;
+  }
+
+  private HistoryRecorder(BufferedWriter file) {
+    this.writer = Thread.ofPlatform().name("history").daemon().unstarted(() -> write(file));
+  }
+
+  /**
+   * A request that may change something.
+   *
+   * @param fan who asks
+   * @param operation {@code token}, {@code hold}, {@code best}, {@code book}, {@code release} or
+   *     {@code end}
+   * @param key the idempotency key; empty for none
+   * @param subject the token or order it is about
+   * @param holdToken the token that a booking takes from; empty for everything else
+   * @param places the places named in the request; for {@code best} none
+   */
+  record Asked(
+      int fan, String operation, String key, String subject, String holdToken, List<ObjectQuantity> places) {
+    Asked {
+      places = List.copyOf(places);
+    }
+  }
+
+  /** A history that keeps nothing. */
+  static HistoryRecorder none() {
+    return new HistoryRecorder((Thread) null);
+  }
+
+  /**
+   * Starts a file with its first line.
+   *
+   * @throws IOException when the file cannot be written
+   */
+  static HistoryRecorder to(Path file, String event, int fans, ClientVenueModel venue) throws IOException {
+    JsonObject areas = new JsonObject();
+    for (int object = 0; object < venue.objectCount(); object++) {
+      if (venue.area(object)) {
+        areas.put(venue.label(object), venue.capacity(object));
+      }
+    }
+    BufferedWriter output = Files.newBufferedWriter(file, UTF_8);
+    output.write(
+        new JsonObject()
+            .put("history", FORMAT)
+            .put("event", event)
+            .put("fans", fans)
+            .put("startedAt", Instant.now().toString())
+            .put("objects", venue.objectCount())
+            .put("areas", areas)
+            .encode());
+    output.newLine();
+    HistoryRecorder history = new HistoryRecorder(output);
+    if (history.writer != null) {
+      history.writer.start();
+    }
+    return history;
+  }
+
+  /** Whether anything is kept, yet. */
+  boolean isKept() {
+    return writer != null && !closed;
+  }
+
+  /** A request that may change something goes out. */
+  void begin() {
+    underWay.incrementAndGet();
+  }
+
+  /**
+   * It has ended.
+   *
+   * @param saw the places named in the answer
+   */
+  void end(Asked asked, List<ObjectQuantity> saw, FinalReply reply) throws InterruptedException {
+    if (isKept()) {
+      JsonObject line = line(asked.fan(), asked.operation(), reply);
+      line.put("key", asked.key()).put("subject", asked.subject());
+      if (!asked.holdToken().isEmpty()) {
+        line.put("holdToken", asked.holdToken());
+      }
+      if (asked.operation().equals("token")) {
+        line.put("name", TokenName.of(asked.subject()));
+      }
+      line.put("asked", ObjectQuantity.json(asked.places())).put("saw", ObjectQuantity.json(saw));
+      if (reply.ok()) {
+        // Ending a token concerns every shard: what its answer stands for is not the event's.
+        boolean ofEvent = !asked.operation().equals("token") && !asked.operation().equals("end");
+        line.put("causal", ofEvent ? reply.causalToken() : "");
+      }
+      answered(line, reply);
+      lines.put(line.encode());
+    }
+    underWay.decrementAndGet();
+  }
+
+  /**
+   * A read has been answered.
+   *
+   * @param operation {@code look}, {@code map} or {@code owners}
+   * @param reading {@code session}, {@code newest} or {@code linearizable}
+   * @param after the causal token it brought; empty for none
+   * @param causal the causal token that the answer gave; empty for none
+   * @param saw what the answer shows
+   */
+  void read(
+      int fan,
+      String operation,
+      String reading,
+      String after,
+      String causal,
+      JsonArray saw,
+      FinalReply reply)
+      throws InterruptedException {
+    if (isKept()) {
+      lines.put(
+          line(fan, operation, reply)
+              .put("reading", reading)
+              .put("after", after)
+              .put("causal", causal)
+              .put("saw", saw)
+              .encode());
+    }
+  }
+
+  private JsonObject line(int fan, String operation, FinalReply reply) {
+    return new JsonObject()
+        .put("fan", fan)
+        .put("operation", operation)
+        .put("startMicros", micros(reply.startNanos()))
+        .put("endMicros", micros(reply.endNanos()))
+        .put("outcome", reply.verdict().word())
+        .put("status", reply.status())
+        .put("code", reply.code())
+        .put("sends", reply.sends());
+  }
+
+  /** What only the answer's body says. */
+  private static void answered(JsonObject line, FinalReply reply) {
+    if (reply.uncertain()) {
+      line.put("uncertain", true);
+    }
+    try {
+      JsonObject body = new JsonObject(reply.body());
+      if (reply.ok() && body.containsKey("remainingMillis")) {
+        line.put("remainingMillis", body.getLong("remainingMillis"));
+      }
+      JsonArray about = body.getJsonArray("objects");
+      if (!reply.ok() && about != null && about.size() == 1) {
+        line.put("about", about.getString(0));
+      }
+    } catch (DecodeException | ClassCastException _) {
+      // An answer without a body, or somebody else's: it says nothing.
+    }
+  }
+
+  private long micros(long nanos) {
+    return Math.max(0, TimeUnit.NANOSECONDS.toMicros(nanos - startNanos));
+  }
+
+  private void write(BufferedWriter file) {
+    int written = 1;
+    try (file) {
+      for (String line = lines.take(); !line.equals(LAST); line = lines.take()) {
+        writeLine(file, line);
+        written++;
+      }
+      writeLine(
+          file,
+          new JsonObject()
+              .put("end", true)
+              .put("lines", written)
+              .put("open", underWay.get())
+              .encode());
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    } catch (IOException e) {
+      failure.compareAndSet(null, e);
+    }
+  }
+
+  private void writeLine(BufferedWriter file, String line) {
+    if (failure.get() != null) {
+      return;
+    }
+    try {
+      file.write(line);
+      file.newLine();
+    } catch (IOException e) {
+      failure.compareAndSet(null, e);
+    }
+  }
+
+  /**
+   * Writes what still waits, and the last line.
+   *
+   * @throws UncheckedIOException when a line could not be written: the file is not whole
+   */
+  @Override
+  public void close() {
+    if (writer == null || closed) {
+      return;
+    }
+    closed = true;
+    try {
+      lines.put(LAST);
+      writer.join();
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+    IOException broken = failure.get();
+    if (broken != null) {
+      throw new UncheckedIOException("the history is not whole: " + broken.getMessage(), broken);
+    }
+  }
+}

@@ -1,0 +1,204 @@
+package io.seatkeeper.testbed.load;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.net.URI;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Seats for as many as may come: when one show is nearly sold, the next goes on sale, in the same
+ * house. So a sale can be measured for as long as one likes, seat by seat.
+ *
+ * <p>Seats are taken by one thread; another puts shows on sale meanwhile.
+ */
+final class LoadEventSupply implements AutoCloseable {
+  /** Shows on sale that nobody has bought for yet, at least. */
+  private static final int AHEAD = 3;
+
+  private static final int LIKED_SEED = 1;
+
+  private final ConnectionPool pool;
+  private final RetryingCaller caller;
+  private final String chart;
+  private final String run;
+  private final List<byte[]> pairs;
+  private final ConcurrentLinkedQueue<LoadEvent> ahead = new ConcurrentLinkedQueue<>();
+  private final List<LoadEvent> old = new ArrayList<>();
+  private final Deque<LoadEvent.Pair> givenBack = new ArrayDeque<>();
+  private final Semaphore wanted = new Semaphore(0);
+  private final Thread organiser;
+  private volatile @Nullable String failure;
+  private int created;
+  private @Nullable LoadEvent loadEvent;
+  private int taken;
+
+  private LoadEventSupply(
+      ConnectionPool pool, RetryingCaller caller, String chart, String run, List<byte[]> pairs) {
+    this.pool = pool;
+    this.caller = caller;
+    this.chart = chart;
+    this.run = run;
+    this.pairs = pairs;
+    this.organiser = Thread.ofVirtual().name("organiser").unstarted(this::organise);
+  }
+
+  /**
+   * Puts the first shows on sale.
+   *
+   * @param chart the key of the house's drawing
+   * @param run begins the events' keys
+   * @throws OnSaleException when the node does not, or the house has no two neighbouring seats
+   */
+  static LoadEventSupply open(URI url, String secretKey, String chart, String run)
+      throws OnSaleException, InterruptedException {
+    ConnectionPool pool = new ConnectionPool(url, secretKey, 1);
+    RetryingCaller caller = new RetryingCaller(pool, RetryPolicy.PATIENT, new LoadStatistics());
+    try {
+      String first = create(caller, chart, run, 0);
+      ClientVenueModel venue = ChartResponseParser.read(ok(caller, LoadHttpRequest.get("/v1/events/" + first + "/chart")));
+      LoadEventSupply shows = new LoadEventSupply(pool, caller, chart, run, pairs(venue));
+      shows.ahead.add(new LoadEvent(first, shows.pairs));
+      shows.created = 1;
+      shows.wanted.release(AHEAD - 1);
+      shows.organiser.start();
+      return shows;
+    } catch (DecodeException | ClassCastException | NullPointerException e) {
+      pool.close();
+      throw new OnSaleException("The house cannot be read: " + e.getMessage(), e);
+    } catch (OnSaleException | InterruptedException e) {
+      pool.close();
+      throw e;
+    }
+  }
+
+  /** Neighbours in the order in which people take them: all over the house, always the same. */
+  private static List<byte[]> pairs(ClientVenueModel venue) throws OnSaleException {
+    List<byte[]> pairs = new ArrayList<>();
+    for (int seat = 0; seat + 1 < venue.objectCount(); seat++) {
+      if (!venue.area(seat) && seat + 1 < venue.runEnd(seat)) {
+        List<ObjectQuantity> two =
+            List.of(new ObjectQuantity(venue.label(seat), 1), new ObjectQuantity(venue.label(++seat), 1));
+        String json = ObjectQuantity.json(two).encode();
+        pairs.add(json.substring(1, json.length() - 1).getBytes(UTF_8));
+      }
+    }
+    if (pairs.isEmpty()) {
+      throw new OnSaleException("The house has no two seats next to each other.");
+    }
+    Collections.shuffle(pairs, new Random(LIKED_SEED));
+    return List.copyOf(pairs);
+  }
+
+  private static String create(RetryingCaller caller, String chart, String run, int number)
+      throws OnSaleException, InterruptedException {
+    String event = run + "-" + number;
+    JsonObject body = new JsonObject().put("key", event).put("chart", chart).put("name", event);
+    ok(caller, LoadHttpRequest.post("/v1/events", event, body.encode()));
+    return event;
+  }
+
+  private static String ok(RetryingCaller caller, LoadHttpRequest request)
+      throws OnSaleException, InterruptedException {
+    FinalReply reply = caller.call(request, () -> 0.5);
+    if (!reply.ok()) {
+      throw new OnSaleException(
+          request.method() + " " + request.path() + " was answered " + reply.status() + " " + reply.code());
+    }
+    return reply.body();
+  }
+
+  private void organise() {
+    try {
+      while (true) {
+        wanted.acquire();
+        putOnSale();
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    } catch (OnSaleException e) {
+      failure = e.getMessage();
+    }
+  }
+
+  private synchronized void putOnSale() throws OnSaleException, InterruptedException {
+    ahead.add(new LoadEvent(create(caller, chart, run, created), pairs));
+    created++;
+  }
+
+  /**
+   * Two free seats next to each other; null while the next show is not on sale yet.
+   *
+   * @throws IOException when there will be none
+   */
+  LoadEvent.@Nullable Pair take() throws IOException {
+    if (!givenBack.isEmpty()) {
+      return givenBack.pop();
+    }
+    LoadEvent current = loadEvent;
+    if (current == null || taken == pairs.size()) {
+      LoadEvent next = ahead.poll();
+      if (next == null) {
+        String failed = failure;
+        if (failed != null) {
+          throw new IOException("The next show cannot be put on sale: " + failed);
+        }
+        return null;
+      }
+      wanted.release();
+      old.add(next);
+      loadEvent = next;
+      current = next;
+      taken = 0;
+    }
+    return current.pair(taken++);
+  }
+
+  /**
+   * Puts enough shows on sale beforehand for so many seats: a storm is no time for that.
+   *
+   * @throws OnSaleException when the node does not do it
+   */
+  void prepare(long seats) throws OnSaleException, InterruptedException {
+    long shows = AHEAD + Math.ceilDiv(seats, 2L * pairs.size());
+    while (ahead.size() < shows) {
+      putOnSale();
+    }
+  }
+
+  /** Takes back what was not held. */
+  void giveBack(LoadEvent.Pair seats) {
+    givenBack.push(seats);
+  }
+
+  /**
+   * Ends every show for which people have bought, and forgets who did: the node's memory is then
+   * what the next storm finds.
+   */
+  void endOld() throws OnSaleException, InterruptedException {
+    givenBack.clear();
+    loadEvent = null;
+    for (LoadEvent each : old) {
+      ok(caller, LoadHttpRequest.delete("/v1/events/" + each.event()));
+      // A node of an older build has forgotten it by now, and refuses.
+      var _ = caller.call(LoadHttpRequest.delete("/v1/deleted-events/" + each.event()), () -> 0.5);
+    }
+    old.clear();
+  }
+
+  @Override
+  public void close() {
+    organiser.interrupt();
+    pool.close();
+  }
+}

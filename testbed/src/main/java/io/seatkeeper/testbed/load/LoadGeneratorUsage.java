@@ -1,0 +1,28 @@
+package io.seatkeeper.testbed.load;
+
+import java.util.List;
+
+/**
+ * How much the simulated fans, and whatever else ran beside them, asked of their machine while they
+ * bought.
+ *
+ * @param cpuSeconds processor time of the fans' process
+ * @param share of the machine's processors that this was, 0 to 1
+ * @param lateP99Millis how much later than wanted a fan wakes, 99th percentile
+ * @param machineBusy how busy its processors were with whatever, 0 to 1
+ */
+public record LoadGeneratorUsage(double cpuSeconds, double share, double lateP99Millis, double machineBusy) {
+  /** That of sales which went on at once in one process: the highest of each. */
+  static LoadGeneratorUsage highest(List<LoadGeneratorUsage> strains) {
+    LoadGeneratorUsage highest = new LoadGeneratorUsage(0, 0, 0, 0);
+    for (LoadGeneratorUsage each : strains) {
+      highest =
+          new LoadGeneratorUsage(
+              Math.max(highest.cpuSeconds(), each.cpuSeconds()),
+              Math.max(highest.share(), each.share()),
+              Math.max(highest.lateP99Millis(), each.lateP99Millis()),
+              Math.max(highest.machineBusy(), each.machineBusy()));
+    }
+    return highest;
+  }
+}

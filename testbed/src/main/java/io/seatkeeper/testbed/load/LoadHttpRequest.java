@@ -1,0 +1,48 @@
+package io.seatkeeper.testbed.load;
+
+/**
+ * One HTTP request.
+ *
+ * @param path with its query, already encoded
+ * @param idempotencyKey empty for requests that change nothing
+ * @param entityTag the tag for {@code If-None-Match}; empty for none
+ * @param causalToken what the answer must show at least, for {@code Seatkeeper-Token}; empty for
+ *     nothing
+ * @param body JSON; empty for none
+ */
+record LoadHttpRequest(
+    String method,
+    String path,
+    String idempotencyKey,
+    String entityTag,
+    String causalToken,
+    String body) {
+  static LoadHttpRequest get(String path) {
+    return new LoadHttpRequest("GET", path, "", "", "", "");
+  }
+
+  static LoadHttpRequest getUnlessSame(String path, String entityTag) {
+    return new LoadHttpRequest("GET", path, "", entityTag, "", "");
+  }
+
+  static LoadHttpRequest post(String path, String idempotencyKey, String body) {
+    return new LoadHttpRequest("POST", path, idempotencyKey, "", "", body);
+  }
+
+  static LoadHttpRequest patch(String path, String idempotencyKey, String body) {
+    return new LoadHttpRequest("PATCH", path, idempotencyKey, "", "", body);
+  }
+
+  static LoadHttpRequest put(String path, String body) {
+    return new LoadHttpRequest("PUT", path, "", "", "", body);
+  }
+
+  static LoadHttpRequest delete(String path) {
+    return new LoadHttpRequest("DELETE", path, "", "", "", "");
+  }
+
+  /** The same, to be answered from a state that shows at least what a token stands for. */
+  LoadHttpRequest notBefore(String token) {
+    return new LoadHttpRequest(method, path, idempotencyKey, entityTag, token, body);
+  }
+}

@@ -1,0 +1,35 @@
+package io.seatkeeper.testbed.load;
+
+/**
+ * The longest time in which nobody was sold anything although the sale wanted buyers. One thread
+ * looks again and again.
+ */
+final class LongestSalePause {
+  private long sinceNanos;
+  private long longestNanos;
+
+  LongestSalePause(long startNanos) {
+    this.sinceNanos = startNanos;
+  }
+
+  /**
+   * Looks how it goes.
+   *
+   * @param wanted whether the sale wants buyers now
+   * @param lastSaleNanos when somebody was last sold something; the start when nobody was yet
+   */
+  void look(boolean wanted, long lastSaleNanos, long nowNanos) {
+    if (!wanted) {
+      sinceNanos = nowNanos;
+    } else if (lastSaleNanos - sinceNanos > 0) {
+      // Of several sales between two looks only the last is known: the looks are close together.
+      longestNanos = Math.max(longestNanos, lastSaleNanos - sinceNanos);
+      sinceNanos = lastSaleNanos;
+    }
+    longestNanos = Math.max(longestNanos, nowNanos - sinceNanos);
+  }
+
+  long nanos() {
+    return longestNanos;
+  }
+}

@@ -1,0 +1,124 @@
+package io.seatkeeper.testbed.load;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+
+/**
+ * Runs of simulated fans against several events at once, counted together.
+ *
+ * <p>Progress may be read, and the runs stopped, from any thread.
+ */
+public final class MultiEventLoadRun implements AutoCloseable {
+  private final Map<String, OnSaleLoadRun> sales;
+
+  /**
+   * What all runs showed.
+   *
+   * @param total all events as if they were one
+   * @param byEvent each event's own, in the order given
+   */
+  public record Result(LoadReport total, Map<String, LoadReport> byEvent) {}
+
+  private MultiEventLoadRun(Map<String, OnSaleLoadRun> sales) {
+    this.sales = sales;
+  }
+
+  /**
+   * Reads every house and checks the key.
+   *
+   * @param options what all runs share out; its event is not read
+   * @param events the events' keys, at least one, none twice
+   * @throws OnSaleException when the server, an event, the key or a history's file is not right
+   */
+  public static MultiEventLoadRun open(OnSaleOptions options, List<String> events)
+      throws OnSaleException, InterruptedException {
+    MultiEventLoadRun opened = new MultiEventLoadRun(new LinkedHashMap<>());
+    try {
+      // All events' fans together open no more than one process can.
+      OnSaleOptions possible = options.within(SimulatedBuyerPool.mostConnections(options.urls().size()));
+      for (OnSaleOptions each : possible.each(events)) {
+        if (opened.sales.containsKey(each.event())) {
+          throw new OnSaleException("The event " + each.event() + " is named twice. Name it once.");
+        }
+        opened.sales.put(each.event(), OnSaleLoadRun.open(each));
+      }
+      return opened;
+    } catch (OnSaleException | InterruptedException | RuntimeException e) {
+      opened.close();
+      throw e;
+    }
+  }
+
+  /**
+   * Sells until all events are sold, the time is up or somebody stops it; then counts.
+   *
+   * @throws OnSaleException when a count cannot be made, or a history is not whole
+   */
+  public Result run() throws OnSaleException, InterruptedException {
+    Map<String, CompletableFuture<SaleResult>> running = new LinkedHashMap<>();
+    sales.forEach(
+        (event, onSaleLoadRun) -> running.put(event, BackgroundTask.start("sale of " + event, onSaleLoadRun::end)));
+    List<SaleResult> endings = new ArrayList<>();
+    Map<String, LoadReport> byEvent = new LinkedHashMap<>();
+    for (Map.Entry<String, CompletableFuture<SaleResult>> each : running.entrySet()) {
+      SaleResult ending = await(each.getValue());
+      endings.add(ending);
+      byEvent.put(each.getKey(), ending.report());
+    }
+    return new Result(SaleResult.sum(endings).report(), byEvent);
+  }
+
+  private static SaleResult await(CompletableFuture<SaleResult> ending)
+      throws OnSaleException, InterruptedException {
+    try {
+      return ending.get();
+    } catch (ExecutionException e) {
+      switch (e.getCause()) {
+        case OnSaleException known -> throw known;
+        case InterruptedException interrupted -> throw interrupted;
+        case null, default -> throw new OnSaleException("The sale broke off: " + e.getCause(), e);
+      }
+    }
+  }
+
+  /**
+   * Runs the sales on threads of their own; completes exceptionally with what {@link #run} throws.
+   */
+  public CompletableFuture<Result> start() {
+    return BackgroundTask.start("sales", this::run);
+  }
+
+  /**
+   * Counts all events from the outside; see {@link OnSaleLoadRun#check}.
+   *
+   * @throws OnSaleException when the server does not say
+   */
+  public SaleConsistencyCount check() throws OnSaleException, InterruptedException {
+    List<SaleConsistencyCount> counts = new ArrayList<>();
+    for (OnSaleLoadRun onSaleLoadRun : sales.values()) {
+      counts.add(onSaleLoadRun.check());
+    }
+    return SaleConsistencyCount.sum(counts);
+  }
+
+  /** How far all events are, as if they were one. */
+  public SaleProgress progress() {
+    LoadStatistics statistics = new LoadStatistics();
+    sales.values().forEach(onSaleLoadRun -> statistics.add(onSaleLoadRun.figures()));
+    return SaleProgress.sum(sales.values().stream().map(OnSaleLoadRun::progress).toList(), statistics);
+  }
+
+  /** Ends the sales early; {@link #run} then counts. */
+  public void stop() {
+    sales.values().forEach(OnSaleLoadRun::stop);
+  }
+
+  @Override
+  public void close() {
+    sales.values().forEach(OnSaleLoadRun::close);
+  }
+}

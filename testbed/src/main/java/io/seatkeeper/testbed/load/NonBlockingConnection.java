@@ -1,0 +1,95 @@
+package io.seatkeeper.testbed.load;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.StandardSocketOptions;
+import java.nio.ByteBuffer;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One keep-alive connection that hears one answer at a time, without a thread of its own: thousands
+ * of them share one, so that a core can send more than another can answer.
+ */
+final class NonBlockingConnection<P> implements AutoCloseable {
+  private static final byte[] NOTHING = {};
+
+  private final SocketChannel channel;
+
+  /** What has come of an answer that is not complete. */
+  private byte[] begun = NOTHING;
+
+  /** Who waits for an answer. */
+  private @Nullable P person;
+
+  private NonBlockingConnection(SocketChannel channel) {
+    this.channel = channel;
+  }
+
+  /** Connects, and has a selector tell when an answer comes: the connection is its attachment. */
+  static <P> NonBlockingConnection<P> open(
+      InetSocketAddress to, NonBlockingConnectionPool.Greeting greeting, Selector selector)
+      throws IOException {
+    SocketChannel channel = SocketChannel.open(to);
+    try {
+      channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
+      greeting.greet(channel);
+      channel.configureBlocking(false);
+      NonBlockingConnection<P> connection = new NonBlockingConnection<>(channel);
+      channel.register(selector, SelectionKey.OP_READ, connection);
+      return connection;
+    } catch (IOException e) {
+      channel.close();
+      throw e;
+    }
+  }
+
+  /**
+   * Sends a request. It is smaller than the connection's buffer, which is empty: the last answer
+   * was read.
+   */
+  void send(ByteBuffer request, P asking) throws IOException {
+    person = asking;
+    channel.write(request);
+    if (request.hasRemaining()) {
+      throw new IOException("the connection does not take a whole request");
+    }
+  }
+
+  /**
+   * Reads what has come.
+   *
+   * @param parser room for it, of one thread
+   * @return whether the answer is complete
+   */
+  boolean read(ResponseParser parser) throws IOException {
+    if (channel.read(parser.startWith(begun)) < 0) {
+      throw new EOFException("the server has closed the connection");
+    }
+    if (parser.complete()) {
+      begun = NOTHING;
+      return true;
+    }
+    begun = parser.soFar();
+    return false;
+  }
+
+  /** Who has waited for an answer; nobody does from now on. */
+  @Nullable P leave() {
+    P waited = person;
+    person = null;
+    return waited;
+  }
+
+  @Override
+  public void close() {
+    try {
+      channel.close();
+    } catch (IOException _) {
+      // Nothing is lost: whoever closes a connection has no more use for it.
+    }
+  }
+}

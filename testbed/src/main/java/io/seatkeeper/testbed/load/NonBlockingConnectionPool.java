@@ -1,0 +1,163 @@
+package io.seatkeeper.testbed.load;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Thousands of connections that one thread asks on and listens to. They are kept and shared, as by
+ * a proxy in front of the server: each is somebody's only until the answer.
+ *
+ * @param <P> who asks
+ */
+public final class NonBlockingConnectionPool<P> implements AutoCloseable {
+  private final List<InetSocketAddress> addresses;
+  private final Greeting greeting;
+  private final Selector selector;
+  private final ResponseParser parser;
+  private final Listener<P> listener;
+  private final Deque<NonBlockingConnection<P>> idle = new ArrayDeque<>();
+  private final Set<NonBlockingConnection<P>> broken = new LinkedHashSet<>();
+  private int opened;
+  private int count;
+
+  /** What makes a new connection ready to be asked on; it may wait for answers. */
+  @FunctionalInterface
+  public interface Greeting {
+    void greet(SocketChannel channel) throws IOException;
+  }
+
+  /** Who hears what came of a request. */
+  public interface Listener<P> {
+    /**
+     * An answer has come and is read; a request that is sent now goes over the same connection.
+     *
+     * @throws IOException when it is not what was asked for
+     */
+    void answered(P person) throws IOException;
+
+    /** The connection broke: the server may or may not have acted. */
+    void lost(P person) throws IOException;
+  }
+
+  /** Connections to one node. */
+  NonBlockingConnectionPool(InetSocketAddress address, ResponseParser parser, Listener<P> listener)
+      throws IOException {
+    this(List.of(address), _ -> {}, parser, listener);
+  }
+
+  /**
+   * Connections to the servers of one cluster in turn.
+   *
+   * @param greeting is said on each new connection
+   * @param parser reads every answer
+   */
+  public NonBlockingConnectionPool(
+      List<InetSocketAddress> addresses, Greeting greeting, ResponseParser parser, Listener<P> listener)
+      throws IOException {
+    this.addresses = List.copyOf(addresses);
+    this.greeting = greeting;
+    this.parser = parser;
+    this.listener = listener;
+    this.selector = Selector.open();
+  }
+
+  /** Connects so often. */
+  public void open(int more) throws IOException {
+    for (int number = 0; number < more; number++) {
+      idle.add(openOne());
+      count++;
+    }
+  }
+
+  private NonBlockingConnection<P> openOne() throws IOException {
+    return NonBlockingConnection.open(addresses.get(opened++ % addresses.size()), greeting, selector);
+  }
+
+  /** Whether somebody can ask now. */
+  public boolean anyIdle() {
+    return !idle.isEmpty();
+  }
+
+  int count() {
+    return count;
+  }
+
+  /** How many wait for an answer. */
+  public int busy() {
+    return count - idle.size();
+  }
+
+  /** Sends a request over a connection that is idle. */
+  public void ask(P person, ByteBuffer request) {
+    NonBlockingConnection<P> connection = idle.remove();
+    try {
+      connection.send(request, person);
+    } catch (IOException _) {
+      broken.add(connection);
+    }
+  }
+
+  /**
+   * Takes the answers that have come; when there are none, waits for one for a millisecond.
+   *
+   * @throws IOException when there are no new connections for those that broke
+   */
+  public void hear() throws IOException {
+    selector.select(this::hear, 1);
+    for (NonBlockingConnection<P> connection : broken) {
+      connection.close();
+      idle.add(openOne());
+      P person = connection.leave();
+      if (person != null) {
+        listener.lost(person);
+      }
+    }
+    broken.clear();
+  }
+
+  @SuppressWarnings("unchecked") // only this puts attachments there
+  private void hear(SelectionKey key) {
+    NonBlockingConnection<P> connection = (NonBlockingConnection<P>) key.attachment();
+    try {
+      if (!connection.read(parser)) {
+        return;
+      }
+      P person = connection.leave();
+      if (person == null) {
+        throw new IOException("an answer to nobody");
+      }
+      idle.addFirst(connection);
+      listener.answered(person);
+      if (idle.peekFirst() == connection) {
+        // All take their turns: the node closes what is not used for long.
+        idle.addLast(idle.removeFirst());
+      }
+    } catch (IOException _) {
+      idle.remove(connection);
+      broken.add(connection);
+    }
+  }
+
+  @Override
+  public void close() {
+    for (SelectionKey key : selector.keys()) {
+      if (key.attachment() instanceof NonBlockingConnection<?> connection) {
+        connection.close();
+      }
+    }
+    try {
+      selector.close();
+    } catch (IOException _) {
+      // Nothing is lost: nobody asks any more.
+    }
+  }
+}

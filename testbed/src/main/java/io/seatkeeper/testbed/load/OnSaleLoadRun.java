@@ -1,0 +1,334 @@
+package io.seatkeeper.testbed.load;
+
+import io.vertx.core.json.DecodeException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One run of simulated fans against one event, and the count from the outside that ends it.
+ *
+ * <p>{@link #open} reads the house, {@link #run} sells it. Progress may be read, and the run
+ * stopped, from any thread.
+ */
+public final class OnSaleLoadRun implements AutoCloseable {
+  private static final long TURN_MILLIS = 10;
+  private static final long HASTY_POLL_MILLIS = 50;
+  private static final long LEISURELY_POLL_MILLIS = 150;
+
+  /** A node that is just starting answers 503 for a while. */
+  private static final int FIRST_READS = 100;
+
+  private static final long FIRST_READ_PAUSE_MILLIS = 100;
+
+  /** Within this the end of a hold is in the log. */
+  private static final long LAPSE_MILLIS = 3_000;
+
+  /** For how long a count during the sale waits for a moment in which nothing changes. */
+  private static final long GLANCE_MILLIS = 500;
+
+  /** Longer than a lost node takes to come back, or to be replaced, on a busy machine. */
+  private static final long STANDSTILL_MILLIS = 10_000;
+
+  private final OnSaleOptions options;
+  private final String runName;
+  private final SimulatedBuyerPool simulatedBuyerPool;
+  private final ConnectionPool watching;
+  private final RetryingCaller caller;
+  private final SeatMapPoller poller;
+  private final LoadStatistics statistics = new LoadStatistics();
+  private final BookingLedger ledger = new BookingLedger();
+  private final NewestCausalToken newest = new NewestCausalToken();
+  private final BuyerPacer buyerPacer;
+  private final HistoryRecorder history;
+  private final @Nullable QueuePoller line;
+  private volatile long startNanos;
+  private volatile boolean stopped;
+
+  private OnSaleLoadRun(OnSaleOptions options) throws IOException, InterruptedException {
+    this.options = options;
+    byte[] name = new byte[4];
+    new SecureRandom().nextBytes(name);
+    this.runName = HexFormat.of().formatHex(name);
+    this.simulatedBuyerPool = new SimulatedBuyerPool(options);
+    this.watching =
+        new ConnectionPool(options.urls(), options.secretKey(), Math.max(2, options.urls().size()));
+    this.caller = new RetryingCaller(watching, RetryPolicy.PATIENT, statistics);
+    String event = "/v1/events/" + options.event();
+    LoadHttpResponse chart = answer(event + "/chart");
+    // Every owner is named only to the secret key: asking for one tells whether the key is right.
+    answer(event + "/owners?limit=1");
+    this.line = QueuePoller.ifOn(watching, event);
+    this.buyerPacer = line == null ? turnstile() : BuyerPacer.atWaitingRoom(options.fans());
+    ClientVenueModel venue = ChartResponseParser.read(chart.body());
+    LoadHttpResponse first = answer(event + "/objects");
+    this.history =
+        options.history() == null
+            ? HistoryRecorder.none()
+            : HistoryRecorder.to(options.history(), options.event(), options.fans(), venue);
+    this.poller =
+        new SeatMapPoller(
+            watching,
+            venue,
+            event + "/objects",
+            first,
+            hasty() ? HASTY_POLL_MILLIS : LEISURELY_POLL_MILLIS,
+            new SeatMapHistory(venue, history));
+    this.startNanos = System.nanoTime();
+  }
+
+  /**
+   * Reads the house and checks the key.
+   *
+   * @throws OnSaleException when the server, the event, the key or the history's file is not right
+   */
+  public static OnSaleLoadRun open(OnSaleOptions options) throws OnSaleException, InterruptedException {
+    if (!options.secretKey().startsWith("sk_test_")) {
+      throw new OnSaleException(
+          "Simulated fans need the secret key of a test workspace: it begins with sk_test_.");
+    }
+    if (!options.event().matches("[a-z0-9._-]{1,130}")) {
+      throw new OnSaleException("'" + options.event() + "' is no event key. Check its spelling.");
+    }
+    try {
+      return new OnSaleLoadRun(options.within(SimulatedBuyerPool.mostConnections(options.urls().size())));
+    } catch (IOException | IllegalArgumentException e) {
+      throw new OnSaleException(String.valueOf(e.getMessage()), e);
+    } catch (DecodeException | ClassCastException | NullPointerException e) {
+      throw new OnSaleException(
+          where(options) + " does not answer as a Seatkeeper node does. Check the URL.", e);
+    }
+  }
+
+  private BuyerPacer turnstile() {
+    return new BuyerPacer(
+        hasty()
+            ? BuyerPacer.Pace.AT_ONCE
+            : BuyerPacer.Pace.evenly(TimeUnit.SECONDS.toMillis(options.paceSeconds())),
+        options.fans());
+  }
+
+  private LoadHttpResponse answer(String path) throws IOException, InterruptedException {
+    LoadHttpResponse response = watching.exchange(LoadHttpRequest.get(path)).answer();
+    for (int read = 1; response.status() == 503 && read < FIRST_READS; read++) {
+      Thread.sleep(FIRST_READ_PAUSE_MILLIS);
+      response = watching.exchange(LoadHttpRequest.get(path)).answer();
+    }
+    if (response.status() == 401 || response.status() == 403) {
+      throw new IOException("The server does not accept the key. Use a secret one.");
+    }
+    if (response.status() == 404) {
+      throw new IOException(
+          "There is no event " + options.event() + " at " + where(options) + ". Check its key.");
+    }
+    if (response.status() != 200) {
+      throw new IOException("GET " + path + " was answered " + response.status() + ".");
+    }
+    return response;
+  }
+
+  private static String where(OnSaleOptions options) {
+    return String.join(", ", options.urls().stream().map(URI::toString).toList());
+  }
+
+  private boolean hasty() {
+    return options.paceSeconds() == 0;
+  }
+
+  /**
+   * Sells until everything is sold, the time is up or somebody stops it; then counts.
+   *
+   * @throws OnSaleException when the count cannot be made, or the history is not whole
+   */
+  public LoadReport run() throws OnSaleException, InterruptedException {
+    return end().report();
+  }
+
+  /** {@link #run} before it is told in figures. */
+  SaleResult end() throws OnSaleException, InterruptedException {
+    simulatedBuyerPool.come(sale(), runName);
+    if (line != null) {
+      awaitDoors(line);
+    }
+    startNanos = System.nanoTime();
+    LoadGeneratorMonitor monitor = LoadGeneratorMonitor.start();
+    LongestSalePause longestSalePause = new LongestSalePause(startNanos);
+    boolean soldOut = supervise(longestSalePause);
+    buyerPacer.close();
+    LoadGeneratorUsage loadGeneratorUsage = monitor.read();
+    simulatedBuyerPool.awaitHome();
+    long lastSaleNanos = statistics.lastSaleNanos(System.nanoTime());
+    try {
+      // What fans have walked away from still ends meanwhile.
+      SaleConsistencyCount count = count(history, holdMillis() + LAPSE_MILLIS);
+      history.close();
+      if (count.acknowledged() == 0 && !stopped && poller.view().free() > 0) {
+        count = count.with("nobody was sold anything, although places are free");
+      }
+      long stoodMillis = TimeUnit.NANOSECONDS.toMillis(longestSalePause.nanos());
+      // By then whatever was held has come back twice: what stops the sale is not one slow fan.
+      if (stoodMillis >= STANDSTILL_MILLIS + 2 * holdMillis()) {
+        count =
+            count.with(
+                "nothing was sold for " + stoodMillis / 1000 + " s although places were free");
+      }
+      return new SaleResult(
+          poller.house().seats(),
+          count,
+          soldOut,
+          options.fans(),
+          startNanos,
+          lastSaleNanos,
+          statistics,
+          loadGeneratorUsage,
+          stoodMillis);
+    } catch (UncheckedIOException e) {
+      throw new OnSaleException(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  /**
+   * Runs the sale on a thread of its own; completes exceptionally with what {@link #run} throws.
+   */
+  public CompletableFuture<LoadReport> start() {
+    return BackgroundTask.start("sale of " + options.event(), this::run);
+  }
+
+  private SimulatedBuyer.Sale sale() {
+    SeatChooser chooser = new SeatChooser(poller.house(), options.favour());
+    return new SimulatedBuyer.Sale(poller, chooser, buyerPacer, habits(), ledger, newest, statistics, history, line);
+  }
+
+  private long holdMillis() {
+    return line == null ? habits().holdMillis() : line.insideMillis();
+  }
+
+  private BuyerProfile habits() {
+    return hasty() ? BuyerProfile.HASTY : BuyerProfile.LEISURELY;
+  }
+
+  /** Lets the fans join the line, and waits until the first are called, if ever. */
+  private void awaitDoors(QueuePoller joined) throws InterruptedException {
+    long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(options.seconds());
+    while (!stopped
+        && !joined.seen().moves()
+        && !poller.view().soldOut()
+        && System.nanoTime() - endNanos < 0) {
+      buyerPacer.turn(poller.view(), 0);
+      Thread.sleep(TURN_MILLIS);
+    }
+  }
+
+  /** Lets the fans in until the sale ends; whether everything was sold. */
+  private boolean supervise(LongestSalePause longestSalePause) throws InterruptedException {
+    long endNanos = startNanos + TimeUnit.SECONDS.toNanos(options.seconds());
+    while (!stopped && System.nanoTime() < endNanos) {
+      SeatMapSnapshot snapshot = poller.view();
+      if (snapshot.soldOut()) {
+        return true;
+      }
+      boolean wanted =
+          buyerPacer.turn(snapshot, elapsedMillis()) && (line == null || line.seen().moves());
+      longestSalePause.look(wanted, statistics.lastSaleNanos(startNanos), System.nanoTime());
+      Thread.sleep(TURN_MILLIS);
+    }
+    return poller.view().soldOut();
+  }
+
+  /**
+   * Counts from the outside what the server owes the fans now. Bookings on their way meanwhile may
+   * be there or not.
+   *
+   * @throws OnSaleException when the server does not say
+   */
+  public SaleConsistencyCount check() throws OnSaleException, InterruptedException {
+    return count(HistoryRecorder.none(), GLANCE_MILLIS);
+  }
+
+  /** Counts, and keeps in a history what was seen. */
+  private SaleConsistencyCount count(HistoryRecorder told, long patienceMillis)
+      throws OnSaleException, InterruptedException {
+    BookingLedger.Snapshot before = ledger.snapshot();
+    long countNanos = System.nanoTime();
+    String token = newest.token();
+    try {
+      FinalSeatOwnership ownership =
+          FinalSeatOwnership.read(caller, poller.house(), options.event(), newest, patienceMillis);
+      ownership.tell(told, token, countNanos);
+      SaleVerifier.Verdict verdict = SaleVerifier.verify(before, ledger.snapshot(), runName, ownership);
+      return new SaleConsistencyCount(
+          before.acknowledged().size(),
+          verdict.sold(),
+          verdict.doubleSold(),
+          verdict.lostAcks(),
+          verdict.ok(),
+          verdict.faults());
+    } catch (IOException | DecodeException | ClassCastException e) {
+      throw new OnSaleException("The sale cannot be counted: " + e.getMessage(), e);
+    }
+  }
+
+  /** How far the sale is. */
+  public SaleProgress progress() {
+    SeatMapSnapshot snapshot = poller.view();
+    return new SaleProgress(
+        elapsedMillis(),
+        poller.house().seats(),
+        snapshot.free(),
+        snapshot.held(),
+        snapshot.booked(),
+        statistics.attempts(),
+        statistics.holds(),
+        statistics.bookings(),
+        statistics.refusalCount(),
+        statistics.retries(),
+        statistics.holdMillis(50),
+        statistics.holdMillis(99));
+  }
+
+  /** How the event's line stands; empty when it has none. */
+  public String lineWords() {
+    if (line == null) {
+      return "";
+    }
+    QueuePoller.Seen seen = line.seen();
+    return String.format(
+        Locale.ROOT,
+        "waiting room: %s, %,d people in line, %,d called",
+        seen.state(),
+        seen.people(),
+        seen.called());
+  }
+
+  /** What the fans have counted so far. */
+  LoadStatistics figures() {
+    return statistics;
+  }
+
+  private long elapsedMillis() {
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+  }
+
+  /** Ends the sale early; {@link #run} then counts. */
+  public void stop() {
+    stopped = true;
+  }
+
+  @Override
+  public void close() {
+    stopped = true;
+    buyerPacer.close();
+    poller.close();
+    if (line != null) {
+      line.close();
+    }
+    simulatedBuyerPool.close();
+    watching.close();
+  }
+}

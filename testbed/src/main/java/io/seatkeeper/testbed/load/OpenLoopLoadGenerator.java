@@ -1,0 +1,328 @@
+package io.seatkeeper.testbed.load;
+
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * People who buy two seats each and come at a rate of their own, whatever the node answers: nobody
+ * stays at home because a shop is slow.
+ *
+ * <p>Each gets a hold token, holds two seats, thinks for a moment, books them and is gone. Who is
+ * turned away comes back as the shop's page does, and goes home after {@value #MOST_REFUSALS}
+ * refusals in a row.
+ *
+ * <p>A request needs a connection until it is answered. People who find all of them busy wait in
+ * line, first come, first served, behind those whom the node has let in: with a browser these would
+ * have kept their connection. Times count from when somebody wanted to ask.
+ *
+ * <p>One thread does it all, the one that calls.
+ */
+public final class OpenLoopLoadGenerator implements AutoCloseable {
+  static final int MOST_REFUSALS = 8;
+
+  /** Longer than a storm; whoever waits longer than that for a hold gets another token. */
+  private static final long HOLD_MILLIS = 30_000;
+
+  private static final long LEAST_THINKING_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  private static final long MOST_THINKING_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
+
+  /** The patience of the page (patience.js). */
+  private static final long FIRST_WAIT_MILLIS = 500;
+
+  private static final long LONGEST_WAIT_MILLIS = 30_000;
+
+  private static final long MOST_LATE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+  private static final long SETTLE_NANOS = TimeUnit.SECONDS.toNanos(60);
+  private static final int CONFLICT = 409;
+  private static final int GONE = 410;
+  private static final int TOO_MANY = 429;
+  private static final int UNAVAILABLE = 503;
+
+  private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+  private final SplittableRandom random = new SplittableRandom();
+  private final PurchaseRequestEncoder requests;
+  private final LoadEventSupply loadEventSupply;
+  private final RawHttpResponse answer = new RawHttpResponse();
+  private final NonBlockingConnectionPool<OpenLoopBuyer> connections;
+  private final BuyerTimerWheel buyerTimerWheel = new BuyerTimerWheel(System.nanoTime());
+  private final ConnectionWaitQueue queue = new ConnectionWaitQueue();
+  private OpenLoopRecorder recorder = new OpenLoopRecorder(0, 1, System.nanoTime());
+  private Arrivals arrivals = new Arrivals(0, 0);
+  private long people;
+
+  /** Who came before that is not waited for any more, unless they hold seats. */
+  private long firstOfRun;
+
+  /** How people come: a number a second, or always another as soon as one of so many is served. */
+  private record Arrivals(double perSecond, int atOnce) {}
+
+  private OpenLoopLoadGenerator(InetSocketAddress address, String secretKey, String run, LoadEventSupply loadEventSupply)
+      throws IOException {
+    this.requests = new PurchaseRequestEncoder(address, secretKey, run, HOLD_MILLIS);
+    this.loadEventSupply = loadEventSupply;
+    this.connections = new NonBlockingConnectionPool<>(address, answer, new Steps());
+  }
+
+  /**
+   * Puts shows on sale and connects.
+   *
+   * @param chart the key of a drawing that the node has; its house is filled again and again
+   * @throws OnSaleException when the node does not do it
+   */
+  public static OpenLoopLoadGenerator open(URI url, String chart, String secretKey, int connections)
+      throws OnSaleException, InterruptedException {
+    byte[] name = new byte[6];
+    new SecureRandom().nextBytes(name);
+    String run = HexFormat.of().formatHex(name);
+    LoadEventSupply loadEventSupply = LoadEventSupply.open(url, secretKey, chart, run);
+    try {
+      OpenLoopLoadGenerator generator = new OpenLoopLoadGenerator(new NodeEndpointHealth(url).address(), secretKey, run, loadEventSupply);
+      try {
+        generator.connections.open(connections);
+        return generator;
+      } catch (IOException e) {
+        generator.connections.close();
+        throw e;
+      }
+    } catch (IOException e) {
+      loadEventSupply.close();
+      throw new OnSaleException(
+          "There are no " + connections + " connections to be had: " + e.getMessage(), e);
+    }
+  }
+
+  /**
+   * Lets people come for so many seconds. Who holds seats at the end is served in the next run, or
+   * when it is {@linkplain #settle settled}; the others go home.
+   *
+   * @param seats that will be sold at most, as far as is known
+   * @throws IOException when the node cannot be reached any more
+   * @throws OnSaleException when there are no seats to sell
+   */
+  public OpenLoopStatistics come(double perSecond, int seconds, long seats)
+      throws IOException, OnSaleException, InterruptedException {
+    loadEventSupply.prepare(seats);
+    return run(new Arrivals(perSecond, 0), seconds);
+  }
+
+  /**
+   * Serves so many people at once for so many seconds: who is done is followed by another, and
+   * nobody thinks.
+   *
+   * @throws IOException when the node cannot be reached any more
+   */
+  public OpenLoopStatistics serve(int atOnce, int seconds) throws IOException {
+    return run(new Arrivals(0, Math.min(atOnce, connections.count())), seconds);
+  }
+
+  private OpenLoopStatistics run(Arrivals coming, int seconds) throws IOException {
+    long startNanos = System.nanoTime();
+    long startThreadNanos = threads.getCurrentThreadCpuTime();
+    long endNanos = startNanos + TimeUnit.SECONDS.toNanos(seconds);
+    OpenLoopRecorder measured = new OpenLoopRecorder(coming.perSecond(), seconds, startNanos);
+    recorder = measured;
+    arrivals = coming;
+    sendHome();
+    long nowNanos = startNanos;
+    long due = 0;
+    while (nowNanos - endNanos < 0) {
+      buyerTimerWheel.moveDue(nowNanos, queue);
+      if (coming.perSecond() > 0) {
+        due = comeIn(due, nowNanos - startNanos, coming.perSecond());
+      }
+      askInTurn();
+      for (int more = coming.atOnce() - connections.busy(); more > 0; more--) {
+        ask(newcomer(nowNanos));
+      }
+      connections.hear();
+      nowNanos = System.nanoTime();
+    }
+    measured.stillInLine(queue.size());
+    return measured.figures(
+        (nowNanos - startNanos) / 1e9, threads.getCurrentThreadCpuTime() - startThreadNanos);
+  }
+
+  /**
+   * Lets those join the line who are due. When this thread is late, only some of them: a crowd that
+   * it cannot send in time would be its own queue, not the node's.
+   *
+   * @param before how many were due before
+   * @return how many were due by now
+   */
+  private long comeIn(long before, long sinceNanos, double perSecond) {
+    long due = (long) (sinceNanos * perSecond / 1e9) + 1;
+    if (due > before) {
+      recorder.late(sinceNanos - (long) (before * 1e9 / perSecond), due - before);
+      long most = (long) Math.ceil(MOST_LATE_NANOS * perSecond / 1e9);
+      long nowNanos = System.nanoTime();
+      for (long more = Math.min(due - before, most); more > 0; more--) {
+        queue.add(newcomer(nowNanos));
+      }
+    }
+    return due;
+  }
+
+  private OpenLoopBuyer newcomer(long nowNanos) {
+    recorder.came();
+    OpenLoopBuyer openLoopBuyer = new OpenLoopBuyer(people++);
+    openLoopBuyer.wantedNanos = nowNanos;
+    return openLoopBuyer;
+  }
+
+  /** Whoever holds no seats. */
+  private void sendHome() {
+    firstOfRun = people;
+    queue.sendHome();
+    buyerTimerWheel.sendHome();
+  }
+
+  /** Lets those ask who have waited longest, as far as there are connections. */
+  private void askInTurn() throws IOException {
+    while (connections.anyIdle() && !queue.isEmpty()) {
+      ask(queue.remove());
+    }
+  }
+
+  private void ask(OpenLoopBuyer openLoopBuyer) throws IOException {
+    if (openLoopBuyer.step == OpenLoopBuyer.Step.TOKEN) {
+      connections.ask(openLoopBuyer, requests.token());
+      return;
+    }
+    LoadEvent.Pair seats = openLoopBuyer.seats == null ? loadEventSupply.take() : openLoopBuyer.seats;
+    if (seats == null) {
+      // The next show is about to go on sale.
+      later(openLoopBuyer, 0);
+      return;
+    }
+    openLoopBuyer.seats = seats;
+    connections.ask(
+        openLoopBuyer,
+        openLoopBuyer.step == OpenLoopBuyer.Step.HOLD
+            ? requests.hold(openLoopBuyer, seats)
+            : requests.booking(openLoopBuyer, seats));
+  }
+
+  private void later(OpenLoopBuyer openLoopBuyer, long nanos) {
+    openLoopBuyer.backNanos = System.nanoTime() + nanos;
+    buyerTimerWheel.add(openLoopBuyer);
+  }
+
+  /** Waits as the page does: as long as it was told to or longer each time, and somewhat more. */
+  private void comeBack(OpenLoopBuyer openLoopBuyer, int askedSeconds) {
+    if (openLoopBuyer.step != OpenLoopBuyer.Step.BOOKING && openLoopBuyer.number < firstOfRun) {
+      return;
+    }
+    if (++openLoopBuyer.refusals == MOST_REFUSALS) {
+      recorder.gaveUp();
+      return;
+    }
+    long own = FIRST_WAIT_MILLIS << (openLoopBuyer.refusals - 1);
+    long millis = Math.min(LONGEST_WAIT_MILLIS, Math.max(own, 1000L * askedSeconds));
+    later(openLoopBuyer, (long) (millis * 1e6 * (1 + 0.5 * random.nextDouble())));
+  }
+
+  /**
+   * Waits until everybody who holds seats has paid; the others go home.
+   *
+   * @throws IOException when the node cannot be reached any more
+   */
+  public void settle() throws IOException {
+    long giveUpNanos = System.nanoTime() + SETTLE_NANOS;
+    sendHome();
+    while ((connections.busy() > 0 || !queue.isEmpty() || buyerTimerWheel.waiting() > 0)
+        && System.nanoTime() - giveUpNanos < 0) {
+      buyerTimerWheel.moveDue(System.nanoTime(), queue);
+      askInTurn();
+      connections.hear();
+    }
+  }
+
+  /**
+   * Ends all shows that seats were sold for, so that the node's memory is what it was before them.
+   * Everything has to be settled.
+   *
+   * @throws OnSaleException when the node does not do it
+   */
+  public void endShows() throws OnSaleException, InterruptedException {
+    loadEventSupply.endOld();
+  }
+
+  @Override
+  public void close() {
+    connections.close();
+    loadEventSupply.close();
+  }
+
+  /** What people do with their answers. */
+  private final class Steps implements NonBlockingConnectionPool.Listener<OpenLoopBuyer> {
+    @Override
+    public void answered(OpenLoopBuyer openLoopBuyer) throws IOException {
+      long nowNanos = System.nanoTime();
+      long takenNanos = nowNanos - openLoopBuyer.wantedNanos;
+      int status = answer.status();
+      if (status >= 300) {
+        turnedAway(openLoopBuyer, takenNanos, nowNanos);
+        return;
+      }
+      switch (openLoopBuyer.step) {
+        case TOKEN -> {
+          if (openLoopBuyer.number >= firstOfRun) {
+            openLoopBuyer.holdToken = answer.holdToken();
+            openLoopBuyer.goOn(OpenLoopBuyer.Step.HOLD);
+            openLoopBuyer.preparedNanos = nowNanos;
+            ask(openLoopBuyer);
+          }
+        }
+        case HOLD -> {
+          recorder.held(takenNanos, nowNanos - openLoopBuyer.preparedNanos, nowNanos);
+          openLoopBuyer.goOn(OpenLoopBuyer.Step.BOOKING);
+          if (arrivals.atOnce() > 0) {
+            openLoopBuyer.wantedNanos = nowNanos;
+            ask(openLoopBuyer);
+          } else {
+            later(openLoopBuyer, random.nextLong(LEAST_THINKING_NANOS, MOST_THINKING_NANOS));
+          }
+        }
+        case BOOKING -> recorder.booked(takenNanos);
+      }
+    }
+
+    private void turnedAway(OpenLoopBuyer openLoopBuyer, long takenNanos, long nowNanos) {
+      int status = answer.status();
+      boolean booking = openLoopBuyer.step == OpenLoopBuyer.Step.BOOKING;
+      if (status == UNAVAILABLE || status == TOO_MANY) {
+        recorder.refused(booking, answer.retryAfterSeconds() < 0, takenNanos, nowNanos);
+        LoadEvent.Pair seats = openLoopBuyer.seats;
+        if (!booking && seats != null) {
+          loadEventSupply.giveBack(seats);
+          openLoopBuyer.seats = null;
+        }
+        comeBack(openLoopBuyer, answer.retryAfterSeconds());
+      } else if (booking && (status == GONE || status == CONFLICT)) {
+        recorder.holdEnded();
+      } else if (status == GONE) {
+        openLoopBuyer.goOn(OpenLoopBuyer.Step.TOKEN);
+        queue.add(openLoopBuyer);
+      } else {
+        lost(openLoopBuyer);
+      }
+    }
+
+    /** Nobody knows whether it was done: the same booking is asked for again, or other seats. */
+    @Override
+    public void lost(OpenLoopBuyer openLoopBuyer) {
+      recorder.otherwise();
+      if (openLoopBuyer.step != OpenLoopBuyer.Step.BOOKING) {
+        openLoopBuyer.seats = null;
+      }
+      comeBack(openLoopBuyer, 0);
+    }
+  }
+}

@@ -1,0 +1,145 @@
+package io.seatkeeper.testbed.load;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.HdrHistogram.Histogram;
+
+/** Counts what happens in some seconds of a sale. */
+final class OpenLoopRecorder {
+  private static final long LONGEST_MICROS = TimeUnit.MINUTES.toMicros(2);
+  private static final int SEATS = 2;
+
+  private final double offeredPerSecond;
+  private final int seconds;
+  private final long startNanos;
+  private final Histogram holds = histogram();
+  private final Histogram preparedHolds = histogram();
+  private final Histogram bookings = histogram();
+  private final Histogram refusals = histogram();
+  private final Histogram late = histogram();
+  private final List<Histogram> holdsBySecond = new ArrayList<>();
+  private final long[] refusedBySecond;
+  private long refusedSilently;
+  private long bookingsRefused;
+  private long otherwise;
+  private long came;
+  private long gaveUp;
+  private long holdsEnded;
+  private int stillInLine;
+
+  OpenLoopRecorder(double offeredPerSecond, int seconds, long startNanos) {
+    this.offeredPerSecond = offeredPerSecond;
+    this.seconds = seconds;
+    this.startNanos = startNanos;
+    this.refusedBySecond = new long[seconds];
+    for (int second = 0; second < seconds; second++) {
+      holdsBySecond.add(new Histogram(LONGEST_MICROS, 2));
+    }
+  }
+
+  private static Histogram histogram() {
+    return new Histogram(LONGEST_MICROS, 3);
+  }
+
+  void came() {
+    came++;
+  }
+
+  /** So many people came late by at most so much, or could not come at all. */
+  void late(long nanos, long count) {
+    late.recordValueWithCount(micros(nanos), count);
+  }
+
+  /** How many waited for a connection at the end. */
+  void stillInLine(int count) {
+    stillInLine = count;
+  }
+
+  /**
+   * Somebody has seats.
+   *
+   * @param preparedNanos how long it took since they had their token
+   */
+  void held(long takenNanos, long preparedNanos, long nowNanos) {
+    preparedHolds.recordValue(micros(preparedNanos));
+    long micros = micros(takenNanos);
+    holds.recordValue(micros);
+    holdsBySecond.get(second(nowNanos)).recordValue(micros);
+  }
+
+  void booked(long takenNanos) {
+    bookings.recordValue(micros(takenNanos));
+  }
+
+  void refused(boolean booking, boolean silently, long takenNanos, long nowNanos) {
+    refusals.recordValue(micros(takenNanos));
+    refusedBySecond[second(nowNanos)]++;
+    refusedSilently += silently ? 1 : 0;
+    bookingsRefused += booking ? 1 : 0;
+  }
+
+  void gaveUp() {
+    gaveUp++;
+  }
+
+  void holdEnded() {
+    holdsEnded++;
+  }
+
+  void otherwise() {
+    otherwise++;
+  }
+
+  private int second(long nowNanos) {
+    return Math.clamp((nowNanos - startNanos) / 1_000_000_000, 0, seconds - 1);
+  }
+
+  private static long micros(long nanos) {
+    return Math.clamp(nanos / 1000, 0, LONGEST_MICROS);
+  }
+
+  /**
+   * What was counted.
+   *
+   * @param takenSeconds how long it was measured
+   * @param threadNanos of a processor that the sending thread took meanwhile
+   */
+  OpenLoopStatistics figures(double takenSeconds, long threadNanos) {
+    List<OpenLoopStatistics.Second> each = new ArrayList<>();
+    for (int second = 0; second < seconds; second++) {
+      Histogram held = holdsBySecond.get(second);
+      double p99 = held.getTotalCount() == 0 ? Double.NaN : millis(held, 99);
+      each.add(new OpenLoopStatistics.Second(held.getTotalCount(), refusedBySecond[second], p99));
+    }
+    return new OpenLoopStatistics(
+        SEATS * bookings.getTotalCount() / takenSeconds,
+        new OpenLoopStatistics.People(
+            offeredPerSecond,
+            came / takenSeconds,
+            bookings.getTotalCount(),
+            gaveUp,
+            holdsEnded,
+            stillInLine),
+        answers(holds, takenSeconds),
+        millis(preparedHolds, 99),
+        answers(bookings, takenSeconds),
+        new OpenLoopStatistics.Refusals(
+            refusals.getTotalCount() / takenSeconds,
+            millis(refusals, 99),
+            refusedSilently,
+            bookingsRefused),
+        otherwise,
+        each,
+        new OpenLoopStatistics.Sender(threadNanos / 1e9 / takenSeconds, millis(late, 99)));
+  }
+
+  private static OpenLoopStatistics.Answers answers(Histogram micros, double seconds) {
+    return new OpenLoopStatistics.Answers(
+        micros.getTotalCount() / seconds, millis(micros, 50), millis(micros, 99));
+  }
+
+  private static double millis(Histogram micros, double percentile) {
+    return micros.getValueAtPercentile(percentile) / 1000.0;
+  }
+}

@@ -1,0 +1,92 @@
+package io.seatkeeper.testbed.load;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+
+/** Writes the three requests of a purchase into one buffer, from pieces made beforehand. */
+final class PurchaseRequestEncoder {
+  private static final int MOST_BYTES = 8 * 1024;
+  private static final int NUMBER_DIGITS = 10;
+
+  private static final byte[] POST = ascii("POST ");
+  private static final byte[] TOKENS = ascii("/v1/hold-tokens");
+  private static final byte[] HOLDS = ascii("/holds");
+  private static final byte[] BOOKINGS = ascii("/bookings");
+  private static final byte[] IDEMPOTENCY_KEY = ascii("\r\nidempotency-key: ");
+  private static final byte[] CONTENT_LENGTH = ascii("\r\ncontent-length: ");
+  private static final byte[] BODY = ascii("\r\n\r\n");
+  private static final byte[] HOLD_TOKEN = ascii("{\"holdToken\":\"");
+  private static final byte[] OBJECTS = ascii("\",\"objects\":[");
+  private static final byte[] END = ascii("]}");
+  private static final byte[] ORDER = ascii("],\"order\":\"");
+  private static final byte[] ORDER_END = ascii("\"}");
+
+  private final ByteBuffer buffer = ByteBuffer.allocateDirect(MOST_BYTES);
+  private final byte[] headers;
+  private final byte[] tokenBody;
+  private final byte[] run;
+
+  /**
+   * Requests to one node.
+   *
+   * @param run begins each idempotency key and each order's reference
+   * @param holdMillis how long people ask to hold
+   */
+  PurchaseRequestEncoder(InetSocketAddress to, String key, String run, long holdMillis) {
+    this.headers =
+        ascii(
+            " HTTP/1.1\r\nhost: "
+                + to.getHostString()
+                + ":"
+                + to.getPort()
+                + "\r\nauthorization: Bearer "
+                + key
+                + "\r\ncontent-type: application/json");
+    this.tokenBody = ascii("{\"holdMillis\":" + holdMillis + "}");
+    this.run = ascii(run + "-");
+  }
+
+  private static byte[] ascii(String text) {
+    return text.getBytes(ISO_8859_1);
+  }
+
+  /** What asks for a hold token. */
+  ByteBuffer token() {
+    buffer.clear().put(POST).put(TOKENS).put(headers).put(CONTENT_LENGTH);
+    PaddedNumber.write(buffer, tokenBody.length, 2);
+    return buffer.put(BODY).put(tokenBody).flip();
+  }
+
+  /** What holds two seats, as the person's next try to do so. */
+  ByteBuffer hold(OpenLoopBuyer openLoopBuyer, LoadEvent.Pair seats) {
+    openLoopBuyer.holds++;
+    begin(seats, HOLDS, openLoopBuyer, (char) ('a' + openLoopBuyer.holds % 26));
+    int length = HOLD_TOKEN.length + openLoopBuyer.holdToken.length + OBJECTS.length;
+    PaddedNumber.write(buffer, length + seats.labels().length + END.length, 4);
+    return objects(openLoopBuyer, seats).put(END).flip();
+  }
+
+  /** What books the seats that a person holds; the same each time. */
+  ByteBuffer booking(OpenLoopBuyer openLoopBuyer, LoadEvent.Pair seats) {
+    begin(seats, BOOKINGS, openLoopBuyer, 'B');
+    int length = HOLD_TOKEN.length + openLoopBuyer.holdToken.length + OBJECTS.length;
+    int order = ORDER.length + run.length + NUMBER_DIGITS + ORDER_END.length;
+    PaddedNumber.write(buffer, length + seats.labels().length + order, 4);
+    objects(openLoopBuyer, seats).put(ORDER).put(run);
+    PaddedNumber.write(buffer, openLoopBuyer.number, NUMBER_DIGITS);
+    return buffer.put(ORDER_END).flip();
+  }
+
+  private void begin(LoadEvent.Pair seats, byte[] step, OpenLoopBuyer openLoopBuyer, char what) {
+    buffer.clear().put(POST).put(seats.path()).put(step).put(headers);
+    buffer.put(IDEMPOTENCY_KEY).put(run);
+    PaddedNumber.write(buffer, openLoopBuyer.number, NUMBER_DIGITS);
+    buffer.put((byte) what).put(CONTENT_LENGTH);
+  }
+
+  private ByteBuffer objects(OpenLoopBuyer openLoopBuyer, LoadEvent.Pair seats) {
+    return buffer.put(BODY).put(HOLD_TOKEN).put(openLoopBuyer.holdToken).put(OBJECTS).put(seats.labels());
+  }
+}

@@ -1,0 +1,115 @@
+package io.seatkeeper.testbed.load;
+
+import io.seatkeeper.core.command.Bytes;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.util.HexFormat;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** The line of an event's waiting room, read anew by one thread for all fans. */
+final class QueuePoller implements AutoCloseable {
+  private static final long LOOK_MILLIS = 500;
+  private static final int OK = 200;
+  private static final int UNKNOWN = 404;
+
+  private final ConnectionPool pool;
+  private final String path;
+  private final long insideMillis;
+  private final CountDownLatch closing = new CountDownLatch(1);
+  private final Thread looking;
+  private volatile Seen seen;
+
+  /**
+   * The line at one time.
+   *
+   * @param called everybody in a place below it may come in
+   * @param doorsInMillis when the sale opens; 0 when it has
+   * @param drawnPeople how many are in the draw
+   * @param seed of the draw; empty until there is one
+   */
+  record Seen(
+      String state, long people, long called, long doorsInMillis, long drawnPeople, Bytes seed) {
+    static Seen of(JsonObject line) {
+      JsonObject draw = line.getJsonObject("draw", new JsonObject());
+      return new Seen(
+          line.getString("state", ""),
+          line.getLong("people", 0L),
+          line.getLong("called", 0L),
+          line.getLong("doorsInMillis", 0L),
+          draw.getLong("people", 0L),
+          Bytes.copyOf(HexFormat.of().parseHex(draw.getString("seed", ""))));
+    }
+
+    /** Whether people are called. */
+    boolean moves() {
+      return state.equals("moving");
+    }
+  }
+
+  private QueuePoller(ConnectionPool pool, String path, long insideMillis, Seen first) {
+    this.pool = pool;
+    this.path = path;
+    this.insideMillis = insideMillis;
+    this.seen = first;
+    this.looking = Thread.ofVirtual().name("line watch").start(this::look);
+  }
+
+  /** Watches the line of an event; null when it has no waiting room, or that is off. */
+  static @Nullable QueuePoller ifOn(ConnectionPool pool, String event)
+      throws IOException, InterruptedException {
+    LoadHttpResponse response = pool.exchange(LoadHttpRequest.get(event + "/waiting-room")).answer();
+    if (response.status() == UNKNOWN) {
+      // A build from before waiting rooms.
+      return null;
+    }
+    if (response.status() != OK) {
+      throw new IOException("The waiting room was answered " + response.status() + ".");
+    }
+    JsonObject room = new JsonObject(response.body());
+    if (!room.getBoolean("on", false)) {
+      return null;
+    }
+    LoadHttpResponse line = pool.exchange(LoadHttpRequest.get(event + "/line")).answer();
+    return new QueuePoller(
+        pool,
+        event + "/line",
+        room.getLong("insideMillis"),
+        Seen.of(new JsonObject(line.status() == OK ? line.body() : "{}")));
+  }
+
+  /** The line as it was seen last. */
+  Seen seen() {
+    return seen;
+  }
+
+  /** For how long who is let in may hold places. */
+  long insideMillis() {
+    return insideMillis;
+  }
+
+  private void look() {
+    try {
+      while (!closing.await(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
+        try {
+          LoadHttpResponse response = pool.exchange(LoadHttpRequest.get(path)).answer();
+          if (response.status() == OK) {
+            seen = Seen.of(new JsonObject(response.body()));
+          }
+        } catch (IOException | DecodeException _) {
+          // No node is there: fans know what they saw last, and the next look tries again.
+        }
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  @Override
+  public void close() {
+    closing.countDown();
+    looking.interrupt();
+  }
+}

@@ -1,0 +1,175 @@
+package io.seatkeeper.testbed.load;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * An HTTP answer as it came, of which only what a sale needs is looked for: tens of thousands a
+ * second are read by one thread, and making objects of them would take most of its time.
+ */
+public final class RawHttpResponse implements ResponseParser {
+  private static final int MOST_BYTES = 64 * 1024;
+  private static final int STATUS_AT = "HTTP/1.1 ".length();
+  private static final byte[] CONTENT_LENGTH = "content-length:".getBytes(ISO_8859_1);
+  private static final byte[] RETRY_AFTER = "retry-after:".getBytes(ISO_8859_1);
+  private static final byte[] LABEL = "\"label\":\"".getBytes(ISO_8859_1);
+  private static final byte[] HOLD_TOKEN = "\"holdToken\":\"".getBytes(ISO_8859_1);
+
+  private final byte[] bytes = new byte[MOST_BYTES];
+  private final ByteBuffer buffer = ByteBuffer.wrap(bytes);
+  private int status;
+  private int retryAfterSeconds;
+  private int bodyStart;
+
+  @Override
+  public ByteBuffer startWith(byte[] begun) {
+    return buffer.clear().put(begun);
+  }
+
+  @Override
+  public byte[] soFar() {
+    return Arrays.copyOf(bytes, buffer.position());
+  }
+
+  @Override
+  public boolean complete() throws IOException {
+    int end = buffer.position();
+    int contentLength = -1;
+    retryAfterSeconds = -1;
+    for (int at = STATUS_AT; at < end; at++) {
+      if (bytes[at] != '\n') {
+        continue;
+      }
+      int line = at + 1;
+      if (line + 1 < end && bytes[line] == '\r') {
+        return hasBody(line + 2, contentLength, end);
+      }
+      if (isAt(CONTENT_LENGTH, line, end)) {
+        contentLength = number(line + CONTENT_LENGTH.length, end);
+      } else if (isAt(RETRY_AFTER, line, end)) {
+        retryAfterSeconds = number(line + RETRY_AFTER.length, end);
+      }
+    }
+    return more(end);
+  }
+
+  private boolean hasBody(int start, int contentLength, int end) throws IOException {
+    if (contentLength < 0) {
+      throw new IOException("an answer without a length");
+    }
+    if (start + contentLength < end) {
+      throw new IOException("more than one answer to one request");
+    }
+    bodyStart = start;
+    status = number(STATUS_AT, STATUS_AT + 3);
+    return start + contentLength == end || more(end);
+  }
+
+  private static boolean more(int end) throws IOException {
+    if (end == MOST_BYTES) {
+      throw new IOException("an answer of more than " + MOST_BYTES + " bytes");
+    }
+    return false;
+  }
+
+  private int number(int from, int end) {
+    int number = 0;
+    for (int at = from; at < end && bytes[at] != '\r'; at++) {
+      if (bytes[at] >= '0' && bytes[at] <= '9') {
+        number = number * 10 + bytes[at] - '0';
+      }
+    }
+    return number;
+  }
+
+  /** Whether a header begins at a place, in whichever case. */
+  private boolean isAt(byte[] name, int place, int end) {
+    if (place + name.length > end) {
+      return false;
+    }
+    for (int letter = 0; letter < name.length; letter++) {
+      if ((bytes[place + letter] | 0x20) != name[letter]) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  public int status() {
+    return status;
+  }
+
+  /** When to come back; below 0 where the answer does not say it. */
+  int retryAfterSeconds() {
+    return retryAfterSeconds;
+  }
+
+  /**
+   * The hold token that the answer gives.
+   *
+   * @throws IOException when there is none in it
+   */
+  public byte[] holdToken() throws IOException {
+    int from = behind(HOLD_TOKEN, bodyStart);
+    return Arrays.copyOfRange(bytes, from, endOfText(from));
+  }
+
+  /**
+   * The labels of the first places that the answer names, in their order.
+   *
+   * @throws IOException when there are fewer in it
+   */
+  public List<String> labels(int count) throws IOException {
+    List<String> labels = new ArrayList<>(count);
+    int from = bodyStart;
+    for (int number = 0; number < count; number++) {
+      from = behind(LABEL, from);
+      labels.add(new String(bytes, from, endOfText(from) - from, UTF_8));
+    }
+    return labels;
+  }
+
+  /** Whether a text stands in the body. */
+  public boolean says(byte[] text) {
+    return find(text, bodyStart) >= 0;
+  }
+
+  /** Status and body, for people. */
+  @Override
+  public String toString() {
+    return status + " " + new String(bytes, bodyStart, buffer.position() - bodyStart, UTF_8);
+  }
+
+  private int behind(byte[] text, int from) throws IOException {
+    int found = find(text, from);
+    if (found < 0) {
+      throw new IOException("an answer without " + new String(text, UTF_8));
+    }
+    return found + text.length;
+  }
+
+  private int find(byte[] text, int from) {
+    int last = buffer.position() - text.length;
+    for (int at = from; at <= last; at++) {
+      if (bytes[at] == text[0]
+          && Arrays.equals(bytes, at, at + text.length, text, 0, text.length)) {
+        return at;
+      }
+    }
+    return -1;
+  }
+
+  private int endOfText(int from) {
+    int to = from;
+    while (to < buffer.position() && bytes[to] != '"') {
+      to++;
+    }
+    return to;
+  }
+}

@@ -1,0 +1,23 @@
+package io.seatkeeper.testbed.load;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+
+/**
+ * Reads answers of one protocol. One thread reads all its answers with the same object, one after
+ * the other: tens of thousands come in a second.
+ */
+public interface ResponseParser {
+  /** Room for the rest of an answer that begins so. */
+  ByteBuffer startWith(byte[] begun);
+
+  /** What there is of an answer that is not complete. */
+  byte[] soFar();
+
+  /**
+   * Whether all of the answer is there.
+   *
+   * @throws IOException when it is none, is too long, or is followed by another
+   */
+  boolean complete() throws IOException;
+}

@@ -1,0 +1,39 @@
+package io.seatkeeper.testbed.load;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A count from the outside, at one moment of a sale.
+ *
+ * @param acknowledged orders acknowledged until then
+ * @param sold objects and area places booked, by whomever
+ * @param doubleSold objects sold twice
+ * @param lostAcks acknowledged orders that are not, or not wholly, there
+ * @param ok whether nothing at all is wrong
+ * @param faults the first sentences about what is wrong
+ */
+public record SaleConsistencyCount(
+    long acknowledged, long sold, long doubleSold, long lostAcks, boolean ok, List<String> faults) {
+  public SaleConsistencyCount {
+    faults = List.copyOf(faults);
+  }
+
+  /** The same with something wrong besides. */
+  SaleConsistencyCount with(String fault) {
+    List<String> more = new ArrayList<>(faults);
+    more.add(fault);
+    return new SaleConsistencyCount(acknowledged, sold, doubleSold, lostAcks, false, more);
+  }
+
+  /** Several events' counts as one. */
+  static SaleConsistencyCount sum(List<SaleConsistencyCount> counts) {
+    return new SaleConsistencyCount(
+        counts.stream().mapToLong(SaleConsistencyCount::acknowledged).sum(),
+        counts.stream().mapToLong(SaleConsistencyCount::sold).sum(),
+        counts.stream().mapToLong(SaleConsistencyCount::doubleSold).sum(),
+        counts.stream().mapToLong(SaleConsistencyCount::lostAcks).sum(),
+        counts.stream().allMatch(SaleConsistencyCount::ok),
+        counts.stream().flatMap(count -> count.faults().stream()).toList());
+  }
+}

@@ -1,0 +1,77 @@
+package io.seatkeeper.testbed.load;
+
+import java.util.List;
+
+/**
+ * How the sale of an event, or of several, has ended.
+ *
+ * @param seats what there was to sell
+ * @param count the count from the outside
+ * @param soldOut whether nothing was left
+ * @param fans how many there were
+ * @param startNanos when it began
+ * @param lastSaleNanos when the last booking was acknowledged
+ * @param longestPauseMillis the longest time without a sale while the sale wanted buyers
+ */
+record SaleResult(
+    long seats,
+    SaleConsistencyCount count,
+    boolean soldOut,
+    long fans,
+    long startNanos,
+    long lastSaleNanos,
+    LoadStatistics figures,
+    LoadGeneratorUsage strain,
+    long longestPauseMillis) {
+
+  /** Several that went on at once, at least one, as if they had been one. */
+  static SaleResult sum(List<SaleResult> endings) {
+    LoadStatistics figures = new LoadStatistics();
+    long firstNanos = endings.getFirst().startNanos();
+    long lastNanos = endings.getFirst().lastSaleNanos();
+    for (SaleResult saleResult : endings) {
+      figures.add(saleResult.figures());
+      firstNanos = saleResult.startNanos() - firstNanos < 0 ? saleResult.startNanos() : firstNanos;
+      lastNanos = saleResult.lastSaleNanos() - lastNanos > 0 ? saleResult.lastSaleNanos() : lastNanos;
+    }
+    return new SaleResult(
+        endings.stream().mapToLong(SaleResult::seats).sum(),
+        SaleConsistencyCount.sum(endings.stream().map(SaleResult::count).toList()),
+        endings.stream().allMatch(SaleResult::soldOut),
+        endings.stream().mapToLong(SaleResult::fans).sum(),
+        firstNanos,
+        lastNanos,
+        figures,
+        LoadGeneratorUsage.highest(endings.stream().map(SaleResult::strain).toList()),
+        endings.stream().mapToLong(SaleResult::longestPauseMillis).max().orElse(0));
+  }
+
+  LoadReport report() {
+    double seconds = Math.max(1, lastSaleNanos - startNanos) / 1e9;
+    return new LoadReport(
+        seats,
+        count.sold(),
+        count.doubleSold(),
+        count.lostAcks(),
+        figures.attempts(),
+        figures.holds() / seconds,
+        figures.holdMillis(50),
+        figures.holdMillis(99),
+        seconds,
+        count.ok(),
+        soldOut,
+        fans,
+        figures.holds(),
+        figures.bookings(),
+        figures.unknown(),
+        figures.retries(),
+        figures.lostConnections(),
+        figures.holdWireMillis(50),
+        figures.holdWireMillis(99),
+        figures.refusals(),
+        count.faults(),
+        strain,
+        figures.askedToWaitCount(),
+        longestPauseMillis / 1_000.0);
+  }
+}

@@ -1,0 +1,94 @@
+package io.seatkeeper.testbed.load;
+
+import java.io.IOException;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * One view of the live map for all fans, read anew by one poller.
+ *
+ * <p>A poll that finds nothing new costs the server an answer without a body. The nodes are asked
+ * in turn; what one shows that lags behind is not taken.
+ */
+final class SeatMapPoller implements AutoCloseable {
+  private final ConnectionPool pool;
+  private final ClientVenueModel venue;
+  private final String path;
+  private final long pollMillis;
+  private final SeatMapHistory seen;
+  private final Thread poller;
+  private final CountDownLatch closing = new CountDownLatch(1);
+  private volatile SeatMapSnapshot snapshot;
+  private String entityTag = "";
+
+  /**
+   * Reads the map every {@code pollMillis} from now on.
+   *
+   * @param path where it is read
+   * @param first what was read there just now
+   * @param seen is told of each map that is read
+   */
+  SeatMapPoller(
+      ConnectionPool pool,
+      ClientVenueModel venue,
+      String path,
+      LoadHttpResponse first,
+      long pollMillis,
+      SeatMapHistory seen)
+      throws InterruptedException {
+    this.pool = pool;
+    this.venue = venue;
+    this.path = path;
+    this.pollMillis = pollMillis;
+    this.seen = seen;
+    this.snapshot = SeatMapSnapshot.parse(venue, first.body());
+    this.entityTag = first.entityTag();
+    long nowNanos = System.nanoTime();
+    seen.saw(snapshot, first, nowNanos, nowNanos);
+    this.poller = Thread.ofVirtual().name("map poller").start(this::poll);
+  }
+
+  /** The latest view. */
+  SeatMapSnapshot view() {
+    return snapshot;
+  }
+
+  ClientVenueModel house() {
+    return venue;
+  }
+
+  private void poll() {
+    try {
+      while (!closing.await(pollMillis, TimeUnit.MILLISECONDS)) {
+        try {
+          LoadHttpRequest request = LoadHttpRequest.getUnlessSame(path, entityTag).notBefore(seen.token());
+          long startNanos = System.nanoTime();
+          LoadHttpResponse response = pool.exchange(request).answer();
+          if (response.status() == 200) {
+            take(response, startNanos);
+          }
+        } catch (IOException _) {
+          // No node is there: fans go on with what they saw last, and the next poll tries again.
+        }
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void take(LoadHttpResponse response, long startNanos) throws InterruptedException {
+    long endNanos = System.nanoTime();
+    SeatMapSnapshot fresh = SeatMapSnapshot.parse(venue, response.body());
+    seen.saw(fresh, response, startNanos, endNanos);
+    if (fresh.version() >= snapshot.version()) {
+      snapshot = fresh;
+      entityTag = response.entityTag();
+    }
+  }
+
+  @Override
+  public void close() {
+    closing.countDown();
+    poller.interrupt();
+  }
+}

@@ -1,0 +1,308 @@
+package io.seatkeeper.testbed.load;
+
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One simulated buyer, coming back until the sale is over: gets a token, holds what they like or
+ * what they are given, thinks, then pays, changes their mind, walks away, or comes too late.
+ */
+final class SimulatedBuyer implements Runnable {
+  private static final int HOLD_ATTEMPTS = 4;
+  private static final int GONE = 410;
+
+  /** Later than a check of the history allows an engine to be with the end of a hold. */
+  private static final long LATE_NANOS = TimeUnit.SECONDS.toNanos(4);
+
+  private static final long LOOK_MILLIS = 100;
+
+  private final int number;
+  private final String run;
+  private final String event;
+  private final Sale sale;
+  private final SplittableRandom random;
+  private final BuyerBackoff buyerBackoff;
+  private final RetryingCaller caller;
+  private final ConsistencyReadProbe onlooker;
+  private final @Nullable SimulatedQueueVisitor inLine;
+  private int requests;
+  private int orders;
+  private boolean tokenEnded;
+
+  /**
+   * What all fans of a run share.
+   *
+   * @param line that they stand in before they choose; null for none
+   */
+  record Sale(
+      SeatMapPoller map,
+      SeatChooser chooser,
+      BuyerPacer turnstile,
+      BuyerProfile habits,
+      BookingLedger ledger,
+      NewestCausalToken newest,
+      LoadStatistics figures,
+      HistoryRecorder history,
+      @Nullable QueuePoller line) {}
+
+  /** What a fan holds and until when, on this machine's clock. */
+  private record Held(String token, List<ObjectQuantity> places, long deadlineNanos) {}
+
+  /**
+   * A fan who has not come yet.
+   *
+   * @param line what the fan asks over
+   */
+  SimulatedBuyer(int number, String run, String event, Sale sale, ClusterTransport line, long seed) {
+    this.number = number;
+    this.run = run;
+    this.event = event;
+    this.sale = sale;
+    this.random = new SplittableRandom(seed);
+    this.buyerBackoff = new BuyerBackoff(sale.turnstile(), RetryPolicy.PATIENT);
+    this.caller = new RetryingCaller(line, RetryPolicy.PATIENT, sale.figures(), buyerBackoff);
+    this.onlooker = new ConsistencyReadProbe(number, event, caller, sale.history(), ~seed);
+    QueuePoller watched = sale.line();
+    this.inLine =
+        watched == null
+            ? null
+            : new SimulatedQueueVisitor(event, sale.turnstile(), watched, caller, buyerBackoff, random.nextLong());
+  }
+
+  @Override
+  public void run() {
+    try {
+      while (sale.turnstile().enter()) {
+        try {
+          shop();
+        } finally {
+          sale.turnstile().leave();
+        }
+        buyerBackoff.stayAway();
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void shop() throws InterruptedException {
+    String key = nextKey();
+    FinalReply reply = inLine == null ? holdToken(key) : comeIn(inLine);
+    if (reply == null) {
+      return;
+    }
+    sale.figures().ended(reply);
+    JsonObject answer = json(reply);
+    String token = answer.getString("holdToken", "");
+    sale.history().end(asked("token", key, token, "", List.of()), List.of(), reply);
+    if (!reply.ok() || token.isEmpty()) {
+      return;
+    }
+    long leaseMillis = answer.getLong("remainingMillis", sale.habits().holdMillis());
+    long deadlineNanos = reply.endNanos() + TimeUnit.MILLISECONDS.toNanos(leaseMillis);
+    buyerBackoff.tokenUntil(deadlineNanos);
+    List<ObjectQuantity> places = hold(token);
+    if (!places.isEmpty()) {
+      decide(new Held(token, places, deadlineNanos));
+    } else if (inLine != null) {
+      // Others wait for a place inside.
+      endToken(new Held(token, places, deadlineNanos));
+    }
+  }
+
+  private FinalReply holdToken(String key) throws InterruptedException {
+    JsonObject body = new JsonObject().put("holdMillis", sale.habits().holdMillis());
+    return call(LoadHttpRequest.post("/v1/hold-tokens", key, body.encode()));
+  }
+
+  private @Nullable FinalReply comeIn(SimulatedQueueVisitor line) throws InterruptedException {
+    FinalReply reply = line.comeIn();
+    if (reply != null) {
+      sale.history().begin();
+    }
+    return reply;
+  }
+
+  /** Tries to hold until something is held, or the fan has had enough. */
+  private List<ObjectQuantity> hold(String token) throws InterruptedException {
+    int party = BuyerProfile.party(random);
+    int taste = random.nextInt(100);
+    tokenEnded = false;
+    for (int attempt = 0;
+        attempt < HOLD_ATTEMPTS && !tokenEnded && !buyerBackoff.away() && !sale.turnstile().over();
+        attempt++) {
+      SeatMapSnapshot snapshot = sale.map().view();
+      boolean ending = ending(snapshot);
+      boolean best = attempt == 0 && taste < sale.habits().bestPercent() && !ending;
+      boolean stand =
+          attempt < 2 && taste >= 100 - sale.habits().areaPercent() && snapshot.openAreas() > 0;
+      List<ObjectQuantity> wanted =
+          best
+              ? List.of()
+              : stand
+                  ? sale.chooser().chooseArea(snapshot, random, party)
+                  : sale.chooser().choose(snapshot, random, party, !ending);
+      if (!best && wanted.isEmpty()) {
+        return List.of();
+      }
+      List<ObjectQuantity> held = best ? holdBest(token, party) : holdChosen(token, wanted);
+      if (!held.isEmpty()) {
+        return held;
+      }
+    }
+    return List.of();
+  }
+
+  private List<ObjectQuantity> holdChosen(String token, List<ObjectQuantity> wanted) throws InterruptedException {
+    JsonObject body =
+        new JsonObject()
+            .put("holdToken", token)
+            .put("objects", ObjectQuantity.json(wanted))
+            .put("ignoreChannels", true);
+    return hold("hold", token, wanted, body);
+  }
+
+  private List<ObjectQuantity> holdBest(String token, int party) throws InterruptedException {
+    JsonObject best = new JsonObject().put("count", party);
+    if (random.nextBoolean()) {
+      best.put("fallbacks", new JsonArray().add("scattered").add("acrossSections").add("area"));
+    }
+    JsonObject body =
+        new JsonObject()
+            .put("holdToken", token)
+            .put("bestAvailable", best)
+            .put("ignoreChannels", true);
+    return hold("best", token, List.of(), body);
+  }
+
+  private List<ObjectQuantity> hold(String operation, String token, List<ObjectQuantity> asked, JsonObject body)
+      throws InterruptedException {
+    String key = nextKey();
+    FinalReply reply = change("/holds", key, body);
+    sale.figures().holdEnded(reply);
+    tokenEnded = reply.status() == GONE;
+    List<ObjectQuantity> held =
+        reply.ok() ? ObjectQuantity.parse(json(reply).getJsonArray("objects", new JsonArray())) : List.of();
+    sale.history().end(asked(operation, key, token, "", asked), held, reply);
+    onlooker.lookAt(held.isEmpty() ? asked : held, token, "");
+    return held;
+  }
+
+  private void decide(Held held) throws InterruptedException {
+    int mood = random.nextInt(100);
+    boolean ending = ending(sale.map().view());
+    if (!ending && mood < sale.habits().abandonPercent()) {
+      think(sale.habits().thinkMillis());
+      switch (random.nextInt(3)) {
+        case 0 -> release(held);
+        case 1 -> endToken(held);
+        default -> {
+          // Walks away: the hold ends by itself.
+        }
+      }
+      return;
+    }
+    int late = 100 - sale.habits().latePercent();
+    if (ending || mood < late - sale.habits().ditherPercent()) {
+      think(ending ? Math.min(50, sale.habits().thinkMillis()) : sale.habits().thinkMillis());
+    } else if (mood < late) {
+      long leftNanos = held.deadlineNanos() - System.nanoTime();
+      Thread.sleep(
+          TimeUnit.NANOSECONDS.toMillis(Math.max(0, (long) (leftNanos * around(1.0, 0.05)))));
+    } else if (!isStillOpenAfter(held.deadlineNanos() + LATE_NANOS)) {
+      return;
+    }
+    book(held);
+  }
+
+  /** Waits until a moment; false when the sale is over before. */
+  private boolean isStillOpenAfter(long nanos) throws InterruptedException {
+    while (System.nanoTime() - nanos < 0 && !sale.turnstile().over()) {
+      Thread.sleep(LOOK_MILLIS);
+    }
+    return !sale.turnstile().over();
+  }
+
+  private void book(Held held) throws InterruptedException {
+    String order = run + "-" + number + "-o" + ++orders;
+    String key = nextKey();
+    JsonObject body =
+        new JsonObject()
+            .put("objects", ObjectQuantity.json(held.places()))
+            .put("holdToken", held.token())
+            .put("order", order)
+            .put("ignoreChannels", true);
+    sale.ledger().asked(order, held.places());
+    FinalReply reply = change("/bookings", key, body);
+    sale.ledger().ended(order, reply.verdict());
+    sale.figures().bookingEnded(reply);
+    List<ObjectQuantity> saw = reply.ok() ? held.places() : List.of();
+    sale.history().end(asked("book", key, order, held.token(), held.places()), saw, reply);
+    onlooker.lookAt(held.places(), held.token(), order);
+  }
+
+  private void release(Held held) throws InterruptedException {
+    String key = nextKey();
+    JsonObject body =
+        new JsonObject().put("objects", ObjectQuantity.json(held.places())).put("holdToken", held.token());
+    FinalReply reply = change("/releases", key, body);
+    sale.figures().ended(reply);
+    sale.history().end(asked("release", key, held.token(), "", held.places()), List.of(), reply);
+    onlooker.lookAt(held.places(), held.token(), "");
+  }
+
+  private void endToken(Held held) throws InterruptedException {
+    FinalReply reply = call(LoadHttpRequest.delete("/v1/hold-tokens/" + held.token()));
+    sale.figures().ended(reply);
+    sale.history().end(asked("end", "", held.token(), "", held.places()), List.of(), reply);
+  }
+
+  /** Asks the event for a change. */
+  private FinalReply change(String end, String key, JsonObject body) throws InterruptedException {
+    FinalReply reply = call(LoadHttpRequest.post("/v1/events/" + event + end, key, body.encode()));
+    sale.newest().seen(reply.causalToken());
+    onlooker.given(reply.causalToken());
+    return reply;
+  }
+
+  private HistoryRecorder.Asked asked(
+      String operation, String key, String subject, String holdToken, List<ObjectQuantity> places) {
+    return new HistoryRecorder.Asked(number, operation, key, subject, holdToken, places);
+  }
+
+  private FinalReply call(LoadHttpRequest request) throws InterruptedException {
+    sale.history().begin();
+    return caller.call(request, random::nextDouble);
+  }
+
+  /** The answer's object; an empty one when it is none, which fans take for a refusal. */
+  private static JsonObject json(FinalReply reply) {
+    try {
+      return reply.ok() ? new JsonObject(reply.body()) : new JsonObject();
+    } catch (DecodeException _) {
+      return new JsonObject();
+    }
+  }
+
+  /** Whether so little is left that fans take what they get, and pay at once. */
+  private static boolean ending(SeatMapSnapshot snapshot) {
+    return snapshot.free() * 50 < snapshot.free() + snapshot.held() + snapshot.booked();
+  }
+
+  private void think(long mostMillis) throws InterruptedException {
+    Thread.sleep(random.nextLong(mostMillis / 4, mostMillis + 1));
+  }
+
+  private double around(double middle, double reach) {
+    return middle - reach + 2 * reach * random.nextDouble();
+  }
+
+  private String nextKey() {
+    return run + "-" + number + "-" + ++requests;
+  }
+}

@@ -1,0 +1,83 @@
+package io.seatkeeper.testbed.load;
+
+import com.sun.management.UnixOperatingSystemMXBean;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** The fans of a run: each with a connection of its own, as browsers have, or with shared ones. */
+final class SimulatedBuyerPool implements AutoCloseable {
+  /** Longer than a new connection waits in a node's full queue, which is no sign of its loss. */
+  private static final int CONNECT_MILLIS = 10_000;
+
+  /** One address has no more ports for connections to another one. */
+  private static final int MOST_TO_ONE_NODE = 20_000;
+
+  private static final long GOING_HOME_MILLIS = RetryPolicy.PATIENT.patienceMillis() + 30_000;
+
+  private final OnSaleOptions options;
+  private final ClusterNodes nodes;
+  private final @Nullable ConnectionPool shared;
+  private final List<Thread> fans = new ArrayList<>();
+
+  SimulatedBuyerPool(OnSaleOptions options) {
+    this.options = options;
+    this.nodes = new ClusterNodes(options.urls(), options.secretKey());
+    // A pool of that size would hand each request another, long idle connection.
+    this.shared =
+        options.connections() == OnSaleOptions.ONE_EACH || options.connections() >= options.fans()
+            ? null
+            : new ConnectionPool(options.urls(), options.secretKey(), options.connections());
+  }
+
+  /**
+   * How many connections of their own fans may have: a process may open only so many, and nodes on
+   * the same machine most likely no more.
+   */
+  static int mostConnections(int nodes) {
+    long most = (long) MOST_TO_ONE_NODE * nodes;
+    if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix) {
+      most = Math.min(most, unix.getMaxFileDescriptorCount() * 3 / 4);
+    }
+    return Math.clamp(most, 1, Integer.MAX_VALUE);
+  }
+
+  /** Sends the fans to the turnstile. */
+  void come(SimulatedBuyer.Sale sale, String run) {
+    for (int number = 1; number <= options.fans(); number++) {
+      int fan = number;
+      fans.add(Thread.ofVirtual().name("fan " + fan).start(() -> shop(fan, sale, run)));
+    }
+  }
+
+  private void shop(int number, SimulatedBuyer.Sale sale, String run) {
+    long seed = options.seed() + number;
+    if (shared != null) {
+      new SimulatedBuyer(number, run, options.event(), sale, shared, seed).run();
+      return;
+    }
+    try (DedicatedConnection own =
+        new DedicatedConnection(nodes, number % options.urls().size(), CONNECT_MILLIS)) {
+      new SimulatedBuyer(number, run, options.event(), sale, own, seed).run();
+    }
+  }
+
+  /** Waits until everybody has left a closed turnstile; not for ever. */
+  void awaitHome() throws InterruptedException {
+    long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(GOING_HOME_MILLIS);
+    for (Thread fan : fans) {
+      fan.join(Duration.ofNanos(Math.max(1, deadlineNanos - System.nanoTime())));
+      fan.interrupt();
+    }
+  }
+
+  @Override
+  public void close() {
+    if (shared != null) {
+      shared.close();
+    }
+  }
+}

@@ -1,0 +1,191 @@
+package io.seatkeeper.testbed.load;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Thousands of browsers that have an event's map open: each has a connection of its own and hears
+ * its live feed. One thread listens for all of them.
+ */
+public final class SimulatedMapWatchers implements AutoCloseable {
+  private static final String CHANGED = "event: changes\ndata: {\"version\":";
+
+  /** How many come before the thread listens to those who are there. */
+  private static final int AT_ONCE = 20;
+
+  private final Selector selector;
+  private final ByteBuffer buffer = ByteBuffer.allocate(256 * 1024);
+  private final CountDownLatch closing = new CountDownLatch(1);
+  private final Thread thread;
+  private volatile Count count = new Count(0, 0);
+  private volatile long version;
+
+  /**
+   * How the crowd fares.
+   *
+   * @param shown who was shown anything
+   * @param upToDate who was told of changes up to the version that was asked for
+   */
+  public record Count(int shown, int upToDate) {}
+
+  private SimulatedMapWatchers(InetSocketAddress address, byte[] request, int people) throws IOException {
+    this.selector = Selector.open();
+    this.thread = Thread.ofPlatform().name("crowd").unstarted(() -> run(address, request, people));
+  }
+
+  /**
+   * Has people come and watch; they come as fast as they are served.
+   *
+   * @param url {@code http://host:port}
+   * @throws IOException when nobody can watch
+   */
+  public static SimulatedMapWatchers open(URI url, String event, int people) throws IOException {
+    String request =
+        String.join(
+            "\r\n",
+            "GET /v1/events/" + event + "/changes HTTP/1.1",
+            "Host: " + url.getAuthority(),
+            "Connection: keep-alive",
+            "User-Agent: Mozilla/5.0 (X11; Linux x86_64) AppleWebKit/537.36 (KHTML, like Gecko)"
+                + " Chrome/140.0.0.0 Safari/537.36",
+            "Accept: text/event-stream",
+            "Cache-Control: no-cache",
+            "Referer: " + url + "/e/" + event,
+            "Accept-Encoding: gzip, deflate, br, zstd",
+            "Accept-Language: en-GB,en;q=0.9",
+            "",
+            "");
+    SimulatedMapWatchers watchers =
+        new SimulatedMapWatchers(
+            new InetSocketAddress(url.getHost(), url.getPort()),
+            request.getBytes(US_ASCII),
+            people);
+    watchers.thread.start();
+    return watchers;
+  }
+
+  /** Has those counted as up to date who were told of changes up to a version. */
+  public void upTo(long ofVersion) {
+    version = ofVersion;
+    count = new Count(0, 0);
+  }
+
+  /** How they fared a moment ago. */
+  public Count count() {
+    return count;
+  }
+
+  private void run(InetSocketAddress address, byte[] request, int people) {
+    long countedNanos = System.nanoTime();
+    int connected = 0;
+    try {
+      while (closing.getCount() > 0) {
+        for (int more = AT_ONCE; more > 0 && connected < people; more--) {
+          come(address, request);
+          connected++;
+        }
+        selector.select(this::hear, 5);
+        long nowNanos = System.nanoTime();
+        if (nowNanos - countedNanos > TimeUnit.MILLISECONDS.toNanos(200)) {
+          countedNanos = nowNanos;
+          recount();
+        }
+      }
+    } catch (IOException _) {
+      // There are no more connections to be had: those who are missing are seen in the count.
+      recount();
+    } finally {
+      leave();
+    }
+  }
+
+  private void come(InetSocketAddress address, byte[] request) throws IOException {
+    SocketChannel channel = SocketChannel.open(address);
+    channel.write(ByteBuffer.wrap(request));
+    channel.configureBlocking(false);
+    channel.register(selector, SelectionKey.OP_READ, new Ear());
+  }
+
+  private void hear(SelectionKey key) {
+    Ear ear = (Ear) key.attachment();
+    try {
+      int length = ((SocketChannel) key.channel()).read(buffer.clear());
+      if (length < 0) {
+        key.interestOps(0);
+      } else {
+        ear.hear(new String(buffer.array(), 0, length, US_ASCII));
+      }
+    } catch (IOException _) {
+      key.interestOps(0);
+    }
+  }
+
+  private void recount() {
+    long upTo = version;
+    int shown = 0;
+    int upToDate = 0;
+    for (SelectionKey key : selector.keys()) {
+      Ear ear = (Ear) key.attachment();
+      shown += ear.shown ? 1 : 0;
+      upToDate += ear.version >= upTo ? 1 : 0;
+    }
+    if (upTo == version) {
+      count = new Count(shown, upToDate);
+    }
+  }
+
+  private void leave() {
+    for (SelectionKey key : selector.keys()) {
+      try {
+        key.channel().close();
+      } catch (IOException _) {
+        // It is gone all the same.
+      }
+    }
+    try {
+      selector.close();
+    } catch (IOException _) {
+      // Nobody listens any more.
+    }
+  }
+
+  /** All leave at once. */
+  @Override
+  public void close() {
+    closing.countDown();
+    selector.wakeup();
+    try {
+      thread.join();
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** What one of them has heard. */
+  private static final class Ear {
+    private String end = "";
+    private boolean shown;
+    private long version = -1;
+
+    void hear(String piece) {
+      String text = end + piece;
+      shown |= text.contains("event: snapshot");
+      int changed = text.lastIndexOf(CHANGED);
+      int number = changed + CHANGED.length();
+      int after = changed < 0 ? -1 : text.indexOf(',', number);
+      if (after > 0) {
+        version = Math.max(version, Long.parseLong(text, number, after, 10));
+      }
+      end = text.substring(Math.max(0, text.length() - 2 * CHANGED.length()));
+    }
+  }
+}

@@ -1,0 +1,114 @@
+package io.seatkeeper.testbed.load;
+
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.waitingroom.DrawHashes;
+import io.vertx.core.json.JsonObject;
+import java.util.Base64;
+import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
+
+/** A fan's way through a waiting room: joins, waits, and comes in when it is time. */
+final class SimulatedQueueVisitor {
+  private static final long LOOK_MILLIS = 250;
+  private static final int GONE_PERCENT = 10;
+
+  private final String event;
+  private final QueuePoller line;
+  private final BuyerPacer buyerPacer;
+  private final BuyerBackoff buyerBackoff;
+  private final RetryingCaller caller;
+  private final SplittableRandom random;
+  private final DrawHashes hashes = new DrawHashes();
+
+  /** A place in line, as a page keeps it. */
+  private record Kept(Bytes slip, JsonObject entry, long before, boolean late) {}
+
+  /**
+   * A fan who has not joined.
+   *
+   * @param buyerBackoff that the caller has
+   */
+  SimulatedQueueVisitor(
+      String event,
+      BuyerPacer buyerPacer,
+      QueuePoller line,
+      RetryingCaller caller,
+      BuyerBackoff buyerBackoff,
+      long seed) {
+    this.event = event;
+    this.line = line;
+    this.buyerPacer = buyerPacer;
+    this.buyerBackoff = buyerBackoff;
+    this.caller = caller;
+    this.random = new SplittableRandom(seed);
+  }
+
+  /** What became of the visit; null when the fan was not let in. */
+  @Nullable FinalReply comeIn() throws InterruptedException {
+    // People who join before the doors come one after the other, most of them early.
+    if (!buyerPacer.rest(random.nextLong(1 + line.seen().doorsInMillis() / 3))) {
+      return null;
+    }
+    Kept place = join();
+    if (place == null || !isCalled(place) || random.nextInt(100) < GONE_PERCENT) {
+      return null;
+    }
+    FinalReply reply = ask("/line/entries", place.entry());
+    while (buyerBackoff.away() && !buyerPacer.over()) {
+      // Others are to choose first.
+      buyerBackoff.stayAway();
+      reply = ask("/line/entries", place.entry());
+    }
+    return reply;
+  }
+
+  private @Nullable Kept join() throws InterruptedException {
+    byte[] secret = new byte[DrawHashes.SECRET_BYTES];
+    random.nextBytes(secret);
+    byte[] slip = hashes.slip(event, secret);
+    FinalReply reply = ask("/line", new JsonObject().put("slip", text(slip)));
+    if (!reply.ok()) {
+      // The draw closes, or the sale is over.
+      buyerPacer.rest(LOOK_MILLIS);
+      return null;
+    }
+    JsonObject place = new JsonObject(reply.body());
+    JsonObject entry =
+        new JsonObject()
+            .put("secret", text(secret))
+            .put("batch", place.getInteger("batch"))
+            .put("leaf", place.getInteger("leaf"))
+            .put("path", place.getString("path"));
+    return new Kept(Bytes.copyOf(slip), entry, place.getLong("before"), place.getBoolean("late"));
+  }
+
+  /** Waits for the fan's turn; false when the sale is over before. */
+  private boolean isCalled(Kept place) throws InterruptedException {
+    while (position(place) >= line.seen().called()) {
+      if (!buyerPacer.rest(random.nextLong(LOOK_MILLIS, 2 * LOOK_MILLIS))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private long position(Kept place) {
+    if (place.late()) {
+      return place.before() + place.entry().getInteger("leaf");
+    }
+    QueuePoller.Seen seen = line.seen();
+    byte[] seed = seen.seed().toArray();
+    return seed.length == 0
+        ? Long.MAX_VALUE
+        : hashes.position(seed, place.slip().toArray(), seen.drawnPeople());
+  }
+
+  private FinalReply ask(String path, JsonObject body) throws InterruptedException {
+    return caller.call(
+        LoadHttpRequest.post("/v1/events/" + event + path, "", body.encode()), random::nextDouble);
+  }
+
+  private static String text(byte[] bytes) {
+    return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+  }
+}

@@ -1,0 +1,72 @@
+package io.seatkeeper.testbed.night;
+
+import java.util.List;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
+
+/**
+ * What the machines of a night can do in a second. Nodes end TLS themselves.
+ *
+ * @param looks that one node answers
+ * @param joins that one node takes
+ * @param handshakes of TLS, on one node
+ * @param gigabits that one node sends
+ * @param payments that the provider takes
+ */
+record ClusterCapacityModel(int looks, int joins, int handshakes, int gigabits, int payments) {
+
+  /** Looks and joins as {@code bench line} has measured them on two cores; the rest is assumed. */
+  static final ClusterCapacityModel USUAL = new ClusterCapacityModel(65_000, 29_000, 4000, 1, 25);
+
+  private static final int LOOK_BYTES = 1000;
+  private static final int JOIN_BYTES = 1000;
+  private static final int PAGE_BYTES = 27_000;
+  private static final int HANDSHAKE_BYTES = 4000;
+
+  /** With each of them a page costs as much as a look. */
+  private static final int PAGE_FILES = 8;
+
+  /**
+   * How much of something a night needs.
+   *
+   * @param share of what there is, in the worst second
+   * @param overSeconds when it first needs more than there is, from the opening of the line; -1 for
+   *     never
+   */
+  record Load(String what, double share, int overSeconds) {}
+
+  /** What a night needs of each machine. A CDN answers all but joins, on connections that stay. */
+  List<Load> loads(List<QueueTrafficModel.Second> seconds, int nodes, boolean cdn) {
+    double own = cdn ? 0 : 1;
+    return List.of(
+        load(
+            "the nodes' processors",
+            seconds,
+            each ->
+                (each.joins() / joins
+                        + own
+                            * ((each.looks() + each.pages() * PAGE_FILES) / looks
+                                + each.pages() / handshakes))
+                    / nodes),
+        load(
+            "the nodes' network",
+            seconds,
+            each -> (each.joins() * JOIN_BYTES + own * bytes(each)) * 8 / 1e9 / gigabits / nodes),
+        load("the payment provider", seconds, each -> each.payments() / payments));
+  }
+
+  /** What looks and pages send in a second. */
+  static double bytes(QueueTrafficModel.Second second) {
+    return second.looks() * LOOK_BYTES + second.pages() * (PAGE_BYTES + HANDSHAKE_BYTES);
+  }
+
+  private static Load load(
+      String what, List<QueueTrafficModel.Second> seconds, ToDoubleFunction<QueueTrafficModel.Second> share) {
+    int over =
+        IntStream.range(0, seconds.size())
+            .filter(at -> share.applyAsDouble(seconds.get(at)) > 1)
+            .findFirst()
+            .orElse(-1);
+    return new Load(what, seconds.stream().mapToDouble(share).max().orElse(0), over);
+  }
+}

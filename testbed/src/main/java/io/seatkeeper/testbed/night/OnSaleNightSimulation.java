@@ -1,0 +1,211 @@
+package io.seatkeeper.testbed.night;
+
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.RoomCommand.MoveDoor;
+import io.seatkeeper.core.command.RoomCommand.RecordSeed;
+import io.seatkeeper.core.state.AdmittedVisitor;
+import io.seatkeeper.core.state.QueueDraw;
+import io.seatkeeper.core.state.WaitingRoomView;
+import io.seatkeeper.core.waitingroom.DrawHashes;
+import io.seatkeeper.core.waitingroom.DrawSeedChain;
+import io.seatkeeper.server.waitingroom.WaitingRoomAdmitter;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+
+/**
+ * One night, from the opening of the waiting room until the house is sold out. The engine and the
+ * code that moves the door are those of a node; people, network and machines are simulated. Every
+ * two minutes the leader dies, and voters' clocks are wrong.
+ */
+final class OnSaleNightSimulation {
+  private static final long TICK_MILLIS = 250;
+  private static final long QUIET_MILLIS = 15_000;
+  private static final long SEED_MILLIS = 60_000;
+  private static final long KILL_EVERY_MILLIS = 120_000;
+  private static final long LONGEST_MILLIS = 3 * SimulatedNightEvent.OPENS_BEFORE_MILLIS;
+  private static final long CLOCK_ERROR_MILLIS = 6 * 3_600_000;
+  private static final long START_WALL_MILLIS = 1_900_000_000_000L;
+
+  private final Options options;
+  private final Consumer<String> progress;
+  private final SplittableRandom random;
+  private final SimulatedNightEvent event;
+  private final SimulatedQueueMembers members;
+  private final ResponseTimeModel responseTimeModel;
+  private final SimulatedAdmittedVisitors visitors;
+  private final ArrivalDistribution arrivalDistribution;
+  private final QueueTrafficModel model = new QueueTrafficModel();
+  private final List<String> faults = new ArrayList<>();
+  private WaitingRoomAdmitter doors = new WaitingRoomAdmitter();
+  private long awayMillis;
+  private long awayUntil;
+  private long kills;
+  private long seedAt = Long.MAX_VALUE;
+  private long mostJoined;
+
+  /**
+   * A night to try.
+   *
+   * @param answersPerSecond what the cluster can serve of those inside
+   * @param nodes how many nodes take people into the line
+   */
+  record Options(
+      int people, int seats, int answersPerSecond, int nodes, long seed, ClusterCapacityModel machines) {}
+
+  OnSaleNightSimulation(Options options, Consumer<String> progress) {
+    this.options = options;
+    this.progress = progress;
+    this.random = new SplittableRandom(options.seed());
+    long doors = START_WALL_MILLIS + SimulatedNightEvent.OPENS_BEFORE_MILLIS;
+    this.event = new SimulatedNightEvent(options.seats(), START_WALL_MILLIS, doors);
+    this.members = new SimulatedQueueMembers(options.seed());
+    this.responseTimeModel = new ResponseTimeModel(options.answersPerSecond());
+    this.visitors = new SimulatedAdmittedVisitors(event, members, responseTimeModel, random.nextLong());
+    this.arrivalDistribution = new ArrivalDistribution(options.people(), SimulatedNightEvent.OPENS_BEFORE_MILLIS);
+  }
+
+  NightReport run() {
+    long now = 0;
+    while (event.show().counts().booked() < options.seats() && now < LONGEST_MILLIS) {
+      now += TICK_MILLIS;
+      if (now % 1000 == 0) {
+        model.pass(
+            arrivalDistribution.until(now), members.people(), visitors.payments(), event.room().isDrawn());
+      }
+      if (now % KILL_EVERY_MILLIS == 0) {
+        kill(now);
+      }
+      if (now < awayUntil) {
+        awayMillis += TICK_MILLIS;
+        continue;
+      }
+      event.time(1 + now - awayMillis, START_WALL_MILLIS + now + agreedError());
+      event.apply(new Command.Tick());
+      join(now);
+      draw(now);
+      visitors.act(now);
+      if (now % 1000 == 0) {
+        moveDoor(now);
+      }
+      if (now % (now > SimulatedNightEvent.OPENS_BEFORE_MILLIS ? 60_000 : 600_000) == 30_000) {
+        progress.accept(told(now));
+      }
+    }
+    check();
+    faults.addAll(visitors.faults());
+    return new NightReport(
+        options,
+        members.people(),
+        mostJoined,
+        event.room().batches(),
+        event.entries(),
+        kills,
+        event.room().called(),
+        visitors.letIn(),
+        visitors.heldBack(),
+        visitors.bought(),
+        options.seats() - event.show().counts().booked(),
+        now - SimulatedNightEvent.OPENS_BEFORE_MILLIS,
+        responseTimeModel.answered(),
+        responseTimeModel.quantileMillis(500),
+        responseTimeModel.quantileMillis(990),
+        visitors.payments() - visitors.bought(),
+        new TrafficReport(model.seconds(), model.gaveUp(), options.machines(), options.nodes()),
+        faults);
+  }
+
+  /** Nobody leads for a moment; whoever leads next knows what the log says. */
+  private void kill(long now) {
+    awayUntil = now + 1000;
+    responseTimeModel.awayUntil(awayUntil);
+    doors = new WaitingRoomAdmitter();
+    kills++;
+  }
+
+  /** By how much three voters' clocks are wrong together: one of them may be wrong by hours. */
+  private long agreedError() {
+    long[] errors = {
+      random.nextLong(-100, 100),
+      random.nextLong(-100, 100),
+      random.nextLong(-CLOCK_ERROR_MILLIS, CLOCK_ERROR_MILLIS)
+    };
+    Arrays.sort(errors);
+    return errors[1];
+  }
+
+  /** Pages of people who come in the draw's last moments join right after it. */
+  private void join(long now) {
+    long closes = SimulatedNightEvent.OPENS_BEFORE_MILLIS - SimulatedNightEvent.DRAW_BEFORE_MILLIS;
+    if (now >= closes - QUIET_MILLIS && !event.room().draw().closed()) {
+      return;
+    }
+    long waiting = arrivalDistribution.until(now) - members.people();
+    long more = Math.min(waiting, Math.max(1, options.people() / 400));
+    mostJoined = Math.max(mostJoined, more);
+    for (int node = 0; node < options.nodes() && more > 0; node++) {
+      int here = (int) (more * (node + 1) / options.nodes() - more * node / options.nodes());
+      if (here > 0) {
+        event.apply(members.join(event.event(), here));
+      }
+    }
+  }
+
+  private void draw(long now) {
+    QueueDraw draw = event.room().draw();
+    if (draw.closed() && seedAt == Long.MAX_VALUE) {
+      seedAt = now + SEED_MILLIS;
+    }
+    if (draw.closed() && !draw.isDrawn() && now >= seedAt) {
+      long steps = event.room().plan().chainSteps();
+      byte[] milestones =
+          Objects.requireNonNull(
+              DrawSeedChain.milestones(draw.line().toArray(), steps, () -> true));
+      event.apply(new RecordSeed(event.event(), draw.line(), Bytes.copyOf(milestones)));
+      members.drawn(event.room().draw());
+    }
+  }
+
+  private void moveDoor(long now) {
+    MoveDoor move = doors.move(event.view(), event.show(), now, responseTimeModel.wasQuick());
+    if (move != null) {
+      event.apply(move);
+      visitors.call(now);
+    }
+  }
+
+  /** Everybody who came in stood where the draw says, and was called. */
+  private void check() {
+    WaitingRoomView room = event.room();
+    DrawHashes hashes = new DrawHashes();
+    byte[] seed = DrawSeedChain.seed(room.draw().milestones().toArray());
+    for (int number = 0; number < room.entries(); number++) {
+      AdmittedVisitor visitor = room.entry(number);
+      boolean late = visitor.proof().batch() >= room.draw().batches();
+      long place =
+          late
+              ? room.peopleBefore(visitor.proof().batch()) + visitor.proof().leaf()
+              : hashes.position(seed, visitor.slip().toArray(), room.draw().people());
+      if (place != visitor.position() || place >= room.called()) {
+        faults.add("somebody came in from place " + place + " of " + room.called() + " called");
+      }
+    }
+  }
+
+  private String told(long now) {
+    WaitingRoomView room = event.room();
+    return String.format(
+        Locale.ROOT,
+        "%+4d min: %,d joined, %,d called, %,d came in, %,d seats sold",
+        (now - SimulatedNightEvent.OPENS_BEFORE_MILLIS) / 60_000,
+        room.people(),
+        room.called(),
+        room.entries(),
+        event.show().counts().booked());
+  }
+}

@@ -1,0 +1,57 @@
+package io.seatkeeper.testbed.night;
+
+import java.util.Arrays;
+import org.agrona.collections.LongArrayList;
+
+/**
+ * How long people wait for an answer: the cluster answers so many a second, one after the other,
+ * and nobody while it has no leader.
+ */
+final class ResponseTimeModel {
+  /** A hold that takes longer misses its goal. */
+  static final long GOAL_MILLIS = 300;
+
+  private final double millisEach;
+  private final LongArrayList waits = new LongArrayList();
+  private double freeAtMillis;
+  private int asked;
+  private int slow;
+
+  ResponseTimeModel(int answersPerSecond) {
+    this.millisEach = 1000.0 / answersPerSecond;
+  }
+
+  /** Nobody is answered before a moment. */
+  void awayUntil(long millis) {
+    freeAtMillis = Math.max(freeAtMillis, (double) millis);
+  }
+
+  /** Takes one more request, and tells how long its answer takes. */
+  long answer(long nowMillis) {
+    freeAtMillis = Math.max(freeAtMillis, (double) nowMillis) + millisEach;
+    long wait = (long) Math.ceil(freeAtMillis - nowMillis);
+    waits.addLong(wait);
+    asked++;
+    slow += wait > GOAL_MILLIS ? 1 : 0;
+    return wait;
+  }
+
+  /** Whether nearly all were answered in time since the last call. */
+  boolean wasQuick() {
+    boolean quick = slow * 100 <= asked;
+    asked = 0;
+    slow = 0;
+    return quick;
+  }
+
+  long answered() {
+    return waits.size();
+  }
+
+  /** What so many of a thousand waited for at most. */
+  long quantileMillis(int permille) {
+    long[] sorted = waits.toLongArray();
+    Arrays.sort(sorted);
+    return sorted.length == 0 ? 0 : sorted[(int) ((long) (sorted.length - 1) * permille / 1000)];
+  }
+}

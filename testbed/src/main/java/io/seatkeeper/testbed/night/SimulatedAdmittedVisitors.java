@@ -1,0 +1,214 @@
+package io.seatkeeper.testbed.night;
+
+import io.seatkeeper.core.command.Caller;
+import io.seatkeeper.core.command.ChannelAccess;
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.OrderCommand;
+import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
+import io.seatkeeper.core.command.OrderCommand.OpenOrder;
+import io.seatkeeper.core.command.RoomCommand.Enter;
+import io.seatkeeper.core.command.TokenLease;
+import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Rejection;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.SplittableRandom;
+
+/**
+ * Those who were called: most come at once, some late, some never. Inside they choose, think, buy
+ * or give back, try another card, and wait for each answer as long as it takes.
+ */
+final class SimulatedAdmittedVisitors {
+  private static final int NEVER_PERCENT = 20;
+  private static final int ASLEEP_PERCENT = 5;
+  private static final int GIVES_BACK_PERCENT = 15;
+  private static final int DECLINED_PERCENT = 8;
+  private static final int TRIES = 20;
+  private static final long PAY_MILLIS = 300_000;
+
+  private final SimulatedNightEvent event;
+  private final SimulatedQueueMembers members;
+  private final ResponseTimeModel responseTimeModel;
+  private final SplittableRandom random;
+  private final PriorityQueue<Step> steps = new PriorityQueue<>();
+  private final List<String> faults = new ArrayList<>();
+  private long sequence;
+  private long letIn;
+  private long heldBack;
+  private long bought;
+  private long payments;
+
+  SimulatedAdmittedVisitors(SimulatedNightEvent event, SimulatedQueueMembers members, ResponseTimeModel responseTimeModel, long seed) {
+    this.event = event;
+    this.members = members;
+    this.responseTimeModel = responseTimeModel;
+    this.random = new SplittableRandom(seed);
+  }
+
+  private enum Kind {
+    ENTER,
+    HOLD,
+    DECIDE
+  }
+
+  /** What somebody does at some time; of two at once who was first in the queue goes first. */
+  private record Step(long millis, long sequence, Kind kind, int person, long token, int tries)
+      implements Comparable<Step> {
+    @Override
+    public int compareTo(Step other) {
+      int byTime = Long.compare(millis, other.millis);
+      return byTime == 0 ? Long.compare(sequence, other.sequence) : byTime;
+    }
+  }
+
+  /** Calls everybody whose place the door has passed; who stands next tries to come in too. */
+  void call(long nowMillis) {
+    long called = event.room().called();
+    for (int person = members.nextCalled(called); person >= 0; person = members.nextCalled(called)) {
+      int mood = random.nextInt(100);
+      if (mood >= NEVER_PERCENT + ASLEEP_PERCENT) {
+        add(nowMillis + random.nextInt(500, 5000), Kind.ENTER, person, 0, 0);
+      } else if (mood >= NEVER_PERCENT) {
+        add(nowMillis + random.nextInt(20_000, 900_000), Kind.ENTER, person, 0, 0);
+      }
+    }
+    int front = members.front();
+    if (front >= 0 && !isRefused(ask(front), Rejection.NOT_YOUR_TURN)) {
+      faults.add("somebody who was not called was not held back: number " + front);
+    }
+  }
+
+  private Outcome ask(int person) {
+    return event.apply(
+        new Enter(event.event(), lease(person + 1L), members.slip(person), members.proof(person)));
+  }
+
+  private void add(long millis, Kind kind, int person, long token, int tries) {
+    steps.add(new Step(millis, sequence++, kind, person, token, tries));
+  }
+
+  /** Lets everybody do what they do until a moment. */
+  void act(long untilMillis) {
+    while (!steps.isEmpty() && steps.peek().millis() <= untilMillis) {
+      Step step = steps.remove();
+      long answered = step.millis() + responseTimeModel.answer(step.millis());
+      switch (step.kind()) {
+        case ENTER -> enter(step, answered);
+        case HOLD -> hold(step, answered);
+        case DECIDE -> decide(step);
+      }
+    }
+  }
+
+  private TokenLease lease(long token) {
+    long deadline = event.logMillis() + SimulatedNightEvent.INSIDE_MILLIS;
+    return new TokenLease(token, SimulatedNightEvent.WORKSPACE, deadline, "token:" + token);
+  }
+
+  private void enter(Step step, long answered) {
+    long token = step.person() + 1L;
+    Outcome outcome = ask(step.person());
+    if (outcome instanceof Outcome.Entered) {
+      letIn++;
+      add(answered + random.nextInt(2000, 15_000), Kind.HOLD, step.person(), token, 0);
+    } else if (isRefused(outcome, Rejection.ROOM_FULL)) {
+      heldBack++;
+      add(answered + random.nextInt(2000, 4000), Kind.ENTER, step.person(), 0, 0);
+    } else {
+      faults.add("somebody who was called was not let in: " + outcome);
+    }
+  }
+
+  private void hold(Step step, long answered) {
+    int party = step.tries() < 3 ? random.nextInt(1, 5) : 1;
+    Outcome outcome =
+        event.apply(
+            new Command.HoldBestAvailable(
+                lease(step.token()),
+                event.event(),
+                party,
+                List.of(),
+                null,
+                null,
+                false,
+                true,
+                true,
+                false,
+                ChannelAccess.ofBuyer(List.of(), "")));
+    if (outcome instanceof Outcome.ObjectsHeld) {
+      add(answered + random.nextInt(15_000, 120_000), Kind.DECIDE, step.person(), step.token(), 0);
+    } else if (isRefused(outcome, Rejection.NO_BEST_AVAILABLE) && step.tries() < TRIES) {
+      long again = answered + random.nextInt(2000, 10_000);
+      add(again, Kind.HOLD, step.person(), step.token(), step.tries() + 1);
+    } else if (isRefused(outcome, Rejection.NO_BEST_AVAILABLE)
+        || isRefused(outcome, Rejection.TOKEN_EXPIRED)) {
+      event.apply(new Command.EndToken(lease(step.token())));
+    } else {
+      faults.add("somebody who was let in could not choose: " + outcome);
+    }
+  }
+
+  private void decide(Step step) {
+    if (random.nextInt(100) < GIVES_BACK_PERCENT) {
+      event.apply(new Command.EndToken(lease(step.token())));
+      return;
+    }
+    String order = "o" + step.token() + "-" + step.tries();
+    Outcome opened =
+        event.apply(
+            new OpenOrder(
+                event.event(),
+                order,
+                step.token(),
+                List.of(),
+                event.logMillis() + PAY_MILLIS,
+                order,
+                new Caller.Buyer("")));
+    payments++;
+    if (random.nextInt(100) < DECLINED_PERCENT) {
+      event.apply(new OrderCommand.FailOrder(event.event(), order));
+      add(
+          step.millis() + random.nextInt(15_000, 45_000),
+          Kind.DECIDE,
+          step.person(),
+          step.token(),
+          step.tries() + 1);
+      return;
+    }
+    Outcome confirmed = event.apply(new ConfirmOrder(event.event(), order, ""));
+    if (confirmed instanceof Outcome.Done) {
+      bought++;
+    } else {
+      faults.add("an order was not opened or not confirmed: " + opened + ", " + confirmed);
+    }
+  }
+
+  private static boolean isRefused(Outcome outcome, Rejection why) {
+    return outcome instanceof Refused refused && refused.rejection() == why;
+  }
+
+  /** What should not have happened. */
+  List<String> faults() {
+    return List.copyOf(faults);
+  }
+
+  long letIn() {
+    return letIn;
+  }
+
+  /** How often somebody who was called had to ask again, because the room was full. */
+  long heldBack() {
+    return heldBack;
+  }
+
+  /** How often somebody tried to pay. */
+  long payments() {
+    return payments;
+  }
+
+  long bought() {
+    return bought;
+  }
+}

@@ -1,0 +1,127 @@
+package io.seatkeeper.testbed.night;
+
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.MerkleProof;
+import io.seatkeeper.core.command.RoomCommand.LogSlips;
+import io.seatkeeper.core.state.QueueDraw;
+import io.seatkeeper.core.waitingroom.DrawHashes;
+import io.seatkeeper.core.waitingroom.DrawSeedChain;
+import io.seatkeeper.core.waitingroom.MerkleTree;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.agrona.collections.LongArrayList;
+
+/**
+ * Everybody who joins, by number in the order of joining. As real pages do, each keeps its secret
+ * and its place for itself; a batch's other slips are worked out again where a path is needed.
+ */
+final class SimulatedQueueMembers {
+  private final long seed;
+  private final DrawHashes hashes = new DrawHashes();
+
+  /** The first person of each batch. */
+  private final LongArrayList firsts = new LongArrayList();
+
+  /** Those who were drawn, each with the place above the number, by place. */
+  private long[] drawn = {};
+
+  private int people;
+  private int next;
+
+  SimulatedQueueMembers(long seed) {
+    this.seed = seed;
+  }
+
+  int people() {
+    return people;
+  }
+
+  /** So many more people ask one node within a quarter of a second. */
+  LogSlips join(int event, int more) {
+    firsts.addLong(people);
+    List<byte[]> slips = slips(people, more);
+    people += more;
+    return new LogSlips(event, Bytes.copyOf(new MerkleTree(hashes, slips).root()), more);
+  }
+
+  private List<byte[]> slips(int from, int count) {
+    List<byte[]> slips = new ArrayList<>(count);
+    for (int person = from; person < from + count; person++) {
+      slips.add(slip(hashes, person));
+    }
+    return slips;
+  }
+
+  private byte[] slip(DrawHashes with, long person) {
+    ByteBuffer secret = ByteBuffer.allocate(DrawHashes.SECRET_BYTES).putLong(seed).putLong(person);
+    return with.slip(SimulatedNightEvent.EVENT, secret.array());
+  }
+
+  Bytes slip(int person) {
+    return Bytes.copyOf(slip(hashes, person));
+  }
+
+  /** Everybody works out where the draw has put them. */
+  void drawn(QueueDraw draw) {
+    byte[] chosen = DrawSeedChain.seed(draw.milestones().toArray());
+    long[] places = new long[(int) draw.people()];
+    int parts = 64;
+    IntStream.range(0, parts)
+        .parallel()
+        .forEach(
+            part -> {
+              DrawHashes own = new DrawHashes();
+              int until = (int) ((long) places.length * (part + 1) / parts);
+              for (int person = (int) ((long) places.length * part / parts);
+                  person < until;
+                  person++) {
+                long place = own.position(chosen, slip(own, person), places.length);
+                places[person] = place << 32 | person;
+              }
+            });
+    Arrays.parallelSort(places);
+    drawn = places;
+  }
+
+  /** Who is called next by a door that has come so far; -1 when nobody is. */
+  int nextCalled(long called) {
+    int person = front();
+    long place = next >= drawn.length ? next : drawn[next] >>> 32;
+    if (person < 0 || place >= called) {
+      return -1;
+    }
+    next++;
+    return person;
+  }
+
+  /** Who stands in front of all who are not called yet; -1 when nobody does. */
+  int front() {
+    return next >= people ? -1 : next >= drawn.length ? next : (int) drawn[next];
+  }
+
+  /** What somebody was answered who joined. */
+  MerkleProof proof(int person) {
+    int batch = batchOf(person);
+    int first = (int) firsts.getLong(batch);
+    int until = batch + 1 < firsts.size() ? (int) firsts.getLong(batch + 1) : people;
+    MerkleTree tree = new MerkleTree(hashes, slips(first, until - first));
+    return new MerkleProof(batch, person - first, Bytes.copyOf(tree.path(person - first)));
+  }
+
+  private int batchOf(int person) {
+    int low = 0;
+    int high = firsts.size() - 1;
+    while (low < high) {
+      int middle = (low + high + 1) >>> 1;
+      if (firsts.getLong(middle) <= person) {
+        low = middle;
+      } else {
+        high = middle - 1;
+      }
+    }
+    return low;
+  }
+}

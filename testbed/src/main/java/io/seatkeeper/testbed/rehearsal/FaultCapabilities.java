@@ -1,0 +1,195 @@
+package io.seatkeeper.testbed.rehearsal;
+
+import io.seatkeeper.testbed.faults.ClockSkewInjector;
+import io.seatkeeper.testbed.faults.FullDiskInjector;
+import io.seatkeeper.testbed.faults.HangingDisk;
+import io.seatkeeper.testbed.faults.LabUnavailableException;
+import io.seatkeeper.testbed.faults.NetworkFaultInjector;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** What can be done to the machine under the nodes of a rehearsal, and what cannot, and why. */
+public final class FaultCapabilities implements AutoCloseable {
+  private static final int DISK_MEGABYTES = 160;
+
+  /** In a file that takes only what is written to it. */
+  private static final int HANGING_MEGABYTES = 1024;
+
+  private final boolean wanted;
+  private final Set<RehearsedFault.Way> possible = EnumSet.noneOf(RehearsedFault.Way.class);
+  private final List<String> leftOut = new ArrayList<>();
+  private final Map<String, ClockSkewInjector> clocks = new LinkedHashMap<>();
+  private @Nullable NetworkFaultInjector network;
+  private @Nullable FullDiskInjector disk;
+  private String diskNode = "";
+  private @Nullable HangingDisk hangingDisk;
+  private String hangingNode = "";
+
+  private FaultCapabilities(Set<FaultKind> kinds) {
+    this.wanted = !kinds.isEmpty();
+    kinds.forEach(kind -> possible.addAll(kind.ways()));
+  }
+
+  /**
+   * Opens what the faults need. What this machine or this user cannot have is left out and said.
+   *
+   * @param nodes their names, {@code n1} and on
+   * @param data where a node will keep everything, by its name
+   * @param folder for small files
+   */
+  public static FaultCapabilities open(
+      Set<FaultKind> kinds, List<String> nodes, Function<String, Path> data, Path folder)
+      throws IOException {
+    FaultCapabilities faultCapabilities = new FaultCapabilities(kinds);
+    try {
+      faultCapabilities.openNetwork(kinds, nodes);
+      faultCapabilities.openClocks(kinds, nodes, folder);
+      faultCapabilities.openDisk(kinds, nodes, data);
+      return faultCapabilities;
+    } catch (IOException | RuntimeException e) {
+      faultCapabilities.close();
+      throw e;
+    }
+  }
+
+  private void openNetwork(Set<FaultKind> kinds, List<String> nodes) {
+    if (!kinds.contains(FaultKind.CUT)) {
+      return;
+    }
+    try {
+      network = NetworkFaultInjector.open(nodes.size());
+    } catch (LabUnavailableException e) {
+      leaveOut("cut", FaultKind.CUT.ways(), e);
+    }
+  }
+
+  private void openClocks(Set<FaultKind> kinds, List<String> nodes, Path folder)
+      throws IOException {
+    if (!kinds.contains(FaultKind.CLOCK)) {
+      return;
+    }
+    try {
+      for (String node : nodes) {
+        clocks.put(node, ClockSkewInjector.open(folder.resolve("clock-" + node)));
+      }
+    } catch (LabUnavailableException e) {
+      leaveOut("clock", FaultKind.CLOCK.ways(), e);
+    }
+  }
+
+  /** The last node's disk is small enough to be filled, the first one's can hang. */
+  private void openDisk(Set<FaultKind> kinds, List<String> nodes, Function<String, Path> data)
+      throws IOException {
+    if (!kinds.contains(FaultKind.DISK)) {
+      return;
+    }
+    String last = nodes.getLast();
+    try {
+      disk = FullDiskInjector.mount(data.apply(last), DISK_MEGABYTES);
+      diskNode = last;
+    } catch (LabUnavailableException e) {
+      leaveOut("disk (one that fills)", List.of(RehearsedFault.Way.DISK_FULL), e);
+    }
+    String first = nodes.getFirst();
+    try {
+      hangingDisk = HangingDisk.mount(data.apply(first), HANGING_MEGABYTES);
+      hangingNode = first;
+    } catch (LabUnavailableException e) {
+      leaveOut("disk (one that hangs)", List.of(RehearsedFault.Way.DISK_HUNG), e);
+    }
+  }
+
+  private void leaveOut(
+      String what, List<RehearsedFault.Way> ways, LabUnavailableException reason) {
+    possible.removeAll(ways);
+    leftOut.add(what + ": " + reason.getMessage());
+  }
+
+  /** Whether any faults were asked for. */
+  boolean wanted() {
+    return wanted;
+  }
+
+  /** How faults can befall nodes here. */
+  Set<RehearsedFault.Way> possible() {
+    return possible;
+  }
+
+  /** What was asked for and cannot be had here, with the reasons. */
+  public List<String> leftOut() {
+    return List.copyOf(leftOut);
+  }
+
+  /** The address of a node; loopback where all share it. */
+  public String host(String node) {
+    return network == null ? "127.0.0.1" : network.address(node);
+  }
+
+  /** The command that a node's process is started by; empty for none. */
+  public List<String> prefix(String node) {
+    return network == null ? List.of() : network.prefix(node);
+  }
+
+  /** What a node's process finds in its environment besides the usual. */
+  public Map<String, String> environment(String node) {
+    ClockSkewInjector clock = clocks.get(node);
+    return clock == null ? Map.of() : new HashMap<>(clock.environment());
+  }
+
+  NetworkFaultInjector network() {
+    return needed(network);
+  }
+
+  ClockSkewInjector clock(String node) {
+    return needed(clocks.get(node));
+  }
+
+  FullDiskInjector disk() {
+    return needed(disk);
+  }
+
+  /** The node whose disk can be filled. */
+  String diskNode() {
+    return diskNode;
+  }
+
+  HangingDisk hangingDisk() {
+    return needed(hangingDisk);
+  }
+
+  /** The node whose disk can hang. */
+  String hangingNode() {
+    return hangingNode;
+  }
+
+  private static <T> T needed(@Nullable T lab) {
+    if (lab == null) {
+      throw new IllegalStateException("this fault was left out");
+    }
+    return lab;
+  }
+
+  /** Heals, unmounts and takes everything down; the nodes must not run any more. */
+  @Override
+  public void close() {
+    clocks.values().forEach(ClockSkewInjector::close);
+    if (disk != null) {
+      disk.close();
+    }
+    if (hangingDisk != null) {
+      hangingDisk.close();
+    }
+    if (network != null) {
+      network.close();
+    }
+  }
+}

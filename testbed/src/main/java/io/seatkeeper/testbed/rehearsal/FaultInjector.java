@@ -1,0 +1,267 @@
+package io.seatkeeper.testbed.rehearsal;
+
+import io.seatkeeper.testbed.faults.FullDiskInjector;
+import io.seatkeeper.testbed.faults.TornWriteInjector;
+import io.seatkeeper.testbed.faults.NetworkFaultInjector;
+import io.seatkeeper.testbed.faults.PausedProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * Brings faults over nodes, one at a time, and waits until the cluster is whole again: never more
+ * than a minority is away. After a machine was replaced the nodes' word that they are ready is
+ * enough, as it is for operators and platforms.
+ */
+final class FaultInjector {
+  /** Longer than a start, a join and a repair take on a busy machine. */
+  private static final long WHOLE_MILLIS = 60_000;
+
+  private static final long LEAST_STEP_SECONDS = 2;
+  private static final long MOST_STEP_SECONDS = TimeUnit.HOURS.toSeconds(6);
+
+  private final RehearsalTarget rehearsalTarget;
+  private final FaultCapabilities faultCapabilities;
+  private final LongSupplier clockMillis;
+  private final List<String> replaced = new ArrayList<>();
+  private int number;
+
+  /**
+   * An injector.
+   *
+   * @param clockMillis the time since the rehearsal's start
+   */
+  FaultInjector(RehearsalTarget rehearsalTarget, FaultCapabilities faultCapabilities, LongSupplier clockMillis) {
+    this.rehearsalTarget = rehearsalTarget;
+    this.faultCapabilities = faultCapabilities;
+    this.clockMillis = clockMillis;
+  }
+
+  /**
+   * Brings a fault over a node and waits until it is over.
+   *
+   * @throws IOException when that cannot be done; the cluster may not be whole
+   */
+  InjectedFault inject(RehearsedFault fault) throws IOException, InterruptedException {
+    if (fault.way() == RehearsedFault.Way.DISK_HUNG && fault.atLeader()) {
+      rehearsalTarget.lead(faultCapabilities.hangingNode());
+    }
+    String leader = rehearsalTarget.leader().orElse("");
+    String node = target(fault, leader);
+    long startMillis = clockMillis.getAsLong();
+    int ends = rehearsalTarget.ends(node);
+    String what =
+        switch (fault.way()) {
+          case KILLED -> kill(node, fault);
+          case PAUSED -> pause(node, fault);
+          case ISOLATED, DEAF, MUTE, PARTED, OUT_OF_REACH -> cut(node, leader, fault);
+          case CLOCK_SET -> setClock(node, fault);
+          case DISK_FULL -> fillDisk(fault);
+          case DISK_HUNG -> hangDisk(fault);
+          case DATA_LOST -> loseData(node, fault);
+          case DATA_RESTORED -> restoreData(node, fault);
+          case TAIL_TORN -> tearTail(node, fault);
+          case REPLACED -> replace(node, fault);
+        };
+    long endMillis = clockMillis.getAsLong();
+    boolean whole =
+        fault.way() == RehearsedFault.Way.REPLACED
+            ? rehearsalTarget.awaitReady(WHOLE_MILLIS)
+            : rehearsalTarget.awaitWhole(WHOLE_MILLIS);
+    if (fault.way() == RehearsedFault.Way.DISK_FULL) {
+      boolean ended = rehearsalTarget.ends(node) > ends;
+      what += ended ? " and ended itself" : " and did not need any room meanwhile";
+    }
+    return new InjectedFault(
+        ++number,
+        fault.way().kind().word(),
+        what,
+        node,
+        node.equals(leader),
+        startMillis,
+        endMillis,
+        whole ? clockMillis.getAsLong() : -1,
+        0);
+  }
+
+  private String target(RehearsedFault fault, String leader) {
+    if (fault.way() == RehearsedFault.Way.DISK_FULL) {
+      return faultCapabilities.diskNode();
+    }
+    if (fault.way() == RehearsedFault.Way.DISK_HUNG) {
+      return faultCapabilities.hangingNode();
+    }
+    List<String> nodes = rehearsalTarget.nodes();
+    if (fault.way() == RehearsedFault.Way.REPLACED) {
+      nodes = nodes.stream().filter(node -> !replaced.contains(node)).toList();
+    }
+    List<String> others = nodes.stream().filter(node -> !node.equals(leader)).toList();
+    if (others.isEmpty() || (fault.atLeader() && nodes.contains(leader))) {
+      return leader;
+    }
+    return others.get(new SplittableRandom(fault.choice()).nextInt(others.size()));
+  }
+
+  private String kill(String node, RehearsedFault fault) throws IOException, InterruptedException {
+    rehearsalTarget.kill(node);
+    Thread.sleep(fault.lastsMillis());
+    rehearsalTarget.start(node);
+    return "killed with SIGKILL, started again " + seconds(fault.lastsMillis()) + " later";
+  }
+
+  private String pause(String node, RehearsedFault fault) throws IOException, InterruptedException {
+    try (PausedProcess _ = PausedProcess.pause(rehearsalTarget.pid(node))) {
+      Thread.sleep(fault.lastsMillis());
+    }
+    return "stopped with SIGSTOP for " + seconds(fault.lastsMillis());
+  }
+
+  private String cut(String node, String leader, RehearsedFault fault) throws InterruptedException {
+    NetworkFaultInjector network = faultCapabilities.network();
+    List<String> others = rehearsalTarget.nodes().stream().filter(each -> !each.equals(node)).toList();
+    String what;
+    switch (fault.way()) {
+      case DEAF -> {
+        others.forEach(other -> network.cutOneWay(other, node));
+        what = "heard no other node";
+      }
+      case MUTE -> {
+        others.forEach(other -> network.cutOneWay(node, other));
+        what = "was heard by no other node";
+      }
+      case PARTED -> {
+        String other = others.contains(leader) ? leader : others.getFirst();
+        network.cutBothWays(node, other);
+        what = "and " + other + " did not hear each other";
+      }
+      case OUT_OF_REACH -> {
+        network.cutClient(node);
+        what = "was out of the buyers' reach";
+      }
+      default -> {
+        network.isolate(node);
+        what = "was cut off from the other nodes";
+      }
+    }
+    try {
+      Thread.sleep(fault.lastsMillis());
+    } finally {
+      network.heal();
+    }
+    return what + " for " + seconds(fault.lastsMillis());
+  }
+
+  /** Seconds to hours, forth or back, from where it is; a later one goes on from there. */
+  private String setClock(String node, RehearsedFault fault) {
+    SplittableRandom random = new SplittableRandom(fault.choice());
+    double span = Math.log((double) MOST_STEP_SECONDS / LEAST_STEP_SECONDS);
+    long seconds = Math.round(LEAST_STEP_SECONDS * Math.exp(random.nextDouble() * span));
+    Duration step = Duration.ofSeconds(random.nextBoolean() ? seconds : -seconds);
+    faultCapabilities.clock(node).step(step);
+    return "had its wall clock set "
+        + (step.isNegative() ? "back" : "forward")
+        + " by "
+        + words(step.abs());
+  }
+
+  private String fillDisk(RehearsedFault fault) throws IOException, InterruptedException {
+    FullDiskInjector disk = faultCapabilities.disk();
+    disk.fill();
+    try {
+      Thread.sleep(fault.lastsMillis());
+    } finally {
+      disk.makeRoom();
+    }
+    return "had a full disk for " + seconds(fault.lastsMillis());
+  }
+
+  private String hangDisk(RehearsedFault fault) throws IOException {
+    faultCapabilities.hangingDisk().hang(fault.lastsMillis());
+    return "had a disk that hung for " + seconds(fault.lastsMillis());
+  }
+
+  /** What the node promised after the copy was made is not in its directory any more. */
+  private String restoreData(String node, RehearsedFault fault)
+      throws IOException, InterruptedException {
+    Path data = rehearsalTarget.data(node);
+    Path copy = data.resolveSibling("copy");
+    rehearsalTarget.kill(node);
+    FullDiskInjector.copy(data, copy);
+    rehearsalTarget.start(node);
+    if (!rehearsalTarget.awaitWhole(WHOLE_MILLIS)) {
+      throw new IOException(node + " did not come back from being copied.");
+    }
+    Thread.sleep(fault.lastsMillis());
+    rehearsalTarget.kill(node);
+    FullDiskInjector.empty(data);
+    FullDiskInjector.copy(copy, data);
+    FullDiskInjector.empty(copy);
+    Files.delete(copy);
+    rehearsalTarget.start(node);
+    return "was killed, and started on a copy of its directory that was made "
+        + seconds(fault.lastsMillis())
+        + " of selling before";
+  }
+
+  private String loseData(String node, RehearsedFault fault)
+      throws IOException, InterruptedException {
+    rehearsalTarget.kill(node);
+    FullDiskInjector.empty(rehearsalTarget.data(node));
+    Thread.sleep(fault.lastsMillis());
+    rehearsalTarget.join(node);
+    rehearsalTarget.start(node);
+    return "was killed, lost its data directory, and was replaced by a new node (admin join)";
+  }
+
+  /** Each node before one comes again: in the end all machines are others. */
+  private String replace(String node, RehearsedFault fault)
+      throws IOException, InterruptedException {
+    replaced.add(node);
+    if (replaced.size() == rehearsalTarget.nodes().size()) {
+      replaced.clear();
+    }
+    rehearsalTarget.kill(node);
+    FullDiskInjector.empty(rehearsalTarget.data(node));
+    Thread.sleep(fault.lastsMillis());
+    rehearsalTarget.enter(node);
+    rehearsalTarget.start(node);
+    return "got an empty machine, and entered as a new node (admin enter)";
+  }
+
+  /** Only what nobody was told of is torn: {@link TornWriteInjector} has the reason. */
+  private String tearTail(String node, RehearsedFault fault)
+      throws IOException, InterruptedException {
+    rehearsalTarget.kill(node);
+    Path data = rehearsalTarget.data(node);
+    Optional<TornWriteInjector.Torn> torn = TornWriteInjector.tear(data, new SplittableRandom(fault.choice()));
+    Thread.sleep(fault.lastsMillis());
+    rehearsalTarget.start(node);
+    return torn.map(
+            tail ->
+                String.format(
+                    Locale.ROOT,
+                    "was killed while it wrote an entry, of whose %,d bytes %,d reached the disk",
+                    tail.length(),
+                    tail.written()))
+        .orElse("was killed; its log had no end to tear");
+  }
+
+  private static String seconds(long millis) {
+    return String.format(Locale.ROOT, "%.1f s", millis / 1000.0);
+  }
+
+  private static String words(Duration time) {
+    if (time.toMinutes() < 2) {
+      return time.toSeconds() + " s";
+    }
+    return time.toHours() < 2 ? time.toMinutes() + " min" : time.toHours() + " h";
+  }
+}

@@ -1,0 +1,15 @@
+package io.seatkeeper.testbed.rehearsal;
+
+/** Text within a page. */
+final class HtmlEscaper {
+  private HtmlEscaper() {}
+
+  /** A text as it must stand in HTML and SVG. */
+  static String escaped(String text) {
+    return text.replace("&", "&amp;")
+        .replace("<", "&lt;")
+        .replace(">", "&gt;")
+        .replace("\"", "&quot;")
+        .replace("'", "&#39;");
+  }
+}

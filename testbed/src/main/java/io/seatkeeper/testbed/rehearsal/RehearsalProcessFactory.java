@@ -1,0 +1,74 @@
+package io.seatkeeper.testbed.rehearsal;
+
+import io.seatkeeper.server.cli.LocalNode;
+import io.seatkeeper.server.cli.NodeProcess;
+import io.seatkeeper.server.cli.ProcessSupervisor;
+import io.seatkeeper.server.cli.ProgramBuild;
+import io.seatkeeper.testbed.cluster.AdminCommandResult;
+import io.seatkeeper.testbed.cluster.ClusterProcessFactory;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Nodes that are rehearsed with: each with a network, a wall clock and a disk of its own, where
+ * there are labs for that, and with what happens rarely happening often.
+ *
+ * @param classes what comes before this program's own classes in the nodes; empty for nothing
+ * @param more further lines of the nodes' configuration
+ */
+record RehearsalProcessFactory(FaultCapabilities labs, List<Path> classes, String more) implements ClusterProcessFactory {
+  /** Another node takes a lost voter's place soon. */
+  private static final String REPAIR = "  repair-after-millis: 3000\n";
+
+  /** Snapshots, purges and comparisons of states come soon. */
+  private static final String LOG =
+      """
+      log:
+        snapshot-entries: 1000
+        checkpoint-commands: 1000
+        checkpoint-millis: 2000
+      """;
+
+  RehearsalProcessFactory {
+    classes = List.copyOf(classes);
+  }
+
+  @Override
+  public ProcessSupervisor.Child serve(LocalNode node, ProgramBuild build, List<String> options)
+      throws IOException, InterruptedException {
+    Map<String, String> environment = new HashMap<>(SHARED_MACHINE.environment());
+    environment.putAll(labs.environment(node.name()));
+    return NodeProcess.start(
+        node.log(),
+        new NodeProcess.Surroundings(
+            labs.prefix(node.name()), environment, classes, build.classPath()),
+        options);
+  }
+
+  @Override
+  public AdminCommandResult admin(Path folder, ProgramBuild build, List<String> arguments)
+      throws IOException, InterruptedException {
+    return AdminCommandResult.run(folder, build, arguments);
+  }
+
+  @Override
+  public String host(String node) {
+    return labs.host(node);
+  }
+
+  @Override
+  public String settings() {
+    // A replaced node must get its vote because it came, not because time has passed.
+    boolean replaces = labs.possible().contains(RehearsedFault.Way.REPLACED);
+    return (replaces ? "" : REPAIR) + LOG + more;
+  }
+
+  @Override
+  public Optional<Path> haproxy() {
+    return Optional.empty();
+  }
+}

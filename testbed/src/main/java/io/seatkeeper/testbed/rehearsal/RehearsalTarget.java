@@ -1,0 +1,78 @@
+package io.seatkeeper.testbed.rehearsal;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** The cluster that is rehearsed on: its processes, and what an operator sees of it and does. */
+public interface RehearsalTarget {
+  /** The nodes' names, in order. */
+  List<String> nodes();
+
+  /** Where the nodes answer. */
+  List<URI> urls();
+
+  /** The secret key of the cluster's test workspace. */
+  String secretKey() throws IOException;
+
+  /** Who led a moment ago. */
+  Optional<String> leader();
+
+  /** Has a node lead, if the cluster can do that now. */
+  void lead(String node) throws InterruptedException;
+
+  /** A node's process; 0 while it has none that works. */
+  long pid(String node);
+
+  /**
+   * Ends a node with SIGKILL; it stays away until {@link #start}.
+   *
+   * @throws IOException when it has no process: it ended itself
+   */
+  void kill(String node) throws IOException;
+
+  /** Lets a node that was killed start again; does not wait for it. */
+  void start(String node);
+
+  /** How often a node's process ended, or did not start, though nobody had ended it. */
+  int ends(String node);
+
+  /** What a node's process said when it ended last. */
+  String lastWords(String node);
+
+  /** Where a node keeps everything. */
+  Path data(String node);
+
+  /**
+   * Makes a node's emptied data directory a new node's of the cluster, as {@code admin join} does.
+   *
+   * @throws IOException when that does not work; the message says why
+   */
+  void join(String node) throws IOException, InterruptedException;
+
+  /**
+   * Brings a node with an emptied data directory into the cluster as a new one, as {@code admin
+   * enter} does before each start that nobody watches.
+   *
+   * @throws IOException when that does not work; the message says why
+   */
+  void enter(String node) throws IOException, InterruptedException;
+
+  /** Waits until every node says that it is ready; false when it takes longer. */
+  boolean awaitReady(long millis) throws InterruptedException;
+
+  /** Waits until every node is ready and has its place in every log; false when it takes longer. */
+  boolean awaitWhole(long millis) throws InterruptedException;
+
+  /**
+   * Waits until every node is at the same entry of every log, with the same state hash.
+   *
+   * @return what differs; empty when nothing does
+   */
+  String awaitAgreement(long millis) throws InterruptedException;
+
+  /** What keeps the cluster from being whole, in words. */
+  String words();
+}

@@ -1,0 +1,184 @@
+package io.seatkeeper.testbed.rehearsal;
+
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * A sale as its buyers saw it, on one line of time: what was asked when, and when it was
+ * acknowledged. Read from the sale's histories.
+ */
+final class SaleTimeline {
+  private static final Set<String> BUYING = Set.of("hold", "best", "book");
+
+  private final List<Asked> asked;
+
+  /**
+   * One request for a hold or a booking.
+   *
+   * @param startMicros since the rehearsal's start
+   * @param acknowledged whether it was carried out, and its buyer told so
+   * @param booking whether it was for a booking
+   * @param places how many places it got
+   */
+  record Asked(
+      long startMicros, long endMicros, boolean acknowledged, boolean booking, int places) {}
+
+  /**
+   * One second of the sale.
+   *
+   * @param sold places whose booking was acknowledged in it
+   * @param holds holds acknowledged in it
+   * @param medianMillis of these holds; below 0 for none
+   * @param mostMillis the longest of them
+   */
+  record Second(int sold, int holds, double medianMillis, double mostMillis) {}
+
+  /**
+   * A time in which nobody was acknowledged anything although somebody asked.
+   *
+   * @param startMillis since the rehearsal's start
+   */
+  record Gap(long startMillis, long endMillis) {
+    long millis() {
+      return endMillis - startMillis;
+    }
+  }
+
+  SaleTimeline(List<Asked> asked) {
+    this.asked = asked.stream().sorted(Comparator.comparingLong(Asked::endMicros)).toList();
+  }
+
+  /**
+   * Reads histories.
+   *
+   * @param start the rehearsal's start
+   * @throws IOException when one cannot be read
+   */
+  static SaleTimeline read(List<Path> histories, Instant start) throws IOException {
+    List<Asked> asked = new ArrayList<>();
+    for (Path history : histories) {
+      try (BufferedReader lines = Files.newBufferedReader(history)) {
+        long offsetMicros = offsetMicros(lines.readLine(), start);
+        for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+          add(asked, new JsonObject(line), offsetMicros);
+        }
+      } catch (DecodeException | ClassCastException | NullPointerException e) {
+        throw new IOException("The history " + history + " is not what a sale writes.", e);
+      }
+    }
+    return new SaleTimeline(asked);
+  }
+
+  private static long offsetMicros(String header, Instant start) {
+    Instant began = Instant.parse(new JsonObject(header).getString("startedAt"));
+    return Duration.between(start, began).toNanos() / 1_000;
+  }
+
+  private static void add(List<Asked> asked, JsonObject line, long offsetMicros) {
+    // The last line is no request.
+    String operation = line.getString("operation", "");
+    if (!BUYING.contains(operation)) {
+      return;
+    }
+    boolean acknowledged = "ok".equals(line.getString("outcome"));
+    asked.add(
+        new Asked(
+            line.getLong("startMicros") + offsetMicros,
+            line.getLong("endMicros") + offsetMicros,
+            acknowledged,
+            operation.equals("book"),
+            acknowledged ? places(line.getJsonArray("saw", new JsonArray())) : 0));
+  }
+
+  private static int places(JsonArray objects) {
+    int places = 0;
+    for (Object each : objects) {
+      places += each instanceof JsonObject some ? some.getInteger("quantity", 1) : 1;
+    }
+    return places;
+  }
+
+  /** The sale, second by second, of what was acknowledged until a moment. */
+  List<Second> seconds(long untilMillis) {
+    int count = (int) Math.max(1, Math.ceilDiv(untilMillis, 1_000));
+    int[] sold = new int[count];
+    List<List<Double>> millis = new ArrayList<>();
+    for (int second = 0; second < count; second++) {
+      millis.add(new ArrayList<>());
+    }
+    for (Asked each : asked) {
+      if (each.endMicros() > untilMillis * 1_000) {
+        break;
+      }
+      int second = Math.clamp(each.endMicros() / 1_000_000, 0, count - 1);
+      if (each.acknowledged() && each.booking()) {
+        sold[second] += each.places();
+      } else if (each.acknowledged()) {
+        millis.get(second).add((each.endMicros() - each.startMicros()) / 1_000.0);
+      }
+    }
+    List<Second> seconds = new ArrayList<>();
+    for (int second = 0; second < count; second++) {
+      double[] sorted = millis.get(second).stream().mapToDouble(Double::doubleValue).toArray();
+      Arrays.sort(sorted);
+      seconds.add(
+          new Second(
+              sold[second],
+              sorted.length,
+              sorted.length == 0 ? -1 : sorted[sorted.length / 2],
+              sorted.length == 0 ? -1 : sorted[sorted.length - 1]));
+    }
+    return seconds;
+  }
+
+  /**
+   * The longest time in which nobody was acknowledged a hold or a booking while at least one
+   * request for one was under way: from the last acknowledgement, or from when the first of those
+   * requests was sent, whichever came later, to the next acknowledgement.
+   *
+   * @param fromMillis what began before is taken to begin then
+   * @param untilMillis what ends later is taken to end then
+   */
+  Gap longestGap(long fromMillis, long untilMillis) {
+    long until = untilMillis * 1_000;
+    long[] acknowledged =
+        asked.stream().filter(Asked::acknowledged).mapToLong(Asked::endMicros).sorted().toArray();
+    Gap longest = new Gap(fromMillis, fromMillis);
+    int at = 0;
+    long lastMicros = fromMillis * 1_000;
+    for (int next = 0; next <= acknowledged.length; next++) {
+      long endMicros = next < acknowledged.length ? Math.min(acknowledged[next], until) : until;
+      while (at < asked.size() && asked.get(at).endMicros() <= lastMicros) {
+        at++;
+      }
+      if ((endMicros - lastMicros) / 1_000 > longest.millis()) {
+        long from = firstAsked(at, lastMicros, endMicros);
+        Gap gap = new Gap(from / 1_000, Math.max(from, endMicros) / 1_000);
+        longest = gap.millis() > longest.millis() ? gap : longest;
+      }
+      lastMicros = Math.max(lastMicros, endMicros);
+    }
+    return longest;
+  }
+
+  /** From when on somebody was asking, of the requests that ended after a moment. */
+  private long firstAsked(int at, long lastMicros, long endMicros) {
+    long first = endMicros;
+    for (int later = at; later < asked.size(); later++) {
+      first = Math.min(first, asked.get(later).startMicros());
+    }
+    return Math.max(first, lastMicros);
+  }
+}

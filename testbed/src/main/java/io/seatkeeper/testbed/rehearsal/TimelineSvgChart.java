@@ -1,0 +1,248 @@
+package io.seatkeeper.testbed.rehearsal;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+
+/** Sales, latency and faults on one line of time, as a picture in SVG. */
+final class TimelineSvgChart {
+  private static final int WIDTH = 1000;
+  private static final int LEFT = 56;
+  private static final int RIGHT = 12;
+  private static final int SOLD_TOP = 24;
+  private static final int PANEL = 120;
+  private static final int SPACE = 34;
+  private static final int LATENCY_TOP = SOLD_TOP + PANEL + SPACE;
+  private static final int LANES_TOP = LATENCY_TOP + PANEL + SPACE;
+  private static final int LANE = 26;
+  private static final int AXIS = 24;
+  private static final int NUMBER = 20;
+  private static final double LEAST_MILLIS = 1;
+  private static final double DECADE = 10;
+  private static final int TICKS = 12;
+  private static final int[] STEPS = {1, 2, 5, 10, 15, 30, 60, 120, 300, 600};
+
+  private final RehearsalReport report;
+  private final List<String> nodes;
+  private final int seconds;
+  private final StringBuilder svg = new StringBuilder(16 * 1024);
+
+  private TimelineSvgChart(RehearsalReport report, List<String> nodes) {
+    this.report = report;
+    this.nodes = nodes;
+    this.seconds = Math.max(1, report.line().size());
+  }
+
+  /** The picture. */
+  static String svg(RehearsalReport report) {
+    List<String> nodes = new ArrayList<>();
+    for (int node = 1; node <= report.setting().nodes(); node++) {
+      nodes.add("n" + node);
+    }
+    return new TimelineSvgChart(report, nodes).draw();
+  }
+
+  private String draw() {
+    int bottom = LANES_TOP + LANE * nodes.size();
+    svg.append(
+        String.format(
+            Locale.ROOT,
+            "<svg viewBox='0 0 %d %d' role='img' aria-label='Sales, latency and faults by time'>%n",
+            WIDTH,
+            bottom + AXIS));
+    shadeGap(bottom);
+    shadeFaults(bottom);
+    axis(bottom);
+    sold();
+    latency();
+    lanes();
+    return svg.append("</svg>\n").toString();
+  }
+
+  private double x(double second) {
+    return LEFT + (WIDTH - LEFT - RIGHT) * Math.clamp(second / seconds, 0.0, 1.0);
+  }
+
+  /** Where the longest time without a sale was. */
+  private void shadeGap(int bottom) {
+    double from = x(report.gap().startMillis() / 1000.0);
+    double to = x(report.gap().endMillis() / 1000.0);
+    svg.append(
+        String.format(
+            Locale.ROOT,
+            "<rect class='gap' x='%.1f' y='%d' width='%.1f' height='%d'>"
+                + "<title>longest time without a sale: %.1f s</title></rect>%n",
+            from,
+            SOLD_TOP,
+            Math.max(1, to - from),
+            bottom - SOLD_TOP,
+            report.gap().millis() / 1000.0));
+  }
+
+  private void shadeFaults(int bottom) {
+    for (InjectedFault fault : report.faults()) {
+      double from = x(fault.startMillis() / 1000.0);
+      svg.append(
+          String.format(
+              Locale.ROOT,
+              "<line class='mark' x1='%1$.1f' y1='%2$d' x2='%1$.1f' y2='%3$d'/>%n",
+              from,
+              SOLD_TOP,
+              bottom));
+    }
+  }
+
+  private void axis(int bottom) {
+    int step =
+        Arrays.stream(STEPS)
+            .filter(each -> seconds / each <= TICKS)
+            .findFirst()
+            .orElse(STEPS[STEPS.length - 1]);
+    for (int second = 0; second <= seconds; second += step) {
+      svg.append(
+          String.format(
+              Locale.ROOT,
+              "<text class='axis' x='%.1f' y='%d' text-anchor='middle'>%d s</text>%n",
+              x(second),
+              bottom + AXIS - 6,
+              second));
+    }
+  }
+
+  private void sold() {
+    int most = Math.max(1, report.line().stream().mapToInt(SaleTimeline.Second::sold).max().orElse(1));
+    heading(SOLD_TOP, "places sold in each second");
+    scale(SOLD_TOP, String.valueOf(most));
+    scale(SOLD_TOP + PANEL, "0");
+    double width = x(1) - x(0);
+    for (int second = 0; second < report.line().size(); second++) {
+      int sold = report.line().get(second).sold();
+      double height = (double) PANEL * sold / most;
+      svg.append(
+          String.format(
+              Locale.ROOT,
+              "<rect class='sold' x='%.1f' y='%.1f' width='%.1f' height='%.1f'>"
+                  + "<title>second %d: %d places</title></rect>%n",
+              x(second) + width * 0.1,
+              SOLD_TOP + PANEL - height,
+              width * 0.8,
+              height,
+              second,
+              sold));
+    }
+  }
+
+  private void latency() {
+    double most =
+        report.line().stream().mapToDouble(SaleTimeline.Second::mostMillis).max().orElse(DECADE);
+    double top = Math.pow(DECADE, Math.max(1, Math.ceil(Math.log10(Math.max(1, most)))));
+    heading(LATENCY_TOP, "holds as buyers felt them: median and longest in each second");
+    for (double millis = LEAST_MILLIS; millis <= top; millis *= DECADE) {
+      double y = latencyY(millis, top);
+      svg.append(
+          String.format(
+              Locale.ROOT,
+              "<line class='grid' x1='%d' y1='%.1f' x2='%d' y2='%.1f'/>%n",
+              LEFT,
+              y,
+              WIDTH - RIGHT,
+              y));
+      scale(y, millis < 1000 ? Math.round(millis) + " ms" : Math.round(millis / 1000) + " s");
+    }
+    StringBuilder medians = new StringBuilder();
+    boolean drawing = false;
+    for (int second = 0; second < report.line().size(); second++) {
+      SaleTimeline.Second each = report.line().get(second);
+      if (each.holds() == 0) {
+        drawing = false;
+        continue;
+      }
+      double x = x(second + 0.5);
+      medians.append(
+          String.format(
+              Locale.ROOT,
+              "%s%.1f %.1f",
+              drawing ? "L" : "M",
+              x,
+              latencyY(each.medianMillis(), top)));
+      drawing = true;
+      svg.append(
+          String.format(
+              Locale.ROOT,
+              "<circle class='most' cx='%.1f' cy='%.1f' r='2'><title>second %d: median %.1f ms,"
+                  + " longest %.0f ms of %d</title></circle>%n",
+              x,
+              latencyY(each.mostMillis(), top),
+              second,
+              each.medianMillis(),
+              each.mostMillis(),
+              each.holds()));
+    }
+    svg.append("<path class='median' d='").append(medians).append("'/>\n");
+  }
+
+  private static double latencyY(double millis, double top) {
+    double share = Math.log10(Math.max(LEAST_MILLIS, millis)) / Math.log10(top);
+    return LATENCY_TOP + PANEL * (1 - share);
+  }
+
+  /** A lane for each node: what befell it, and how long the cluster was not whole then. */
+  private void lanes() {
+    heading(LANES_TOP, "faults, and until the cluster was whole again");
+    for (int lane = 0; lane < nodes.size(); lane++) {
+      int middle = LANES_TOP + LANE * lane + LANE / 2;
+      scale(middle + 4, nodes.get(lane));
+      svg.append(
+          String.format(
+              Locale.ROOT,
+              "<line class='grid' x1='%1$d' y1='%2$d' x2='%3$d' y2='%2$d'/>%n",
+              LEFT,
+              middle,
+              WIDTH - RIGHT));
+    }
+    for (InjectedFault fault : report.faults()) {
+      int top = LANES_TOP + LANE * Math.max(0, nodes.indexOf(fault.node())) + 4;
+      double from = x(fault.startMillis() / 1000.0);
+      double end = x(fault.endMillis() / 1000.0);
+      double whole = fault.wholeMillis() < 0 ? WIDTH - RIGHT : x(fault.wholeMillis() / 1000.0);
+      String title = HtmlEscaper.escaped(fault.number() + ": " + fault.node() + " " + fault.what());
+      svg.append(
+          String.format(
+              Locale.ROOT,
+              "<g><title>%s</title><rect class='recovery' x='%.1f' y='%d' width='%.1f'"
+                  + " height='%d'/><rect class='fault %s' x='%.1f' y='%d' width='%.1f'"
+                  + " height='%d'/><text class='%s' x='%.1f' y='%d'>%d</text></g>%n",
+              title,
+              end,
+              top,
+              Math.max(0, whole - end),
+              LANE - 8,
+              fault.kind(),
+              from,
+              top,
+              Math.max(3, end - from),
+              LANE - 8,
+              end - from > NUMBER ? "number" : "beside",
+              end - from > NUMBER ? from + 5 : Math.max(end, from + 3) + 3,
+              top + 13,
+              fault.number()));
+    }
+  }
+
+  private void heading(double top, String text) {
+    svg.append(
+        String.format(
+            Locale.ROOT, "<text class='heading' x='%d' y='%.1f'>%s</text>%n", LEFT, top - 8, text));
+  }
+
+  private void scale(double y, String text) {
+    svg.append(
+        String.format(
+            Locale.ROOT,
+            "<text class='axis' x='%d' y='%.1f' text-anchor='end'>%s</text>%n",
+            LEFT - 6,
+            y,
+            HtmlEscaper.escaped(text)));
+  }
+}

@@ -1,0 +1,45 @@
+package io.seatkeeper.testbed.rehearsal;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * The ends of nodes that nobody brought about. Such a node has found something wrong, perhaps a
+ * state that is not the others'; it starts again with theirs, and then nothing else tells of it.
+ */
+final class UnexpectedNodeExits {
+  /** What the system calls a full disk. */
+  private static final String NO_ROOM = "No space left on device";
+
+  private final RehearsalTarget rehearsalTarget;
+  private final String diskNode;
+  private final Map<String, Integer> seen = new HashMap<>();
+
+  /**
+   * Those from now on.
+   *
+   * @param diskNode the node that may end because its disk is full; empty for none
+   */
+  UnexpectedNodeExits(RehearsalTarget rehearsalTarget, String diskNode) {
+    this.rehearsalTarget = rehearsalTarget;
+    this.diskNode = diskNode;
+    rehearsalTarget.nodes().forEach(node -> seen.put(node, rehearsalTarget.ends(node)));
+  }
+
+  /** Those since the last look that a full disk does not excuse, in words. */
+  List<String> look() {
+    List<String> found = new ArrayList<>();
+    for (String node : rehearsalTarget.nodes()) {
+      int ends = rehearsalTarget.ends(node);
+      int before = Objects.requireNonNullElse(seen.put(node, ends), 0);
+      String words = rehearsalTarget.lastWords(node);
+      if (ends > before && !(node.equals(diskNode) && words.contains(NO_ROOM))) {
+        found.add(node + " ended itself: " + words);
+      }
+    }
+    return found;
+  }
+}

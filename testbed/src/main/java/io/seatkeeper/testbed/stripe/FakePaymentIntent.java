@@ -1,0 +1,69 @@
+package io.seatkeeper.testbed.stripe;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** A PaymentIntent of the stand-in; looked at and changed under its account's lock. */
+final class FakePaymentIntent {
+  final String id;
+  final long amount;
+  final String currency;
+  final Map<String, String> metadata;
+  final boolean live;
+  final List<Map<String, @Nullable Object>> refunds = new ArrayList<>();
+  String status = "requires_payment_method";
+  @Nullable FakeStripeCard card;
+  boolean declined;
+  boolean disputed;
+
+  FakePaymentIntent(
+      String id, long amount, String currency, Map<String, String> metadata, boolean live) {
+    this.id = id;
+    this.amount = amount;
+    this.currency = currency;
+    this.metadata = metadata;
+    this.live = live;
+  }
+
+  String secret() {
+    return id + "_secret_" + Integer.toHexString(id.hashCode());
+  }
+
+  /** How much of it was returned, or is about to be. */
+  long returned() {
+    return refunds.stream()
+        .filter(refund -> !"failed".equals(refund.get("status")))
+        .mapToLong(refund -> (Long) refund.getOrDefault("amount", 0L))
+        .sum();
+  }
+
+  boolean isOneOf(String... states) {
+    return List.of(states).contains(status);
+  }
+
+  Map<String, @Nullable Object> document() {
+    Map<String, @Nullable Object> document = new LinkedHashMap<>();
+    document.put("id", id);
+    document.put("object", "payment_intent");
+    document.put("amount", amount);
+    document.put("amount_capturable", isOneOf("requires_capture") ? amount : 0);
+    document.put("amount_received", isOneOf("succeeded") ? amount : 0);
+    document.put("currency", currency);
+    document.put("capture_method", "manual");
+    document.put("status", status);
+    document.put("client_secret", secret());
+    document.put("latest_charge", card == null ? null : "ch_" + id);
+    document.put(
+        "last_payment_error",
+        declined ? Map.of("type", "card_error", "code", "card_declined") : null);
+    document.put(
+        "next_action", isOneOf("requires_action") ? Map.of("type", "use_stripe_sdk") : null);
+    document.put("payment_method_types", List.of("card"));
+    document.put("metadata", metadata);
+    document.put("livemode", live);
+    return document;
+  }
+}

@@ -1,0 +1,316 @@
+package io.seatkeeper.testbed.stripe;
+
+import static io.seatkeeper.testbed.stripe.FakeStripeResponse.invalid;
+import static io.seatkeeper.testbed.stripe.FakeStripeResponse.ok;
+import static io.seatkeeper.testbed.stripe.FakeStripeResponse.refused;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** An account of the stand-in: its payments, and what may be done to them when. */
+final class FakeStripeAccount {
+  private static final Pattern STATUS = Pattern.compile("status:'(\\w+)'");
+  private static final Pattern NOTED = Pattern.compile("metadata\\['(\\w+)']:'([^']*)'");
+  private static final String ID = "pi_";
+  private static final String METADATA = "metadata[";
+  private static final Set<String> FOR_CREATION =
+      Set.of("amount", "currency", "capture_method", "payment_method_types[0]");
+
+  private static final Executor LATER =
+      CompletableFuture.delayedExecutor(30, TimeUnit.MILLISECONDS, Thread::startVirtualThread);
+
+  private final boolean live;
+  private final Map<String, FakePaymentIntent> payments = new LinkedHashMap<>();
+  private final Map<String, FakeStripeCard> tokens = new HashMap<>();
+  private final FakeStripeEvents events;
+  private int made;
+  private long least = 1;
+
+  FakeStripeAccount(boolean live) {
+    this.live = live;
+    this.events = new FakeStripeEvents(live);
+  }
+
+  FakeStripeEvents events() {
+    return events;
+  }
+
+  private void tell(String type, FakePaymentIntent intent) {
+    events.happened("payment_intent." + type, intent.document(), null);
+  }
+
+  /** A token for a card, as Stripe's script makes it in the browser. */
+  synchronized String token(FakeStripeCard card) {
+    String token = "ctoken_" + ++made;
+    tokens.put(token, card);
+    return token;
+  }
+
+  synchronized Collection<FakePaymentIntent> payments() {
+    return List.copyOf(payments.values());
+  }
+
+  synchronized void least(long amount) {
+    least = amount;
+  }
+
+  synchronized FakeStripeResponse create(Map<String, String> form) {
+    Map<String, String> metadata = new TreeMap<>();
+    for (Map.Entry<String, String> field : form.entrySet()) {
+      String name = field.getKey();
+      if (name.startsWith(METADATA)) {
+        metadata.put(name.substring(METADATA.length(), name.length() - 1), field.getValue());
+      } else if (!FOR_CREATION.contains(name)) {
+        return invalid("parameter_unknown");
+      }
+    }
+    String amount = form.getOrDefault("amount", "");
+    if (!amount.matches("[1-9][0-9]{0,7}")
+        || !form.getOrDefault("currency", "").matches("[a-z]{3}")) {
+      return invalid("parameter_invalid_integer");
+    }
+    if (Long.parseLong(amount) < least) {
+      return invalid("amount_too_small");
+    }
+    if (!"manual".equals(form.get("capture_method"))) {
+      return invalid("parameter_missing");
+    }
+    String id = ID + ++made;
+    FakePaymentIntent intent =
+        new FakePaymentIntent(
+            id, Long.parseLong(amount), String.valueOf(form.get("currency")), metadata, live);
+    payments.put(id, intent);
+    return ok(intent.document());
+  }
+
+  synchronized FakeStripeResponse read(String id) {
+    FakePaymentIntent intent = payments.get(id);
+    return intent == null ? unknown() : ok(intent.document());
+  }
+
+  private static FakeStripeResponse unknown() {
+    return refused(404, "invalid_request_error", "resource_missing", null);
+  }
+
+  private static FakeStripeResponse late(FakePaymentIntent intent) {
+    return refused(
+        400, "invalid_request_error", "payment_intent_unexpected_state", intent.document());
+  }
+
+  synchronized FakeStripeResponse confirm(String id, Map<String, String> form) {
+    FakePaymentIntent intent = payments.get(id);
+    if (intent == null) {
+      return unknown();
+    }
+    if (!intent.isOneOf("requires_payment_method")) {
+      return late(intent);
+    }
+    FakeStripeCard card = tokens.remove(form.getOrDefault("confirmation_token", ""));
+    if (card == null) {
+      return invalid("confirmation_token_already_used");
+    }
+    intent.card = card;
+    intent.declined = card == FakeStripeCard.DECLINED;
+    if (intent.declined) {
+      tell("payment_failed", intent);
+      return refused(402, "card_error", "card_declined", intent.document());
+    }
+    intent.status = card == FakeStripeCard.APPROVED ? "requires_action" : "requires_capture";
+    tell(card == FakeStripeCard.APPROVED ? "requires_action" : "amount_capturable_updated", intent);
+    return ok(intent.document());
+  }
+
+  /** What the buyer answers their bank; false where nobody asks (any more). */
+  synchronized boolean approve(String secret, boolean approved) {
+    for (FakePaymentIntent intent : payments.values()) {
+      if (intent.secret().equals(secret) && intent.isOneOf("requires_action")) {
+        intent.status = approved ? "requires_capture" : "requires_payment_method";
+        intent.declined = !approved;
+        tell(approved ? "amount_capturable_updated" : "payment_failed", intent);
+        return true;
+      }
+    }
+    return false;
+  }
+
+  synchronized FakeStripeResponse capture(String id) {
+    FakePaymentIntent intent = payments.get(id);
+    if (intent == null) {
+      return unknown();
+    }
+    if (!intent.isOneOf("requires_capture")) {
+      return late(intent);
+    }
+    intent.status = "succeeded";
+    tell("succeeded", intent);
+    if (intent.card == FakeStripeCard.DISPUTED) {
+      dispute(intent, "needs_response");
+    }
+    return ok(intent.document());
+  }
+
+  /** The bank has changed its mind: the reservation is over. */
+  synchronized FakeStripeResponse refuseCapture(String id) {
+    FakePaymentIntent intent = payments.get(id);
+    if (intent == null) {
+      return unknown();
+    }
+    if (!intent.isOneOf("requires_capture")) {
+      return late(intent);
+    }
+    intent.status = "canceled";
+    return refused(402, "card_error", "card_declined", intent.document());
+  }
+
+  synchronized FakeStripeResponse cancel(String id) {
+    FakePaymentIntent intent = payments.get(id);
+    if (intent == null) {
+      return unknown();
+    }
+    if (intent.isOneOf("succeeded", "canceled")) {
+      return late(intent);
+    }
+    intent.status = "canceled";
+    tell("canceled", intent);
+    return ok(intent.document());
+  }
+
+  private void dispute(FakePaymentIntent intent, String status) {
+    boolean over = List.of("won", "lost").contains(status);
+    intent.disputed = !status.equals("won");
+    Map<String, @Nullable Object> dispute = new LinkedHashMap<>();
+    dispute.put("id", "du_" + intent.id);
+    dispute.put("object", "dispute");
+    dispute.put("amount", intent.amount);
+    dispute.put("currency", intent.currency);
+    dispute.put("created", 1_790_000_000);
+    dispute.put("payment_intent", intent.id);
+    dispute.put("reason", "fraudulent");
+    dispute.put("status", status);
+    dispute.put("evidence_details", Map.of("due_by", 1_790_600_000));
+    dispute.put("metadata", Map.of());
+    events.happened(over ? "charge.dispute.closed" : "charge.dispute.created", dispute, null);
+  }
+
+  /** The bank has decided about the disputed payments of an order. */
+  synchronized void decide(String order, boolean won) {
+    paymentsOf(order).forEach(intent -> dispute(intent, won ? "won" : "lost"));
+  }
+
+  List<FakePaymentIntent> paymentsOf(String order) {
+    return payments().stream()
+        .filter(intent -> order.equals(intent.metadata.get("seatkeeper_order")))
+        .toList();
+  }
+
+  /** The refunds of an order come back from the buyer's bank. */
+  synchronized void sendBack(String order) {
+    for (FakePaymentIntent intent : paymentsOf(order)) {
+      intent.refunds.stream()
+          .filter(refund -> "succeeded".equals(refund.get("status")))
+          .forEach(
+              refund -> {
+                refund.put("status", "failed");
+                refund.put("failure_reason", "expired_or_canceled_card");
+                events.happened(
+                    "refund.updated", new LinkedHashMap<>(refund), Map.of("status", "succeeded"));
+                events.happened("refund.failed", new LinkedHashMap<>(refund), null);
+              });
+    }
+  }
+
+  /** Answers the queries that payments need: one of a status, and of what the caller noted. */
+  synchronized FakeStripeResponse search(String query) {
+    Matcher status = STATUS.matcher(query);
+    if (!status.find()) {
+      return invalid("parameter_invalid_string");
+    }
+    Matcher noted = NOTED.matcher(query);
+    boolean any = !noted.find();
+    return ok(
+        list(
+            payments.values().stream()
+                .filter(intent -> intent.isOneOf(status.group(1)))
+                .filter(
+                    intent -> any || noted.group(2).equals(intent.metadata.get(noted.group(1))))
+                .map(FakePaymentIntent::document)
+                .toList(),
+            "search_result"));
+  }
+
+  private static Map<String, @Nullable Object> list(
+      List<Map<String, @Nullable Object>> data, String kind) {
+    Map<String, @Nullable Object> list = new LinkedHashMap<>();
+    list.put("object", kind);
+    list.put("url", "/v1");
+    list.put("has_more", false);
+    list.put("data", data);
+    return list;
+  }
+
+  synchronized FakeStripeResponse refund(Map<String, String> form) {
+    FakePaymentIntent intent = payments.get(form.getOrDefault("payment_intent", ""));
+    if (intent == null) {
+      return unknown();
+    }
+    if (!intent.isOneOf("succeeded")) {
+      return late(intent);
+    }
+    if (intent.disputed) {
+      return invalid("charge_disputed");
+    }
+    long left = intent.amount - intent.returned();
+    long amount = form.containsKey("amount") ? Long.parseLong(form.get("amount")) : left;
+    if (left == 0) {
+      return invalid("charge_already_refunded");
+    }
+    if (amount < 1 || amount > left) {
+      return invalid("parameter_invalid_integer");
+    }
+    Map<String, @Nullable Object> refund = new LinkedHashMap<>();
+    refund.put("id", "re_" + ++made);
+    refund.put("object", "refund");
+    refund.put("amount", amount);
+    refund.put("currency", intent.currency);
+    refund.put("payment_intent", intent.id);
+    refund.put("status", intent.card == FakeStripeCard.REFUNDED_LATER ? "pending" : "succeeded");
+    boolean first = intent.refunds.isEmpty();
+    intent.refunds.add(refund);
+    events.happened("refund.created", new LinkedHashMap<>(refund), null);
+    if (first && intent.card == FakeStripeCard.REFUND_FAILS) {
+      String order = String.valueOf(intent.metadata.get("seatkeeper_order"));
+      LATER.execute(() -> sendBack(order));
+    }
+    return ok(new LinkedHashMap<>(refund));
+  }
+
+  synchronized FakeStripeResponse refunds(String id) {
+    FakePaymentIntent intent = payments.get(id);
+    if (intent == null) {
+      return unknown();
+    }
+    List<Map<String, @Nullable Object>> all = new ArrayList<>();
+    intent.refunds.forEach(refund -> all.addFirst(new LinkedHashMap<>(refund)));
+    intent.refunds.stream()
+        .filter(refund -> "pending".equals(refund.get("status")))
+        .forEach(
+            refund -> {
+              refund.put("status", "succeeded");
+              events.happened(
+                  "refund.updated", new LinkedHashMap<>(refund), Map.of("status", "pending"));
+            });
+    return ok(list(all, "list"));
+  }
+}

@@ -1,0 +1,61 @@
+package io.seatkeeper.testbed.stripe;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.sun.net.httpserver.HttpExchange;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a buyer's browser asks of Stripe: the script, the frame with the field for the card, and the
+ * bank's question.
+ */
+final class FakeStripeBrowserApi {
+  private final FakeStripeAccount account;
+
+  FakeStripeBrowserApi(FakeStripeAccount account) {
+    this.account = account;
+  }
+
+  void answer(HttpExchange exchange, String path, String body) throws IOException {
+    exchange.getResponseHeaders().add("Access-Control-Allow-Origin", "*");
+    switch (path) {
+      case "/stripe.js" -> send(exchange, "text/javascript", file("stripe.js"));
+      case "/card.html", "/bank.html" -> send(exchange, "text/html", file(path.substring(1)));
+      case "/token" -> {
+        FakeStripeCard card = FakeStripeCard.of(body);
+        send(exchange, "text/plain", card == null ? "" : account.token(card));
+      }
+      case "/approved", "/refused" ->
+          send(
+              exchange,
+              "text/plain",
+              Boolean.toString(account.approve(body, path.equals("/approved"))));
+      default -> {
+        exchange.sendResponseHeaders(404, -1);
+        exchange.close();
+      }
+    }
+  }
+
+  private static String file(String name) {
+    try (@Nullable InputStream file = FakeStripeBrowserApi.class.getResourceAsStream(name)) {
+      if (file == null) {
+        throw new IllegalStateException(name + " is not on the class path");
+      }
+      return new String(file.readAllBytes(), UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static void send(HttpExchange exchange, String type, String text) throws IOException {
+    byte[] bytes = text.getBytes(UTF_8);
+    exchange.getResponseHeaders().add("Content-Type", type + "; charset=utf-8");
+    exchange.sendResponseHeaders(200, bytes.length == 0 ? -1 : bytes.length);
+    exchange.getResponseBody().write(bytes);
+    exchange.close();
+  }
+}

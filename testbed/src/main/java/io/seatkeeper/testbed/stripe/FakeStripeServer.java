@@ -1,0 +1,390 @@
+package io.seatkeeper.testbed.stripe;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.URLDecoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stripe's API on this machine, as far as payments need it: with payments that have a state,
+ * answers that come again under the same idempotency key, and moods that a test chooses.
+ */
+public final class FakeStripeServer implements AutoCloseable {
+  /** With the JDK's 50, connections are dropped in a rush, and time out. */
+  private static final int BACKLOG = 4096;
+
+  private static final String INTENTS = "/v1/payment_intents";
+  private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(4);
+
+  private final HttpServer server;
+  private final FakeStripeAccount account;
+  private volatile boolean restricted;
+  private volatile String secretKey;
+  private final Map<String, Done> done = new HashMap<>();
+  private final Queue<Mood> moods = new ConcurrentLinkedQueue<>();
+  private volatile Supplier<Optional<Mood>> temper = Optional::empty;
+  private final FakeStripeBrowserApi api;
+  private final AtomicInteger refusals = new AtomicInteger();
+  private volatile FakeStripeRateLimit limit = new FakeStripeRateLimit(Integer.MAX_VALUE, System::nanoTime);
+  private final List<String> calls = Collections.synchronizedList(new ArrayList<>());
+
+  /** How a call goes wrong. */
+  public enum Mood {
+    /** Nothing happens: too many calls. */
+    TOO_BUSY,
+    /** What was asked for happens, and the line is cut before the answer. */
+    CUT_LINE,
+    /** What was asked for happens, and the answer is that something broke. */
+    BROKEN,
+    /** Nothing happens, and the answer is that something broke: for a day under the same key. */
+    FAULTY,
+    /** Nothing happens: somebody else's call about the same object is under way. */
+    LOCKED,
+    /** The answer comes seconds later, and so does its effect. */
+    SLOW,
+    /** The bank does not pay what it had reserved; other calls go well. */
+    NO_CAPTURE
+  }
+
+  /** Where events are sent. */
+  @FunctionalInterface
+  public interface Webhook {
+    /** The status that is answered. */
+    int send(String signature, byte[] body) throws IOException, InterruptedException;
+  }
+
+  /** How events come to the webhook. */
+  public enum Delivery {
+    ONCE,
+    TWICE,
+    /** They are only kept. */
+    NEVER,
+    /** All at once and the last one first, when they are let go. */
+    HELD
+  }
+
+  /** What was asked under an idempotency key, and answered. */
+  private record Done(String question, FakeStripeResponse answer) {}
+
+  /** Listens on a free port. */
+  public FakeStripeServer(String secretKey) throws IOException {
+    this.secretKey = secretKey;
+    this.account = new FakeStripeAccount(secretKey.contains("_live_"));
+    this.api = new FakeStripeBrowserApi(account);
+    this.server =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), BACKLOG);
+    server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
+    server.createContext("/", this::handle);
+    server.start();
+  }
+
+  /** Where it is. */
+  public String url() {
+    return "http://127.0.0.1:" + server.getAddress().getPort();
+  }
+
+  /** What the buyer's browser gets for a card. */
+  public String token(FakeStripeCard card) {
+    return account.token(card);
+  }
+
+  /** The buyer answers their bank about the payment with this secret. */
+  public boolean approve(String secret, boolean approved) {
+    return account.approve(secret, approved);
+  }
+
+  /** Sends what happens from now on to a node, signed with a secret. */
+  public void tell(URI node, String secret) {
+    HttpClient client = HttpClient.newHttpClient();
+    tell(
+        (signature, body) ->
+            client
+                .send(
+                    HttpRequest.newBuilder(node)
+                        .header("Content-Type", "application/json; charset=utf-8")
+                        .header("Stripe-Signature", signature)
+                        .POST(HttpRequest.BodyPublishers.ofByteArray(body))
+                        .build(),
+                    HttpResponse.BodyHandlers.discarding())
+                .statusCode(),
+        secret);
+  }
+
+  /** The same to whoever is not reached over HTTP. */
+  public void tell(Webhook webhook, String secret) {
+    account.events().sendTo(webhook, secret);
+  }
+
+  /** How events come from now on. */
+  public void deliver(Delivery delivery) {
+    account.events().deliver(delivery);
+  }
+
+  /** The refunds of an order come back from the buyer's bank, perhaps weeks later. */
+  public void sendBack(String order) {
+    account.sendBack(order);
+  }
+
+  /** The refunds of an order that were under way are done. */
+  public void settleRefunds(String order) {
+    account.paymentsOf(order).forEach(intent -> account.refunds(intent.id));
+  }
+
+  /** A signature as Stripe makes it now. */
+  public String signature(String secret, byte[] body) {
+    String now = Long.toString(System.currentTimeMillis() / 1000);
+    return "t=" + now + ",v1=" + FakeStripeEvents.sign(secret, now, body);
+  }
+
+  /** The bank has decided about the disputed payments of an order. */
+  public void decide(String order, boolean won) {
+    account.decide(order, won);
+  }
+
+  /** Somebody ends the payments of an order in Stripe's Dashboard, or they ran out. */
+  public void cancel(String order) {
+    account.paymentsOf(order).forEach(intent -> account.cancel(intent.id));
+  }
+
+  /** Somebody returns a part of an order's money in Stripe's Dashboard. */
+  public void refund(String order, long amount) {
+    for (FakePaymentIntent intent : account.paymentsOf(order)) {
+      account.refund(Map.of("payment_intent", intent.id, "amount", Long.toString(amount)));
+    }
+  }
+
+  /** The next calls that change something go like this, one after another. */
+  public void next(Mood... others) {
+    moods.addAll(List.of(others));
+  }
+
+  /** Draws a mood for each call that changes something, from now on. */
+  public void draw(Supplier<Optional<Mood>> other) {
+    temper = other;
+  }
+
+  /** Somebody rolls the secret key in Stripe's Dashboard: the one before is refused. */
+  public void roll(String newSecretKey) {
+    secretKey = newSecretKey;
+  }
+
+  /** The key may do nothing any more: somebody has taken its rights in Stripe's Dashboard. */
+  public void restrict(boolean other) {
+    restricted = other;
+  }
+
+  /** The least amount that the account takes, which depends on where it is paid out. */
+  public void least(long amount) {
+    account.least(amount);
+  }
+
+  /** Takes no more calls of a kind in a second from now on. */
+  public void limit(int callsPerSecond) {
+    limit(callsPerSecond, System::nanoTime);
+  }
+
+  /** The same in seconds of another clock. */
+  public void limit(int callsPerSecond, LongSupplier clockNanos) {
+    limit = new FakeStripeRateLimit(callsPerSecond, clockNanos);
+  }
+
+  /** Nothing goes wrong from now on. */
+  public void calm() {
+    moods.clear();
+    temper = Optional::empty;
+  }
+
+  /** All calls so far, such as {@code POST /v1/payment_intents}. */
+  public List<String> calls() {
+    return List.copyOf(calls);
+  }
+
+  /** How many of them were refused because there were too many. */
+  public int refusals() {
+    return refusals.get();
+  }
+
+  /** How much money of an order was taken, and not returned. */
+  public long taken(String order) {
+    return paymentsOf(order)
+        .filter(intent -> intent.isOneOf("succeeded"))
+        .mapToLong(intent -> intent.amount - intent.returned())
+        .sum();
+  }
+
+  /** How much money of each order was taken, and not returned. */
+  public Map<String, Long> taken() {
+    return account.payments().stream()
+        .filter(intent -> intent.isOneOf("succeeded"))
+        .collect(
+            Collectors.toMap(
+                intent -> intent.metadata.getOrDefault("seatkeeper_order", ""),
+                intent -> intent.amount - intent.returned(),
+                Long::sum));
+  }
+
+  /** How much money of an order is reserved. */
+  public long reserved(String order) {
+    return paymentsOf(order)
+        .filter(intent -> intent.isOneOf("requires_capture"))
+        .mapToLong(intent -> intent.amount)
+        .sum();
+  }
+
+  private java.util.stream.Stream<FakePaymentIntent> paymentsOf(String order) {
+    return account.paymentsOf(order).stream();
+  }
+
+  private void handle(HttpExchange exchange) throws IOException {
+    String path = exchange.getRequestURI().getPath();
+    String method = exchange.getRequestMethod();
+    String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
+    if (!path.startsWith("/v1/")) {
+      api.answer(exchange, path, body);
+      return;
+    }
+    calls.add(method + " " + path);
+    if (!("Bearer " + secretKey).equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
+      send(
+          exchange,
+          FakeStripeResponse.refused(401, "invalid_request_error", "api_key_invalid", null),
+          false);
+      return;
+    }
+    if (restricted) {
+      send(exchange, FakeStripeResponse.refused(403, "invalid_request_error", "", null), false);
+      return;
+    }
+    Mood mood = method.equals("POST") ? mood() : null;
+    if (mood == Mood.TOO_BUSY || !limit.permits(method + step(path))) {
+      refusals.incrementAndGet();
+      send(
+          exchange, FakeStripeResponse.refused(429, "invalid_request_error", "rate_limit", null), false);
+      return;
+    }
+    if (mood == Mood.LOCKED) {
+      send(
+          exchange,
+          FakeStripeResponse.refused(429, "invalid_request_error", "lock_timeout", null),
+          false);
+      return;
+    }
+    if (mood == Mood.SLOW) {
+      LockSupport.parkNanos(SLOW_NANOS);
+    }
+    String key = exchange.getRequestHeaders().getFirst("Idempotency-Key");
+    String question = path + "?" + body;
+    FakeStripeResponse answer;
+    boolean again;
+    synchronized (done) {
+      Done before = key == null ? null : done.get(key);
+      again = before != null;
+      if (before != null && !before.question.equals(question)) {
+        answer = FakeStripeResponse.refused(400, "idempotency_error", "idempotency_key_reused", null);
+      } else if (before != null) {
+        answer = before.answer;
+      } else if (mood == Mood.NO_CAPTURE && path.endsWith("/capture")) {
+        answer = account.refuseCapture(path.split("/", -1)[3]);
+      } else {
+        String form = method.equals("GET") ? exchange.getRequestURI().getRawQuery() : body;
+        answer =
+            mood == Mood.FAULTY
+                ? FakeStripeResponse.refused(500, "api_error", "broken", null)
+                : answer(method, path, form(form));
+        if (mood == Mood.BROKEN) {
+          answer = FakeStripeResponse.refused(500, "api_error", "broken", null);
+        }
+        // What was refused before anything happened may be asked for again.
+        if (key != null && method.equals("POST") && answer.status() != 400) {
+          done.put(key, new Done(question, answer));
+        }
+      }
+    }
+    if (mood == Mood.CUT_LINE) {
+      exchange.close();
+    } else {
+      send(exchange, answer, again);
+    }
+  }
+
+  private @Nullable Mood mood() {
+    Mood next = moods.poll();
+    return next == null ? temper.get().orElse(null) : next;
+  }
+
+  private static String step(String path) {
+    return path.substring(path.lastIndexOf('/') + 1).replaceFirst("^pi_.*", "read");
+  }
+
+  private FakeStripeResponse answer(String method, String path, Map<String, String> form) {
+    String[] parts = path.substring(1).split("/", -1);
+    String id = parts.length > 2 ? parts[2] : "";
+    String step = parts.length > 3 ? parts[3] : "";
+    return switch (method + " " + (path.startsWith(INTENTS) ? "intent " + step : path)) {
+      case "POST intent " -> account.create(form);
+      case "GET intent " ->
+          id.equals("search") ? account.search(form.getOrDefault("query", "")) : account.read(id);
+      case "POST intent confirm" -> account.confirm(id, form);
+      case "POST intent capture" -> account.capture(id);
+      case "POST intent cancel" -> account.cancel(id);
+      case "POST /v1/refunds" -> account.refund(form);
+      case "GET /v1/events" -> account.events().list(form);
+      case "GET /v1/refunds" -> account.refunds(form.getOrDefault("payment_intent", ""));
+      default -> FakeStripeResponse.refused(404, "invalid_request_error", "url_invalid", null);
+    };
+  }
+
+  private static Map<String, String> form(@Nullable String text) {
+    Map<String, String> form = new LinkedHashMap<>();
+    for (String field : text == null || text.isEmpty() ? new String[0] : text.split("&", -1)) {
+      int equals = field.indexOf('=');
+      form.put(
+          URLDecoder.decode(field.substring(0, equals), UTF_8),
+          URLDecoder.decode(field.substring(equals + 1), UTF_8));
+    }
+    return form;
+  }
+
+  private static void send(HttpExchange exchange, FakeStripeResponse answer, boolean again)
+      throws IOException {
+    byte[] body = answer.json();
+    exchange.getResponseHeaders().add("Content-Type", "application/json");
+    exchange.getResponseHeaders().add("Request-Id", "req_" + Integer.toHexString(body.length));
+    if (again) {
+      exchange.getResponseHeaders().add("Idempotent-Replayed", "true");
+    }
+    exchange.sendResponseHeaders(answer.status(), body.length);
+    exchange.getResponseBody().write(body);
+    exchange.close();
+  }
+
+  @Override
+  public void close() {
+    server.stop(0);
+  }
+}

@@ -1,0 +1,75 @@
+package io.seatkeeper.testbed.load;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(180)
+class BuyerBackoffTest {
+  private static final long LONG_MILLIS = 25_000;
+
+  private final BuyerPacer buyerPacer = new BuyerPacer(BuyerPacer.Pace.AT_ONCE, 1);
+  private final BuyerBackoff buyerBackoff = new BuyerBackoff(buyerPacer, new RetryPolicy(1, 10, 60_000));
+
+  @Test
+  void shouldWaitAsLongAsItWasTold() throws InterruptedException {
+    buyerBackoff.tokenUntil(inMillis(LONG_MILLIS));
+    long startNanos = System.nanoTime();
+
+    assertThat(buyerBackoff.before(1, 200, false, 0)).isTrue();
+
+    assertThat(System.nanoTime() - startNanos).isGreaterThanOrEqualTo(inNanos(200));
+    assertThat(buyerBackoff.away()).isFalse();
+  }
+
+  @Test
+  void shouldNotComeBackWithATokenThatHasEnded() throws InterruptedException {
+    buyerBackoff.tokenUntil(inMillis(2_000));
+
+    assertThat(buyerBackoff.before(1, LONG_MILLIS, false, 0)).isFalse();
+
+    assertThat(buyerBackoff.away()).isTrue();
+  }
+
+  @Test
+  void shouldStayAwayAsLongAsItWasToldBeforeBeginningAnew() throws InterruptedException {
+    long startNanos = System.nanoTime();
+    assertThat(buyerBackoff.before(1, 200, false, 0)).as("there is no token to keep").isFalse();
+
+    buyerBackoff.stayAway();
+
+    assertThat(System.nanoTime() - startNanos).isGreaterThanOrEqualTo(inNanos(199));
+    assertThat(buyerBackoff.away()).isFalse();
+  }
+
+  @Test
+  void shouldAskAgainSoonWhenNobodySaidWhen() throws InterruptedException {
+    assertThat(buyerBackoff.before(1, 0, false, 0)).isTrue();
+  }
+
+  @Test
+  void shouldAskForAnUnknownEndAlsoAfterTheTokensAndTheSales() throws InterruptedException {
+    buyerBackoff.tokenUntil(inMillis(0));
+    buyerPacer.close();
+
+    assertThat(buyerBackoff.before(1, LONG_MILLIS, true, 0)).isTrue();
+  }
+
+  @Test
+  void shouldGoHomeAtOnceWhenTheSaleIsOver() throws InterruptedException {
+    buyerBackoff.tokenUntil(inMillis(2 * LONG_MILLIS));
+    buyerPacer.close();
+
+    assertThat(buyerBackoff.before(1, LONG_MILLIS, false, 0)).isFalse();
+  }
+
+  private static long inMillis(long millis) {
+    return System.nanoTime() + inNanos(millis);
+  }
+
+  private static long inNanos(long millis) {
+    return TimeUnit.MILLISECONDS.toNanos(millis);
+  }
+}

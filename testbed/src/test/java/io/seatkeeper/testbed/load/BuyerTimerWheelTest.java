@@ -1,0 +1,61 @@
+package io.seatkeeper.testbed.load;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class BuyerTimerWheelTest {
+  private static final long MILLIS = 1_000_000;
+  private static final long START = -5_000 * MILLIS;
+
+  private final BuyerTimerWheel buyerTimerWheel = new BuyerTimerWheel(START);
+  private final ConnectionWaitQueue queue = new ConnectionWaitQueue();
+
+  @Test
+  void shouldBringPeopleBackWhenTheyAreDue() {
+    OpenLoopBuyer soon = add(1, 20, OpenLoopBuyer.Step.HOLD);
+    OpenLoopBuyer holder = add(2, 20, OpenLoopBuyer.Step.BOOKING);
+    OpenLoopBuyer later = add(3, 40_000, OpenLoopBuyer.Step.TOKEN);
+
+    buyerTimerWheel.moveDue(START + 10 * MILLIS, queue);
+    assertThat(queue.isEmpty()).isTrue();
+
+    buyerTimerWheel.moveDue(START + 30 * MILLIS, queue);
+    assertThat(everybody()).containsExactlyInAnyOrder(soon, holder);
+    assertThat(buyerTimerWheel.waiting()).isEqualTo(1);
+
+    buyerTimerWheel.moveDue(START + 40_010 * MILLIS, queue);
+    assertThat(everybody()).containsExactly(later);
+    assertThat(buyerTimerWheel.waiting()).isZero();
+  }
+
+  @Test
+  void shouldSendEverybodyHomeWhoHoldsNothing() {
+    add(1, 20, OpenLoopBuyer.Step.HOLD);
+    OpenLoopBuyer holder = add(2, 20, OpenLoopBuyer.Step.BOOKING);
+    add(3, 20, OpenLoopBuyer.Step.TOKEN);
+
+    buyerTimerWheel.sendHome();
+    buyerTimerWheel.moveDue(START + 100 * MILLIS, queue);
+
+    assertThat(everybody()).containsExactly(holder);
+  }
+
+  private List<OpenLoopBuyer> everybody() {
+    List<OpenLoopBuyer> people = new ArrayList<>();
+    while (!queue.isEmpty()) {
+      people.add(queue.remove());
+    }
+    return people;
+  }
+
+  private OpenLoopBuyer add(long number, long millis, OpenLoopBuyer.Step step) {
+    OpenLoopBuyer openLoopBuyer = new OpenLoopBuyer(number);
+    openLoopBuyer.step = step;
+    openLoopBuyer.backNanos = START + millis * MILLIS;
+    buyerTimerWheel.add(openLoopBuyer);
+    return openLoopBuyer;
+  }
+}

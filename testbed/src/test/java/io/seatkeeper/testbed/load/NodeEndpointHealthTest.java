@@ -1,0 +1,31 @@
+package io.seatkeeper.testbed.load;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.URI;
+import org.junit.jupiter.api.Test;
+
+class NodeEndpointHealthTest {
+  private final NodeEndpointHealth node = new NodeEndpointHealth(URI.create("http://127.0.0.1:1"));
+
+  @Test
+  void shouldNotPassForLostWhileItAnswersOthers() {
+    long sinceNanos = System.nanoTime();
+    long generation = node.generation();
+    node.answered();
+
+    node.silent(generation, sinceNanos);
+
+    assertThat(node.generation()).isEqualTo(generation);
+    assertThat(node.avoidedNanos(System.nanoTime())).isNotPositive();
+  }
+
+  @Test
+  void shouldBeAvoidedWhenItAnswersNobody() {
+    long generation = node.generation();
+
+    node.silent(generation, System.nanoTime());
+
+    assertThat(node.generation()).isGreaterThan(generation);
+  }
+}

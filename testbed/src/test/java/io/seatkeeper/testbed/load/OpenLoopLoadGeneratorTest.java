@@ -1,0 +1,159 @@
+package io.seatkeeper.testbed.load;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import io.seatkeeper.server.charts.BenchmarkVenue;
+import io.seatkeeper.server.exchange.HttpBounds;
+import io.seatkeeper.server.http.TestServer;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(180)
+@Tag("integration")
+class OpenLoopLoadGeneratorTest {
+  private static final String HOUSE = "house";
+
+  @TempDir private Path folder;
+
+  @Test
+  void shouldSellTwoSeatsToEverybodyWhoComes() throws Exception {
+    try (TestServer node = node(HttpBounds.DEFAULT);
+        OpenLoopLoadGenerator generator = open(node, 8)) {
+      OpenLoopStatistics statistics = generator.come(50, 2, 0);
+      generator.settle();
+
+      OpenLoopStatistics.People people = statistics.people();
+      assertThat(people.offeredPerSecond()).isEqualTo(50);
+      assertThat(people.camePerSecond()).isPositive().isLessThan(50.5);
+      assertThat(people.gotThrough()).isPositive();
+      assertThat(people.gaveUp() + people.holdsEnded() + statistics.otherwise()).isZero();
+      assertThat(statistics.refusals().perSecond()).isZero();
+      assertThat(statistics.seatsPerSecond()).isEqualTo(2 * statistics.bookings().perSecond());
+      assertThat(statistics.seconds()).hasSize(2);
+      List<String> statuses = ownedSeats(node);
+      assertThat(statuses)
+          .hasSizeBetween((int) (2 * people.gotThrough()), 202)
+          .containsOnly("booked");
+    }
+  }
+
+  @Test
+  void shouldGoOnInTheNextShowWhenAHouseIsFullAndEndThemAll() throws Exception {
+    try (TestServer node = node(HttpBounds.DEFAULT);
+        OpenLoopLoadGenerator generator = open(node, 8)) {
+      long sold = 0;
+      while (sold <= 1_100) {
+        OpenLoopStatistics statistics = generator.serve(8, 1);
+        assertThat(statistics.otherwise()).isZero();
+        sold += 2 * statistics.people().gotThrough();
+      }
+      generator.settle();
+      generator.endShows();
+
+      assertThat(ownedSeats(node)).isEmpty();
+    }
+  }
+
+  @Test
+  void shouldLetPeopleComeBackWhoWereTurnedAway() throws Exception {
+    HttpBounds few = new HttpBounds(8, 1 << 20, 4, 30_000, 2000, 10, 0);
+    try (TestServer node = node(few);
+        OpenLoopLoadGenerator generator = open(node, 32)) {
+      OpenLoopStatistics statistics = generator.serve(32, 4);
+
+      assertThat(statistics.refusals().perSecond()).isPositive();
+      assertThat(statistics.refusals().silent()).isZero();
+      assertThat(statistics.people().gotThrough()).isPositive();
+    }
+  }
+
+  @Test
+  void shouldCountRefusalsThatDoNotSayWhenToComeBack() throws Exception {
+    try (FakeNode node = new FakeNode(4_000, 0, FakeNode.Fault.OVERLOADED);
+        OpenLoopLoadGenerator generator = open(node, 8)) {
+      OpenLoopStatistics statistics = generator.come(100, 2, 0);
+
+      assertThat(statistics.refusals().silent())
+          .isPositive()
+          .isEqualTo(statistics.seconds().stream().mapToLong(OpenLoopStatistics.Second::refused).sum());
+      assertThat(statistics.people().gotThrough()).isPositive();
+    }
+  }
+
+  @Test
+  void shouldGoOnOverANewConnectionWhenOneBreaks() throws Exception {
+    try (FakeNode node = new FakeNode(4_000, 0, FakeNode.Fault.BROKEN_CONNECTIONS);
+        OpenLoopLoadGenerator generator = open(node, 4)) {
+      OpenLoopStatistics statistics = generator.come(50, 2, 0);
+
+      assertThat(statistics.otherwise()).isPositive();
+      assertThat(statistics.people().gotThrough()).isGreaterThan(statistics.otherwise());
+    }
+  }
+
+  @Test
+  void shouldHaveThoseWaitInLineWhoFindNoConnectionAndCountThat() throws Exception {
+    try (FakeNode node = new FakeNode(4_000, 0, FakeNode.Fault.NONE);
+        OpenLoopLoadGenerator generator = open(node, 1)) {
+      OpenLoopStatistics statistics = generator.come(100_000, 2, 0);
+
+      assertThat(statistics.people().offeredPerSecond()).isEqualTo(100_000);
+      assertThat(statistics.people().stillInLine()).isPositive();
+      assertThat(statistics.holds().p99Millis()).isGreaterThan(500);
+    }
+  }
+
+  @Test
+  void shouldSayThatTheNodeIsGone() throws Exception {
+    FakeNode node = new FakeNode(4_000, 0, FakeNode.Fault.NONE);
+    try (OpenLoopLoadGenerator generator = open(node, 4)) {
+      node.close();
+
+      assertThatExceptionOfType(IOException.class).isThrownBy(() -> generator.serve(4, 1));
+    }
+  }
+
+  @Test
+  void shouldSayThatNobodyCanSitTogether() throws Exception {
+    try (FakeNode node = new FakeNode(1, 0, FakeNode.Fault.NONE)) {
+      assertThatExceptionOfType(OnSaleException.class)
+          .isThrownBy(() -> open(node, 4))
+          .withMessageContaining("no two seats next to each other");
+    }
+  }
+
+  private TestServer node(HttpBounds bounds) {
+    return TestServer.start(TestServer.config(folder).withBounds(bounds));
+  }
+
+  private static OpenLoopLoadGenerator open(TestServer node, int connections) throws Exception {
+    URI url = URI.create("http://127.0.0.1:" + node.port());
+    try (EventSetup setup = new EventSetup(url, node.secretKey())) {
+      setup.importDrawing(HOUSE, BenchmarkVenue.small());
+    }
+    return OpenLoopLoadGenerator.open(url, HOUSE, node.secretKey(), connections);
+  }
+
+  private static OpenLoopLoadGenerator open(FakeNode node, int connections) throws Exception {
+    return OpenLoopLoadGenerator.open(node.url(), HOUSE, FakeNode.KEY, connections);
+  }
+
+  /** The status of every seat, in all events, that is not free. */
+  private static List<String> ownedSeats(TestServer node) {
+    JsonArray events = new JsonObject(node.get("/v1/events").body()).getJsonArray("items");
+    return events.stream()
+        .map(event -> "/v1/events/" + ((JsonObject) event).getString("key") + "/owners?limit=1000")
+        .flatMap(path -> new JsonObject(node.get(path).body()).getJsonArray("items").stream())
+        .map(owner -> ((JsonObject) owner).getString("status"))
+        .toList();
+  }
+}

@@ -1,0 +1,58 @@
+package io.seatkeeper.testbed.load;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+
+class RawHttpResponseTest {
+  private static final String TOKEN =
+      "HTTP/1.1 201 Created\r\nContent-Type: application/json\r\ncontent-length: 42\r\n\r\n"
+          + "{\"holdToken\":\"abc-_1\",\"remainingMillis\":5}";
+  private static final String BUSY =
+      "HTTP/1.1 503 Service Unavailable\r\nRetry-After: 12\r\nContent-Length: 2\r\n\r\n{}";
+
+  private final RawHttpResponse answer = new RawHttpResponse();
+
+  @Test
+  void shouldFindTheHoldToken() throws IOException {
+    assertThat(read(TOKEN)).isTrue();
+    assertThat(answer.status()).isEqualTo(201);
+    assertThat(answer.holdToken()).asString(ISO_8859_1).isEqualTo("abc-_1");
+    assertThat(answer.retryAfterSeconds()).isNegative();
+  }
+
+  @Test
+  void shouldFindWhenToComeBack() throws IOException {
+    assertThat(read(BUSY)).isTrue();
+    assertThat(answer.status()).isEqualTo(503);
+    assertThat(answer.retryAfterSeconds()).isEqualTo(12);
+    assertThatExceptionOfType(IOException.class).isThrownBy(answer::holdToken);
+  }
+
+  @Test
+  void shouldReadAnAnswerThatComesInPieces() throws IOException {
+    for (int first = 0; first < TOKEN.length(); first++) {
+      assertThat(read(TOKEN.substring(0, first))).isFalse();
+      byte[] begun = answer.soFar();
+      assertThat(read(BUSY)).isTrue();
+
+      answer.startWith(begun).put(TOKEN.substring(first).getBytes(ISO_8859_1));
+
+      assertThat(answer.complete()).isTrue();
+      assertThat(answer.holdToken()).asString(ISO_8859_1).isEqualTo("abc-_1");
+    }
+  }
+
+  @Test
+  void shouldNotTakeTwoAnswersForOne() {
+    assertThatExceptionOfType(IOException.class).isThrownBy(() -> read(BUSY + BUSY));
+  }
+
+  private boolean read(String text) throws IOException {
+    answer.startWith(new byte[0]).put(text.getBytes(ISO_8859_1));
+    return answer.complete();
+  }
+}

@@ -1,0 +1,77 @@
+package io.seatkeeper.testbed.load;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import java.net.URI;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(180)
+class SteadyHoldWorkloadTest {
+  private static final long PATIENCE_MILLIS = 20_000;
+
+  @Test
+  void shouldMeasureHowLongNobodyGotAHold() throws Exception {
+    try (FakeNode node = new FakeNode(40, 0, FakeNode.Fault.BROKEN_CONNECTIONS);
+        FakeReplica door = new FakeReplica(node);
+        SteadyHoldWorkload workload = SteadyHoldWorkload.start(options(List.of(door.url(), node.url()), 4))) {
+      workload.awaitEveryClient(PATIENCE_MILLIS);
+      workload.mark();
+      long startNanos = System.nanoTime();
+      // Nobody is answered while somebody else has the node.
+      long heldNanos = node.stand(300);
+      long freeNanos = System.nanoTime();
+
+      workload.awaitEveryClient(PATIENCE_MILLIS);
+
+      double elapsedMillis = (System.nanoTime() - startNanos) / 1e6;
+      assertThat(workload.longestGapMillis()).isBetween(heldNanos / 1e6 - 5, elapsedMillis + 1_000);
+
+      workload.mark();
+      workload.awaitEveryClient(PATIENCE_MILLIS);
+      double gapMillis = workload.longestGapMillis();
+      assertThat(gapMillis).isLessThanOrEqualTo((System.nanoTime() - freeNanos) / 1e6);
+    }
+  }
+
+  @Test
+  void shouldGoOnThroughTheNodesThatAreThere() throws Exception {
+    try (FakeNode node = new FakeNode(40, 0, FakeNode.Fault.OVERLOADED);
+        FakeReplica door = new FakeReplica(node);
+        SteadyHoldWorkload workload = SteadyHoldWorkload.start(options(List.of(door.url(), node.url()), 4))) {
+      workload.awaitEveryClient(PATIENCE_MILLIS);
+
+      door.stop();
+
+      workload.awaitEveryClient(PATIENCE_MILLIS);
+      assertThat(door.requests()).isPositive();
+    }
+  }
+
+  @Test
+  void shouldSayWhenAClientIsRefused() throws Exception {
+    try (FakeNode node = new FakeNode(40, 0, FakeNode.Fault.NONE);
+        SteadyHoldWorkload workload = SteadyHoldWorkload.start(options(List.of(node.url()), 2))) {
+      node.sellOut();
+
+      assertThatExceptionOfType(OnSaleException.class)
+          .isThrownBy(() -> workload.awaitEveryClient(PATIENCE_MILLIS))
+          .withMessageContaining("OBJECT_NOT_FREE");
+    }
+  }
+
+  @Test
+  void shouldSayThatTheHouseIsTooSmall() throws Exception {
+    try (FakeNode node = new FakeNode(7, 0, FakeNode.Fault.NONE)) {
+      assertThatExceptionOfType(OnSaleException.class)
+          .isThrownBy(() -> SteadyHoldWorkload.start(options(List.of(node.url()), 4)))
+          .withMessageContaining("need 8 free seats, the event has 7");
+    }
+  }
+
+  private static SteadyHoldWorkload.Options options(List<URI> urls, int clients) {
+    return new SteadyHoldWorkload.Options(urls, FakeNode.EVENT, FakeNode.KEY, clients, 1);
+  }
+}

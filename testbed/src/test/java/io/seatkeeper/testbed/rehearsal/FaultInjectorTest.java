@@ -1,0 +1,109 @@
+package io.seatkeeper.testbed.rehearsal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class FaultInjectorTest {
+  private static final List<String> NODES = List.of("n1", "n2", "n3");
+
+  @TempDir private Path folder;
+  private FakeStage stage;
+  private FaultInjector injector;
+
+  @BeforeEach
+  void open() throws IOException {
+    stage = new FakeStage(NODES, folder);
+    FaultCapabilities faultCapabilities = FaultCapabilities.open(EnumSet.of(FaultKind.KILL), NODES, node -> folder.resolve(node), folder);
+    injector = new FaultInjector(stage, faultCapabilities, new AtomicLong()::incrementAndGet);
+  }
+
+  @Test
+  void shouldBefallTheLeaderOrSomebodyElseAsWasDrawn() throws Exception {
+    InjectedFault first = injector.inject(fault(RehearsedFault.Way.KILLED, true, 1));
+    assertThat(first.node()).isEqualTo("n2");
+    assertThat(first.led()).isTrue();
+    assertThat(stage.calls).containsExactly("kill n2", "start n2", "whole");
+
+    for (int choice = 0; choice < 20; choice++) {
+      InjectedFault other = injector.inject(fault(RehearsedFault.Way.KILLED, false, choice));
+      assertThat(other.node()).isNotEqualTo("n2");
+      assertThat(other.led()).isFalse();
+    }
+  }
+
+  @Test
+  void shouldReplaceANodeThatLostItsData() throws Exception {
+    Path data = Files.createDirectories(stage.data("n2").resolve("raft"));
+    Files.writeString(data.resolve("log"), "something");
+
+    InjectedFault lost = injector.inject(fault(RehearsedFault.Way.DATA_LOST, true, 1));
+
+    assertThat(stage.calls).containsExactly("kill n2", "join n2", "start n2", "whole");
+    assertThat(stage.data("n2")).isEmptyDirectory();
+    assertThat(lost.kind()).isEqualTo("disk");
+    assertThat(lost.wholeMillis()).isPositive();
+  }
+
+  @Test
+  void shouldPutADirectoryBackToWhatItWas() throws Exception {
+    Path data = Files.createDirectories(stage.data("n2"));
+    Files.writeString(data.resolve("log"), "something");
+
+    injector.inject(fault(RehearsedFault.Way.DATA_RESTORED, true, 1));
+
+    assertThat(stage.calls)
+        .containsExactly("kill n2", "start n2", "whole", "kill n2", "start n2", "whole");
+    assertThat(data.resolve("log")).hasContent("something");
+    assertThat(data.resolveSibling("copy")).doesNotExist();
+  }
+
+  @Test
+  void shouldReplaceEveryMachineBeforeOneComesAgain() throws Exception {
+    for (String node : NODES) {
+      Files.createDirectories(stage.data(node));
+    }
+    List<String> befell = new ArrayList<>();
+    for (int choice = 0; choice < 2 * NODES.size(); choice++) {
+      InjectedFault replaced =
+          injector.inject(fault(RehearsedFault.Way.REPLACED, choice % 2 == 1, choice));
+      befell.add(replaced.node());
+    }
+
+    assertThat(befell.subList(0, NODES.size())).containsExactlyInAnyOrderElementsOf(NODES);
+    assertThat(befell.subList(NODES.size(), befell.size()))
+        .containsExactlyInAnyOrderElementsOf(NODES);
+  }
+
+  @Test
+  void shouldGoOnReplacingAsSoonAsAllNodesSayThatTheyAreReady() throws Exception {
+    Path data = Files.createDirectories(stage.data("n2").resolve("raft"));
+    Files.writeString(data.resolve("log"), "something");
+
+    injector.inject(fault(RehearsedFault.Way.REPLACED, true, 1));
+
+    assertThat(stage.calls).containsExactly("kill n2", "enter n2", "start n2", "ready");
+    assertThat(stage.data("n2")).isEmptyDirectory();
+  }
+
+  @Test
+  void shouldSayWhenTheClusterDoesNotRecover() throws Exception {
+    stage.whole = false;
+
+    assertThat(injector.inject(fault(RehearsedFault.Way.KILLED, true, 1)).wholeMillis())
+        .isNegative();
+  }
+
+  private static RehearsedFault fault(RehearsedFault.Way way, boolean atLeader, long choice) {
+    return new RehearsedFault(way, atLeader, choice, 1, 1);
+  }
+}

@@ -1,0 +1,32 @@
+package io.seatkeeper.testbed.rehearsal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class UnexpectedNodeExitsTest {
+  private static final String FULL = "The log cannot be written: No space left on device.";
+
+  private final FakeStage stage = new FakeStage(List.of("n1", "n2", "n3"), Path.of("none"));
+  private final UnexpectedNodeExits exits = new UnexpectedNodeExits(stage, "n3");
+
+  @Test
+  void shouldTellOnceOfANodeThatFoundSomethingWrong() {
+    stage.end("n2", "The state differs from the log's.");
+
+    assertThat(exits.look()).containsExactly("n2 ended itself: The state differs from the log's.");
+    assertThat(exits.look()).isEmpty();
+  }
+
+  @Test
+  void shouldExcuseAFullDiskOnlyWhereOneIsFilled() {
+    stage.end("n3", FULL);
+    assertThat(exits.look()).isEmpty();
+
+    stage.end("n3", "The state differs from the log's.");
+    stage.end("n1", FULL);
+    assertThat(exits.look()).hasSize(2);
+  }
+}
