@@ -3,7 +3,7 @@ package io.seatkeeper.deploymenttests;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.server.cli.FreePort;
+import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
 import java.net.URI;

@@ -9,7 +9,7 @@ import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.server.cli.Configuration;
 import io.seatkeeper.server.cli.ExitCode;
-import io.seatkeeper.server.cli.FreePort;
+import io.seatkeeper.replication.peer.FreePort;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

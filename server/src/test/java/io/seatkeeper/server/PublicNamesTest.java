@@ -6,7 +6,7 @@ import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.server.http.TestServer;
-import io.seatkeeper.server.page.PageTexts;
+import io.seatkeeper.server.ticketing.page.PageTexts;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

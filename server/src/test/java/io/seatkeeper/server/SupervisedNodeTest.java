@@ -3,7 +3,7 @@ package io.seatkeeper.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.cli.Backoff;
-import io.seatkeeper.server.cli.FreePort;
+import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.cli.NodeProcess;
 import io.seatkeeper.server.cli.NodeReadiness;
 import io.seatkeeper.server.cli.ProcessSupervisor;

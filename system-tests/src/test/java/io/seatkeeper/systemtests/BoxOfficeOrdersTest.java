@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.options.SelectOption;
 import io.seatkeeper.core.command.Command.Mode;
-import io.seatkeeper.server.ticket.ReadPaper;
+import io.seatkeeper.server.ticketing.ticket.ReadPaper;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Chromium;
 import io.vertx.core.json.JsonObject;

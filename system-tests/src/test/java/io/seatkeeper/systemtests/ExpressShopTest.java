@@ -3,7 +3,7 @@ package io.seatkeeper.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
-import io.seatkeeper.server.cli.FreePort;
+import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testbed.load.EventSetup;
 import io.seatkeeper.testsupport.Chromium;

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
-import io.seatkeeper.server.cli.FreePort;
+import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.http.TestPost;
 import io.seatkeeper.server.http.TestPost.Received;
 import io.seatkeeper.server.http.TestServer;

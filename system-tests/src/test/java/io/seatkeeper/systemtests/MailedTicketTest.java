@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
-import io.seatkeeper.server.cli.FreePort;
+import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.http.TestPost;
 import io.seatkeeper.server.http.TestPost.Received;
 import io.seatkeeper.server.http.TestServer;
-import io.seatkeeper.server.ticket.ReadPaper;
+import io.seatkeeper.server.ticketing.ticket.ReadPaper;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Accessibility;
 import io.seatkeeper.testsupport.Chromium;

@@ -7,7 +7,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import io.seatkeeper.core.command.Command.Mode;
-import io.seatkeeper.server.ticket.ReadPaper;
+import io.seatkeeper.server.ticketing.ticket.ReadPaper;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Chromium;
 import io.seatkeeper.testsupport.Until;

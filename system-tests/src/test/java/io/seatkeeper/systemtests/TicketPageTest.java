@@ -3,7 +3,7 @@ package io.seatkeeper.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
-import io.seatkeeper.server.ticket.ReadPaper;
+import io.seatkeeper.server.ticketing.ticket.ReadPaper;
 import io.seatkeeper.systemtests.PageHouse.Show;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.vertx.core.json.JsonObject;

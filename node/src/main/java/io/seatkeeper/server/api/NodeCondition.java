@@ -1,7 +1,7 @@
 package io.seatkeeper.server.api;
 
 import io.seatkeeper.replication.storage.Stop;
-import io.seatkeeper.server.cluster.Readiness;
+import io.seatkeeper.server.api.cluster.Readiness;
 import java.util.Optional;
 
 /** The state of a node apart from its shards. */

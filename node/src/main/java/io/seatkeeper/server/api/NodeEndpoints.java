@@ -10,7 +10,7 @@ import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.ShardStatus;
 import io.seatkeeper.replication.storage.Stop;
 import io.seatkeeper.server.api.context.ClasspathFile;
-import io.seatkeeper.server.cluster.Readiness;
+import io.seatkeeper.server.api.cluster.Readiness;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;

@@ -1,5 +1,7 @@
 package io.seatkeeper.server.charts;
 
+import io.seatkeeper.server.question.ListSample;
+import io.seatkeeper.server.question.ListQuestion;
 import io.seatkeeper.core.chart.Venue;
 import java.util.List;
 import java.util.Map;

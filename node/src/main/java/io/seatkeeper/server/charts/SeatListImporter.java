@@ -1,5 +1,7 @@
 package io.seatkeeper.server.charts;
 
+import io.seatkeeper.server.question.ListSample;
+import io.seatkeeper.server.question.ListQuestion;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.server.cells.CellFills;

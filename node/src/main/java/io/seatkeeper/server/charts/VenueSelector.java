@@ -1,11 +1,13 @@
 package io.seatkeeper.server.charts;
 
+import io.seatkeeper.server.question.ListSample;
+import io.seatkeeper.server.question.ListQuestion;
 import io.seatkeeper.server.cells.ExampleCollector;
 import io.seatkeeper.server.cells.HeaderNormalizer;
 import io.seatkeeper.server.cells.ListColumns;
 import io.seatkeeper.server.cells.ListColumns.Column;
 import io.seatkeeper.server.cells.SheetRow;
-import io.seatkeeper.server.charts.ListQuestion.Choice;
+import io.seatkeeper.server.question.ListQuestion.Choice;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;

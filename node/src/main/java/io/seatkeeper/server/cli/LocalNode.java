@@ -1,5 +1,6 @@
 package io.seatkeeper.server.cli;
 
+import io.seatkeeper.replication.peer.FreePort;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.replication.storage.DataDirectory;

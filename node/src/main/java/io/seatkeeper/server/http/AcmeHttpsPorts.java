@@ -1,5 +1,7 @@
 package io.seatkeeper.server.http;
 
+import io.seatkeeper.server.listener.HttpsPort;
+import io.seatkeeper.server.listener.Listeners;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.http;
 
+import io.seatkeeper.server.listener.TlsPort;
 import io.seatkeeper.replication.tls.PeerCertificates;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.http.HttpServerOptions;

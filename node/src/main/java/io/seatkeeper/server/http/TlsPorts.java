@@ -1,5 +1,7 @@
 package io.seatkeeper.server.http;
 
+import io.seatkeeper.server.listener.HttpsPort;
+import io.seatkeeper.server.listener.TlsPort;
 import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.tls.PeerCertificates;
 import io.seatkeeper.replication.tls.TlsFileException;

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.mail;
 
-import io.seatkeeper.server.personaldata.NotifiedState;
+import io.seatkeeper.server.ticketing.personaldata.NotifiedState;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

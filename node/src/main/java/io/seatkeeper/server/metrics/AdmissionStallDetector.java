@@ -3,7 +3,6 @@ package io.seatkeeper.server.metrics;
 import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.WaitingRoomView;
-import io.seatkeeper.server.waitingroom.WaitingRoomFigures;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;

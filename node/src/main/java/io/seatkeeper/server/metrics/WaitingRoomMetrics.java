@@ -3,7 +3,6 @@ package io.seatkeeper.server.metrics;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.WaitingRoomView;
-import io.seatkeeper.server.waitingroom.WaitingRoomFigures;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.avaje.jsonb.Json;
 import io.avaje.jsonb.JsonType;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.server.charts.ListQuestion;
+import io.seatkeeper.server.question.ListQuestion;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;

@@ -1,11 +1,12 @@
 package io.seatkeeper.server.charts;
 
+import io.seatkeeper.server.question.ListQuestion;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.charts.ImportResult.Imported;
 import io.seatkeeper.server.charts.ImportResult.Refused;
-import io.seatkeeper.server.charts.ListQuestion.Choice;
+import io.seatkeeper.server.question.ListQuestion.Choice;
 import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Map;

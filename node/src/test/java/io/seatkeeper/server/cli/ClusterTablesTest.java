@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.Build;
 import io.seatkeeper.replication.cluster.PeerStatus;
-import io.seatkeeper.server.cluster.ClusterResponses.Cluster;
-import io.seatkeeper.server.cluster.ClusterResponses.ClusterNode;
-import io.seatkeeper.server.cluster.ClusterResponses.ClusterReplica;
-import io.seatkeeper.server.cluster.ClusterResponses.ClusterShard;
+import io.seatkeeper.server.api.cluster.ClusterResponses.Cluster;
+import io.seatkeeper.server.api.cluster.ClusterResponses.ClusterNode;
+import io.seatkeeper.server.api.cluster.ClusterResponses.ClusterReplica;
+import io.seatkeeper.server.api.cluster.ClusterResponses.ClusterShard;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,12 +1,14 @@
 package io.seatkeeper.server.http;
 
+import io.seatkeeper.server.listener.ConnectionLimits;
+import io.seatkeeper.server.listener.Listeners;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.seatkeeper.replication.tls.PeerCertificates;
 import io.seatkeeper.replication.tls.TlsFiles;
-import io.seatkeeper.server.cli.FreePort;
+import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.exchange.AdmissionQueue;
 import io.seatkeeper.server.exchange.AllowedOrigins;
 import io.seatkeeper.server.exchange.EventLoopMailbox;

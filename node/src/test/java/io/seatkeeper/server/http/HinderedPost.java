@@ -52,19 +52,19 @@ public final class HinderedPost implements AutoCloseable {
   }
 
   /** Refuses an address with some words. */
-  void refuse(String address, String words) {
+  public void refuse(String address, String words) {
     refusal = words;
     refused = address;
   }
 
   /** Refuses letters to an address once it has them, with some words. */
-  void refuseLetters(String address, String words) {
+  public void refuseLetters(String address, String words) {
     refused = address;
     letterRefusal = words;
   }
 
   /** Lets somebody in with a token alone, as XOAUTH2 has it. */
-  void admit(String user, String token) {
+  public void admit(String user, String token) {
     String text = "user=" + user + "\1auth=Bearer " + token + "\1\1";
     login = Base64.getEncoder().encodeToString(text.getBytes(ISO_8859_1));
   }

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * A cluster of one node with two shards, where a test can lose the driver of a move, or a request
  * that creates something, at every step.
  */
-final class MovingNode implements AutoCloseable {
+public final class MovingNode implements AutoCloseable {
   private static final long EVERY_MILLIS = 300;
   private static final long HELD_SECONDS = 60;
 
@@ -53,17 +53,17 @@ final class MovingNode implements AutoCloseable {
   private volatile @Nullable Class<? extends Command> lostAfterCommand;
   private final AtomicInteger lost = new AtomicInteger();
 
-  MovingNode(Path directory) throws IOException {
+  public MovingNode(Path directory) throws IOException {
     this(directory, null, TestServer::stableMember);
   }
 
   /** A node whose buyers' money somebody else takes. */
-  MovingNode(Path directory, PaymentSettings payments) throws IOException {
+  public MovingNode(Path directory, PaymentSettings payments) throws IOException {
     this(directory, payments, TestServer::stableMember);
   }
 
   /** One for tests of failover, which wait for the failure detectors. */
-  static MovingNode withProductionTimeouts(Path directory) throws IOException {
+  public static MovingNode withProductionTimeouts(Path directory) throws IOException {
     return new MovingNode(
         directory, null, (path, cluster) -> NodeConfig.in(path).inCluster(cluster));
   }
@@ -116,23 +116,23 @@ final class MovingNode implements AutoCloseable {
   }
 
   /** Has the driver wait once, after its next step of a kind, until it may go on. */
-  void holdAfter(MoveStep step) {
+  public void holdAfter(MoveStep step) {
     goingOn = new CountDownLatch(1);
     heldAfter = step;
   }
 
   /** Lets the driver go on. */
-  void goOn() {
+  public void goOn() {
     goingOn.countDown();
   }
 
   /** Whether the driver has reached the step that it waits after. */
-  boolean isHeld() {
+  public boolean isHeld() {
     return heldAfter == null;
   }
 
   /** Loses the driver once, after its next step of a kind. */
-  void loseAfter(MoveStep step) {
+  public void loseAfter(MoveStep step) {
     lostAfter = step;
     armed = true;
   }
@@ -151,17 +151,17 @@ final class MovingNode implements AutoCloseable {
   }
 
   /** Loses the request under way once, after its next command of a kind. */
-  void loseAfter(Class<? extends Command> command) {
+  public void loseAfter(Class<? extends Command> command) {
     lostAfterCommand = command;
   }
 
   /** A second node of the cluster. */
-  TestServer join(Path directory) throws IOException {
+  public TestServer join(Path directory) throws IOException {
     return join(directory, RetryMemory.DEFAULT);
   }
 
   /** A second node of the cluster, with a memory of its own. */
-  TestServer join(Path directory, RetryMemory retries) throws IOException {
+  public TestServer join(Path directory, RetryMemory retries) throws IOException {
     NodeConfig second = member(directory, "n2", "127.0.0.1:" + UnusedPort.any());
     try (ClusterSetup setup = new ClusterSetup(second)) {
       setup.join();
@@ -175,33 +175,33 @@ final class MovingNode implements AutoCloseable {
   }
 
   /** What an operator does from this node. */
-  ClusterSetup operator() {
+  public ClusterSetup operator() {
     return new ClusterSetup(node);
   }
 
   /** How often the driver was lost. */
-  int lost() {
+  public int lost() {
     return lost.get();
   }
 
-  TestServer server() {
+  public TestServer server() {
     return server;
   }
 
-  void move(String group, String to) throws InterruptedException {
+  public void move(String group, String to) throws InterruptedException {
     server.server().mover().move(group, to);
   }
 
-  PlacementView placement(String group) {
+  public PlacementView placement(String group) {
     return Objects.requireNonNull(server.shard().read(view -> view.placement(group)));
   }
 
-  Shard shard(String name) {
+  public Shard shard(String name) {
     return Objects.requireNonNull(server.server().router().named(name));
   }
 
   /** The shards of the two that sell the group's events. */
-  List<String> selling(String event) {
+  public List<String> selling(String event) {
     return server.server().router().ofEvents().stream()
         .filter(
             shard ->
@@ -214,7 +214,7 @@ final class MovingNode implements AutoCloseable {
   }
 
   /** The shards that have anything of an event. */
-  List<String> having(String event) {
+  public List<String> having(String event) {
     return server.server().router().ofEvents().stream()
         .filter(shard -> shard.read(view -> view.eventByKey(event) != null))
         .map(Shard::name)
@@ -222,7 +222,7 @@ final class MovingNode implements AutoCloseable {
   }
 
   /** Sets how many outcomes a shard may remember: too few, and it takes no group in. */
-  void remember(String shard, int outcomes) {
+  public void remember(String shard, int outcomes) {
     Reply reply =
         shard(shard).submit(Request.unkeyed(new ConfigureShard(outcomes, 86_400_000))).join();
     if (reply.outcome() instanceof Refused refused) {

@@ -14,19 +14,19 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** An event with a waiting room that has no puzzle, for organisers and for those who wait. */
-record TestLine(TestServer server, String event) {
+public record TestLine(TestServer server, String event) {
 
   private static final AtomicLong PEOPLE = new AtomicLong();
 
   /** A place as a page keeps it. */
-  record Kept(String secret, Response place) {}
+  public record Kept(String secret, Response place) {}
 
   /**
    * One that is not announced yet, on a node that has had an event.
    *
    * @param more fields of the room, each after a comma, with ' for "
    */
-  static TestLine draft(TestServer server, String event, String more) {
+  public static TestLine draft(TestServer server, String event, String more) {
     sound(
         server.post(
             "/v1/events",
@@ -37,7 +37,7 @@ record TestLine(TestServer server, String event) {
   }
 
   /** One that is on sale. */
-  static TestLine open(TestServer server, String event, String more) {
+  public static TestLine open(TestServer server, String event, String more) {
     TestLine line = draft(server, event, more);
     line.turn("on-sale");
     return line;
@@ -48,57 +48,57 @@ record TestLine(TestServer server, String event) {
         method, "/v1/events/" + event + rest, key, body.replace('\'', '"'), TestServer.freshKey());
   }
 
-  Response put(String rest, String body) {
+  public Response put(String rest, String body) {
     return send("PUT", rest, server.secretKey(), body);
   }
 
-  Response post(String rest, String body) {
+  public Response post(String rest, String body) {
     return send("POST", rest, server.secretKey(), body);
   }
 
   /** Asks without a key. */
-  Response ask(String rest, String body) {
+  public Response ask(String rest, String body) {
     return send("POST", rest, null, body);
   }
 
-  Response turn(String state) {
+  public Response turn(String state) {
     return sound(put("/sale/state", "{'state':'" + state + "'}"));
   }
 
-  Response opensIn(long millis) {
+  public Response opensIn(long millis) {
     return sound(
         put("/sale/schedule", "{'onSaleAt':'" + server.time().instant().plusMillis(millis) + "'}"));
   }
 
-  JsonObject read(String rest) {
+  public JsonObject read(String rest) {
     return new JsonObject(sound(server.get("/v1/events/" + event + rest)).body());
   }
 
   /** The line's document, once it says so. */
-  JsonObject await(String field, Object value) {
+  public JsonObject await(String field, Object value) {
     tick();
     Until.holds("the line has " + value, () -> value.equals(read("/line").getValue(field)));
     return read("/line");
   }
 
-  static String secret() {
+  public static String secret() {
     return Base64Url.of("%016d".formatted(PEOPLE.incrementAndGet()).getBytes(UTF_8));
   }
 
-  Kept join() {
+  public Kept join() {
     return join(secret(), "");
   }
 
-  Kept join(String secret, String more) {
+  public Kept join(String secret, String more) {
     byte[] slip = new DrawHashes().slip(event, Base64.getUrlDecoder().decode(secret));
     return new Kept(secret, ask("/line", "{'slip':'" + Base64Url.of(slip) + "'" + more + "}"));
   }
 
-  Kept joinRegistered(String registration) {
+  public Kept joinRegistered(String registration) {
     return new Kept(registration, ask("/line", "{'registration':'" + registration + "'}"));
   }
 
-  Response tryEntry(Kept kept) {
+  public Response tryEntry(Kept kept) {
     Response place = sound(kept.place());
     return send(
         "POST",
@@ -110,14 +110,14 @@ record TestLine(TestServer server, String event) {
   }
 
   /** Comes in once that is possible; the hold token. */
-  String enter(Kept kept) {
+  public String enter(Kept kept) {
     tick();
     Until.holds(
         "it is somebody's turn", Duration.ofSeconds(60), () -> tryEntry(kept).status() == 201);
     return tryEntry(kept).json("holdToken").toString();
   }
 
-  Response hold(String token, String label) {
+  public Response hold(String token, String label) {
     return send(
         "POST",
         "/holds",
@@ -126,7 +126,7 @@ record TestLine(TestServer server, String event) {
   }
 
   /** How long a token lives; 0 when it does not. */
-  long leftMillis(String token) {
+  public long leftMillis(String token) {
     Response known = server.get("/v1/hold-tokens/" + token);
     return known.status() == 200 ? known.number("remainingMillis") : 0;
   }

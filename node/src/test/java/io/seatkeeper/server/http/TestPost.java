@@ -8,7 +8,7 @@ import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.ServerSetup;
 import io.seatkeeper.server.mail.MailSettings;
 import io.seatkeeper.server.mail.MailSettings.Security;
-import io.seatkeeper.server.ticket.ReadPaper;
+import io.seatkeeper.server.ticketing.ticket.ReadPaper;
 import jakarta.mail.BodyPart;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Multipart;
@@ -38,7 +38,7 @@ public final class TestPost implements AutoCloseable {
   }
 
   /** The same on a certain port. */
-  static TestPost at(int port) {
+  public static TestPost at(int port) {
     return new TestPost(port);
   }
 
@@ -51,7 +51,7 @@ public final class TestPost implements AutoCloseable {
     return settings(port(), pages);
   }
 
-  static MailSettings settings(int port, String pages) {
+  public static MailSettings settings(int port, String pages) {
     return new MailSettings(
         HOST,
         port,
@@ -65,7 +65,7 @@ public final class TestPost implements AutoCloseable {
   }
 
   /** The same for a server that wants a token, which is in a file. */
-  static MailSettings settings(int port, Path token) {
+  public static MailSettings settings(int port, Path token) {
     return new MailSettings(
         HOST,
         port,
@@ -94,7 +94,7 @@ public final class TestPost implements AutoCloseable {
   }
 
   /** What an owner says to name it. */
-  String account() {
+  public String account() {
     return """
     {"host":"%s","port":%d,"security":"none","from":"tickets@example.org"}
     """

@@ -82,14 +82,14 @@ public final class TestServer implements AutoCloseable {
   }
 
   /** A fresh node of whose moves and creations a test hears. */
-  static TestServer start(
+  public static TestServer start(
       ServerConfig config, MoveStep.Listener steps, long movesEveryMillis, SetupListener setups) {
     return start(
         config, steps, movesEveryMillis, setups, PaymentSettings.builtIn(config.node().time()));
   }
 
   /** The same, and somebody else takes its buyers' money. */
-  static TestServer start(
+  public static TestServer start(
       ServerConfig config,
       MoveStep.Listener steps,
       long movesEveryMillis,
@@ -112,12 +112,12 @@ public final class TestServer implements AutoCloseable {
   }
 
   /** Another node of this one's cluster. */
-  TestServer joinedBy(ServerConfig config) {
+  public TestServer joinedBy(ServerConfig config) {
     return joinedBy(config, PaymentSettings.builtIn(config.node().time()));
   }
 
   /** Another node of this one's cluster, or one that goes on with what this one has left. */
-  TestServer joinedBy(ServerConfig config, PaymentSettings payments) {
+  public TestServer joinedBy(ServerConfig config, PaymentSettings payments) {
     try {
       return new TestServer(
           config, SeatkeeperServer.start(config, payments, NOTHING_OUTSIDE), keys);
@@ -338,7 +338,7 @@ public final class TestServer implements AutoCloseable {
   }
 
   /** From now on nobody asks again who was not let in. */
-  TestServer impatient() {
+  public TestServer impatient() {
     patient = false;
     return this;
   }
@@ -385,7 +385,7 @@ public final class TestServer implements AutoCloseable {
   }
 
   /** What the shop downloads, as it comes. */
-  InputStream download(String path) throws IOException, InterruptedException {
+  public InputStream download(String path) throws IOException, InterruptedException {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create("http://localhost:" + port() + path))
             .header("Authorization", "Bearer " + secretKey())

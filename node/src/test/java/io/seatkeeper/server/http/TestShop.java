@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** An event that costs money, with its buyers (public key) and its shop (secret key). */
-record TestShop(TestServer server, String event, long holdMillis) {
+public record TestShop(TestServer server, String event, long holdMillis) {
   /**
    * Adults pay 65.00 and children 30.00 in category 1, adults 40.00 in category 2; 1.50 a ticket.
    */
-  static final String PRICES =
+  public static final String PRICES =
       """
       {"currency":"EUR","feePerTicket":150,"feePerOrder":100,
        "ticketTypes":[{"key":"adult","name":"Adult"},{"key":"child","name":"Child"}],
@@ -22,7 +22,7 @@ record TestShop(TestServer server, String event, long holdMillis) {
       """;
 
   /** A new event with these prices. */
-  static TestShop open(TestServer server, String event) {
+  public static TestShop open(TestServer server, String event) {
     server.createEvent(event);
     String path = "/v1/events/" + event + "/prices";
     sound(server.send("PUT", path, server.secretKey(), PRICES, Map.of()));
@@ -30,7 +30,7 @@ record TestShop(TestServer server, String event, long holdMillis) {
   }
 
   /** A new event whose orders end as soon as that. */
-  static TestShop open(TestServer server, String event, long payMillis) {
+  public static TestShop open(TestServer server, String event, long payMillis) {
     open(server, event);
     String settings = "{\"settings\":{\"maxHoldMillis\":" + payMillis + "}}";
     sound(server.patch("/v1/events/" + event, settings));
@@ -38,10 +38,10 @@ record TestShop(TestServer server, String event, long holdMillis) {
   }
 
   /** An order as its buyer has it. */
-  record Opened(String token, String order, String key) {}
+  public record Opened(String token, String order, String key) {}
 
   /** A token that holds seats. */
-  String holding(String... seats) {
+  public String holding(String... seats) {
     String lease = "{\"holdMillis\":" + holdMillis + "}";
     Response made = sound(server.post("/v1/hold-tokens", lease, server.publicKey()));
     String token = String.valueOf(made.json("holdToken"));
@@ -49,56 +49,56 @@ record TestShop(TestServer server, String event, long holdMillis) {
     return token;
   }
 
-  Response hold(String token, String... seats) {
+  public Response hold(String token, String... seats) {
     String objects = Arrays.stream(seats).collect(Collectors.joining("\",\"", "\"", "\""));
     String body = "{\"holdToken\":\"%s\",\"objects\":[%s]}".formatted(token, objects);
     return server.post(path("/holds"), body, server.publicKey());
   }
 
   /** Asks, with the public key, for an order of all that a token holds. */
-  Response ask(String token) {
+  public Response ask(String token) {
     return server.post(path("/orders"), "{\"holdToken\":\"" + token + "\"}", server.publicKey());
   }
 
   /** An open order of seats, as adults. */
-  Opened order(String... seats) {
+  public Opened order(String... seats) {
     String token = holding(seats);
     return opened(token, sound(ask(token)));
   }
 
-  static Opened opened(String token, Response response) {
+  public static Opened opened(String token, Response response) {
     return new Opened(
         token, String.valueOf(response.json("order")), String.valueOf(response.json("key")));
   }
 
   /** The order as its buyer sees it. */
-  Response seen(Opened order) {
+  public Response seen(Opened order) {
     String path = path("/orders/" + order.order + "?key=" + order.key);
     return sound(server.send("GET", path, null, null, Map.of()));
   }
 
   /** The order as the shop sees it. */
-  Response known(Opened order) {
+  public Response known(Opened order) {
     return sound(server.get(path("/orders/" + order.order)));
   }
 
-  String state(Opened order) {
+  public String state(Opened order) {
     return String.valueOf(seen(order).json("state"));
   }
 
   /** A step by the shop. */
-  Response step(Opened order, String step, String body) {
+  public Response step(Opened order, String step, String body) {
     return server.post(path("/orders/" + order.order + "/" + step), body);
   }
 
   /** A step by the buyer. */
-  Response buyerStep(Opened order, String step) {
+  public Response buyerStep(Opened order, String step) {
     String body = "{\"key\":\"" + order.key + "\"}";
     return server.post(path("/orders/" + order.order + "/" + step), body, server.publicKey());
   }
 
   /** Pays with a card. */
-  Response pay(Opened order, TestCard card) {
+  public Response pay(Opened order, TestCard card) {
     String body =
         """
         {"key":"%s","card":{"number":"%s"}}
@@ -108,46 +108,46 @@ record TestShop(TestServer server, String event, long holdMillis) {
   }
 
   /** The same event on another node. */
-  TestShop on(TestServer other) {
+  public TestShop on(TestServer other) {
     return new TestShop(other, event, holdMillis);
   }
 
   /** How often an order came into a state, by the event's trail. */
-  long times(String state) {
+  public long times(String state) {
     return server.get(path("/audit?limit=1000")).list("items").stream()
         .filter(item -> item.toString().contains("what=order-" + state))
         .count();
   }
 
   /** The status of a seat. */
-  String status(String seat) {
+  public String status(String seat) {
     return String.valueOf(server.get(path("/objects/" + seat)).json("status"));
   }
 
   /** The order that has a seat; empty for none. */
-  String orderOf(String seat) {
+  public String orderOf(String seat) {
     Object order = server.get(path("/objects/" + seat)).json().get("order");
     return order == null ? "" : order.toString();
   }
 
   /** Ends the sale for now. */
-  void pause() {
+  public void pause() {
     String path = path("/sale/state");
     sound(server.send("PUT", path, server.secretKey(), "{\"state\":\"paused\"}", Map.of()));
   }
 
   /** Deletes the event, whose show is over. */
-  void delete() {
+  public void delete() {
     pause();
     sound(server.delete(path("?over=true")));
   }
 
-  String path(String rest) {
+  public String path(String rest) {
     return "/v1/events/" + event + rest;
   }
 
   /** The response, which must not be a refusal. */
-  static Response sound(Response response) {
+  public static Response sound(Response response) {
     if (response.status() >= 300) {
       throw new AssertionError("it was refused: " + response);
     }
@@ -156,13 +156,13 @@ record TestShop(TestServer server, String event, long holdMillis) {
 
   /** The first of an order's lines. */
   @SuppressWarnings("unchecked")
-  static Map<String, Object> line(Response order) {
+  public static Map<String, Object> line(Response order) {
     return (Map<String, Object>) order.list("lines").getFirst();
   }
 
   /** The labels of an order's lines. */
   @SuppressWarnings("unchecked")
-  static List<Object> labels(Response order) {
+  public static List<Object> labels(Response order) {
     return order.list("lines").stream()
         .map(line -> ((Map<String, Object>) line).get("label"))
         .toList();

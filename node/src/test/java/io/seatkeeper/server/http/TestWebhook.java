@@ -18,7 +18,7 @@ public final class TestWebhook {
   private TestWebhook() {}
 
   /** Payments by the test provider, beside this one. */
-  static PaymentSettings settings() {
+  public static PaymentSettings settings() {
     return PaymentSettings.with(new Providers(new TestProvider(), provider()));
   }
 

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * The test provider as a machine of its own, which outlives nodes: it counts what it is asked, and
  * can stop answering just before or just after it does something.
  */
-final class WatchedProvider implements PaymentProvider {
+public final class WatchedProvider implements PaymentProvider {
   private final TestProvider provider;
   private final Map<Call, Integer> calls = new ConcurrentHashMap<>();
   private final Map<OrderName, Integer> told = new ConcurrentHashMap<>();
@@ -37,7 +37,7 @@ final class WatchedProvider implements PaymentProvider {
   private volatile CountDownLatch letGo = new CountDownLatch(0);
 
   /** What it is asked. */
-  enum Call {
+  public enum Call {
     AUTHORISE,
     CAPTURE,
     GIVE_UP,
@@ -45,26 +45,26 @@ final class WatchedProvider implements PaymentProvider {
     FIND
   }
 
-  WatchedProvider(long slowMillis) {
+  public WatchedProvider(long slowMillis) {
     this(slowMillis, TimeSource.SYSTEM);
   }
 
-  WatchedProvider(long slowMillis, TimeSource time) {
+  public WatchedProvider(long slowMillis, TimeSource time) {
     this.provider = new TestProvider(slowMillis, time);
   }
 
   /** Answers nothing any more once it is asked this, without doing it. */
-  void silentBefore(Call call) {
+  public void silentBefore(Call call) {
     silentBefore = call;
   }
 
   /** Answers nothing any more once it has done this. */
-  void silentAfter(Call call) {
+  public void silentAfter(Call call) {
     silentAfter = call;
   }
 
   /** Does something while no card's answer comes back, however long that takes. */
-  <T> T holdingBack(Supplier<T> work) {
+  public <T> T holdingBack(Supplier<T> work) {
     letGo = new CountDownLatch(1);
     try {
       return work.get();
@@ -74,7 +74,7 @@ final class WatchedProvider implements PaymentProvider {
   }
 
   /** Pays with the late card, and advances the node's time until the money has come. */
-  Response payLate(TestShop shop, Opened order) {
+  public Response payLate(TestShop shop, Opened order) {
     int before = calls(Call.AUTHORISE);
     CompletableFuture<Response> paid =
         CompletableFuture.supplyAsync(
@@ -86,22 +86,22 @@ final class WatchedProvider implements PaymentProvider {
   }
 
   /** Answers again. */
-  void revive() {
+  public void revive() {
     silentBefore = null;
     silentAfter = null;
     silent = false;
   }
 
-  boolean isSilent() {
+  public boolean isSilent() {
     return silent;
   }
 
-  int calls(Call call) {
+  public int calls(Call call) {
     return calls.getOrDefault(call, 0);
   }
 
   /** How often it has spoken of an order by itself. */
-  int told(OrderName order) {
+  public int told(OrderName order) {
     return told.getOrDefault(order, 0);
   }
 

@@ -14,12 +14,12 @@ import java.util.Map;
 import java.util.Objects;
 
 /** A connection that reads the feed. */
-final class Watching implements AutoCloseable {
+public final class Watching implements AutoCloseable {
   private final HttpClient client =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final BufferedReader lines;
 
-  Watching(TestServer server, String event) throws IOException, InterruptedException {
+  public Watching(TestServer server, String event) throws IOException, InterruptedException {
     URI feed = URI.create("http://localhost:" + server.port() + "/v1/events/" + event + "/changes");
     HttpRequest request = HttpRequest.newBuilder(feed).build();
     lines =
@@ -29,13 +29,13 @@ final class Watching implements AutoCloseable {
   }
 
   /** The next message about the sale. */
-  Map<String, Object> nextSale() throws IOException {
+  public Map<String, Object> nextSale() throws IOException {
     return next("sale");
   }
 
   /** The next message that is called so. */
   @SuppressWarnings("unchecked")
-  Map<String, Object> next(String name) throws IOException {
+  public Map<String, Object> next(String name) throws IOException {
     String line = line();
     while (!line.equals("event: " + name)) {
       line = line();

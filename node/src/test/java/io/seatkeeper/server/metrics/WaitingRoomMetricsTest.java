@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
 import io.seatkeeper.server.metrics.AdmissionStallDetector.Door;
 import io.seatkeeper.server.metrics.WaitingRoomMetrics.Room;
-import io.seatkeeper.server.waitingroom.WaitingRoomFigures;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -5,7 +5,7 @@ import static io.seatkeeper.server.model.Run.objects;
 import io.seatkeeper.server.model.Ledger.Event;
 import io.seatkeeper.server.model.Ledger.Order;
 import io.seatkeeper.server.model.Ledger.Stage;
-import io.seatkeeper.server.ticket.TicketCode;
+import io.seatkeeper.server.ticketing.ticket.TicketCode;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayDeque;

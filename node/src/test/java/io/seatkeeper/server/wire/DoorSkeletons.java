@@ -2,7 +2,7 @@ package io.seatkeeper.server.wire;
 
 import io.seatkeeper.server.api.tickets.CheckInBodies;
 import io.seatkeeper.server.http.TestServer;
-import io.seatkeeper.server.ticket.Scan;
+import io.seatkeeper.server.ticketing.ticket.Scan;
 import io.seatkeeper.server.wire.RoomSkeletons.Change;
 import java.time.Duration;
 import java.time.Instant;

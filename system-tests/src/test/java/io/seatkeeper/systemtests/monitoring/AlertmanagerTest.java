@@ -2,7 +2,7 @@ package io.seatkeeper.systemtests.monitoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.server.cli.FreePort;
+import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.testsupport.RequiredProgram;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonArray;

@@ -3,7 +3,7 @@ package io.seatkeeper.testbed.bench;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.server.charts.DemoArena;
-import io.seatkeeper.server.cli.FreePort;
+import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.cli.LocalNode;
 import io.seatkeeper.server.cli.NodeProcess;
 import io.seatkeeper.server.cli.ProgramBuild;

@@ -1,6 +1,6 @@
 package io.seatkeeper.testbed.comparison;
 
-import io.seatkeeper.server.cli.FreePort;
+import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.cli.ProgramBuild;
 import io.seatkeeper.testbed.cluster.ShutdownCleanup;
 import io.seatkeeper.testbed.load.OnSaleException;

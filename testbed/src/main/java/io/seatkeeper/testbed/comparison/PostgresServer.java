@@ -2,7 +2,7 @@ package io.seatkeeper.testbed.comparison;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.seatkeeper.server.cli.FreePort;
+import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.testbed.cluster.AttachedProcess;
 import io.seatkeeper.testbed.cluster.ExecutableFinder;
 import io.seatkeeper.testbed.cluster.TemporaryFolder;

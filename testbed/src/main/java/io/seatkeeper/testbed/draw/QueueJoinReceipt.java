@@ -3,7 +3,7 @@ package io.seatkeeper.testbed.draw;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.state.JoinBatch;
 import io.seatkeeper.core.waitingroom.DrawHashes;
-import io.seatkeeper.server.waitingroom.JoinBatchReceipt;
+import io.seatkeeper.server.ticketing.waitingroom.JoinBatchReceipt;
 import java.time.Instant;
 import java.util.List;
 import java.util.regex.Matcher;

@@ -9,7 +9,7 @@ import io.seatkeeper.core.state.QueueDraw;
 import io.seatkeeper.core.state.WaitingRoomView;
 import io.seatkeeper.core.waitingroom.DrawHashes;
 import io.seatkeeper.core.waitingroom.DrawSeedChain;
-import io.seatkeeper.server.waitingroom.WaitingRoomAdmitter;
+import io.seatkeeper.server.ticketing.waitingroom.WaitingRoomAdmitter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.seatkeeper.testbed.rehearsal;
 
 import io.seatkeeper.server.cli.CommandException;
 import io.seatkeeper.server.cli.ExitCode;
-import io.seatkeeper.server.cli.FreePort;
+import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.cli.NumberBounds;
 import io.seatkeeper.server.cli.ProgramBuild;
 import io.seatkeeper.testbed.bench.FsyncProbe;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.seatkeeper.server.cli.ExitCode;
-import io.seatkeeper.server.cli.FreePort;
+import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.cli.ProgramBuild;
 import io.seatkeeper.testbed.load.FakeNode;
 import io.seatkeeper.testsupport.Until;

@@ -7,7 +7,7 @@ import io.seatkeeper.core.state.JoinBatch;
 import io.seatkeeper.core.waitingroom.DrawHashes;
 import io.seatkeeper.core.waitingroom.DrawSeedChain;
 import io.seatkeeper.server.json.Base64Url;
-import io.seatkeeper.server.waitingroom.TestBeacon;
+import io.seatkeeper.server.ticketing.waitingroom.TestBeacon;
 import io.seatkeeper.testsupport.RequiredProgram;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonArray;

@@ -7,7 +7,7 @@ import io.seatkeeper.server.api.orders.OrderService;
 import io.seatkeeper.server.api.orders.OrdersFeature;
 import io.seatkeeper.server.api.receipts.ReceiptsFeature;
 import io.seatkeeper.server.api.tickets.TicketsFeature;
-import io.seatkeeper.server.personaldata.PersonalDataStore;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 
 /** Buyers' personal data. */
 public final class BuyersFeature extends ApiFeature {

@@ -5,7 +5,7 @@ import io.seatkeeper.server.api.orders.OrderBodies.Order;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.ResponseSchema;
-import io.seatkeeper.server.receipt.ReceiptBodies.Receipts;
+import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.Receipts;
 import java.util.List;
 
 /** The bodies of a person's data export, besides names and addresses. */

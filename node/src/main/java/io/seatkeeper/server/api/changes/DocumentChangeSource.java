@@ -21,7 +21,7 @@ import io.seatkeeper.server.api.tickets.ScanStore;
 import io.seatkeeper.server.api.tickets.ScanStore.Stored;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.problem.ProblemException;
-import io.seatkeeper.server.ticket.TicketCode;
+import io.seatkeeper.server.ticketing.ticket.TicketCode;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HexFormat;

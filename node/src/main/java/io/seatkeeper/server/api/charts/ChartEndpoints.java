@@ -31,7 +31,7 @@ import io.seatkeeper.server.charts.DrawingImporter;
 import io.seatkeeper.server.charts.ImportError;
 import io.seatkeeper.server.charts.ImportResult;
 import io.seatkeeper.server.charts.ImportResult.Imported;
-import io.seatkeeper.server.charts.ListQuestion;
+import io.seatkeeper.server.question.ListQuestion;
 import io.seatkeeper.server.charts.SeatListImporter;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;

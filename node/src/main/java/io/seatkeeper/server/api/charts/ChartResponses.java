@@ -1,7 +1,7 @@
 package io.seatkeeper.server.api.charts;
 
 import io.avaje.jsonb.Json;
-import io.seatkeeper.server.charts.ListSample;
+import io.seatkeeper.server.question.ListSample;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.ResponseSchema;
 import java.util.List;

@@ -10,7 +10,7 @@ import io.seatkeeper.server.mail.ActiveMailServer;
 import io.seatkeeper.server.metrics.MetricRegistry;
 import io.seatkeeper.server.payment.PageSalePolicy;
 import io.seatkeeper.server.payment.PaymentSettings;
-import io.seatkeeper.server.personaldata.PersonalDataStore;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 
 /**
  * Dependencies shared by all API features.

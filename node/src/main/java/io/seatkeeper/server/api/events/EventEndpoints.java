@@ -40,7 +40,7 @@ import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.metrics.DoubleSaleDetector;
-import io.seatkeeper.server.personaldata.PersonalDataRequests.AskedOfBuyers;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.AskedOfBuyers;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;

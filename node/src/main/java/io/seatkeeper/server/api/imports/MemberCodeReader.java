@@ -24,7 +24,7 @@ import io.seatkeeper.server.cells.ListDateParser;
 import io.seatkeeper.server.cells.SeatRangeCell;
 import io.seatkeeper.server.cells.SheetRow;
 import io.seatkeeper.server.charts.ImportError;
-import io.seatkeeper.server.personaldata.CodeHolderStore;
+import io.seatkeeper.server.ticketing.personaldata.CodeHolderStore;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.HashMap;

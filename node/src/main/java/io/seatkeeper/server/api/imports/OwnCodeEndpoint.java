@@ -23,7 +23,7 @@ import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.personaldata.CodeHolderStore;
+import io.seatkeeper.server.ticketing.personaldata.CodeHolderStore;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.sheets.TableFile;

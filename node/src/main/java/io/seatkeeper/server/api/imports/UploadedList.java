@@ -7,7 +7,7 @@ import io.seatkeeper.server.cells.SeatRangeCell;
 import io.seatkeeper.server.cells.SheetRow;
 import io.seatkeeper.server.cells.WrongFileDetector;
 import io.seatkeeper.server.charts.ImportError;
-import io.seatkeeper.server.charts.ListQuestion;
+import io.seatkeeper.server.question.ListQuestion;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;

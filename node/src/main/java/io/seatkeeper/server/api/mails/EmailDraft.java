@@ -1,7 +1,7 @@
 package io.seatkeeper.server.api.mails;
 
 import io.seatkeeper.server.mail.EmailBody;
-import io.seatkeeper.server.personaldata.NotifiedState;
+import io.seatkeeper.server.ticketing.personaldata.NotifiedState;
 import io.vertx.core.buffer.Buffer;
 import org.jspecify.annotations.Nullable;
 

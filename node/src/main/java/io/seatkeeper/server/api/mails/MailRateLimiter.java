@@ -1,7 +1,7 @@
 package io.seatkeeper.server.api.mails;
 
-import io.seatkeeper.server.personaldata.Buyer;
-import io.seatkeeper.server.personaldata.BuyerMail;
+import io.seatkeeper.server.ticketing.personaldata.Buyer;
+import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -10,9 +10,9 @@ import io.seatkeeper.server.api.shows.ShowsFeature;
 import io.seatkeeper.server.api.texts.CustomTextsFeature;
 import io.seatkeeper.server.api.tickets.OrderEventDetails;
 import io.seatkeeper.server.api.tickets.TicketsFeature;
-import io.seatkeeper.server.personaldata.MailOutbox;
-import io.seatkeeper.server.personaldata.MailRequests.Reminder;
-import io.seatkeeper.server.personaldata.PersonalDataStore;
+import io.seatkeeper.server.ticketing.personaldata.MailOutbox;
+import io.seatkeeper.server.ticketing.personaldata.MailRequests.Reminder;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import java.time.Duration;
 
 /** Mails to buyers. */

@@ -8,10 +8,10 @@ import io.seatkeeper.server.api.shows.ShowTimeParser;
 import io.seatkeeper.server.mail.EmailBody;
 import io.seatkeeper.server.mail.EmailMessage;
 import io.seatkeeper.server.mail.MailSettings;
-import io.seatkeeper.server.page.EmailTexts;
-import io.seatkeeper.server.page.PageTexts;
-import io.seatkeeper.server.personaldata.Buyer;
-import io.seatkeeper.server.personaldata.MailOutbox.Waiting;
+import io.seatkeeper.server.ticketing.page.EmailTexts;
+import io.seatkeeper.server.ticketing.page.PageTexts;
+import io.seatkeeper.server.ticketing.personaldata.Buyer;
+import io.seatkeeper.server.ticketing.personaldata.MailOutbox.Waiting;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

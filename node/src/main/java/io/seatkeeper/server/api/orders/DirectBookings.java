@@ -10,7 +10,7 @@ import io.seatkeeper.replication.AuditReader.AuditRecord;
 import io.seatkeeper.replication.AuditReader.Direction;
 import io.seatkeeper.server.api.context.EventAuditLog;
 import io.seatkeeper.server.api.context.EventMetadata;
-import io.seatkeeper.server.ticket.TicketPlace;
+import io.seatkeeper.server.ticketing.ticket.TicketPlace;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

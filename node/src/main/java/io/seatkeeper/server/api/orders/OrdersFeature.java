@@ -7,7 +7,7 @@ import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
 import io.seatkeeper.server.api.shows.ShowsFeature;
 import io.seatkeeper.server.payment.PaymentProcessor;
 import io.seatkeeper.server.payment.ProviderPollTrigger;
-import io.seatkeeper.server.personaldata.PersonalDataRequests.AskedOfBuyers;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.AskedOfBuyers;
 
 /** Orders, and the steps of their payments. */
 public final class OrdersFeature extends ApiFeature {

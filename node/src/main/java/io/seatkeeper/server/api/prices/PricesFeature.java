@@ -4,7 +4,7 @@ import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.ApiFeature;
 import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
 import io.seatkeeper.server.payment.Providers;
-import io.seatkeeper.server.personaldata.CodeHolderStore;
+import io.seatkeeper.server.ticketing.personaldata.CodeHolderStore;
 
 /** The routes for prices and promo codes. */
 public final class PricesFeature extends ApiFeature {

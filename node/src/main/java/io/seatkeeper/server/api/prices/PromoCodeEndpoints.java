@@ -29,7 +29,7 @@ import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.payment.Providers;
-import io.seatkeeper.server.personaldata.CodeHolderStore;
+import io.seatkeeper.server.ticketing.personaldata.CodeHolderStore;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.text.NormalizedText;

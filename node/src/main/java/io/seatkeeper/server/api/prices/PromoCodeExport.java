@@ -13,7 +13,7 @@ import io.seatkeeper.server.api.salesrules.PromoCodeStore;
 import io.seatkeeper.server.auth.SignedPromoCodes;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
-import io.seatkeeper.server.personaldata.CodeHolderStore;
+import io.seatkeeper.server.ticketing.personaldata.CodeHolderStore;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;

@@ -6,7 +6,7 @@ import io.seatkeeper.server.api.orders.OrdersFeature;
 import io.seatkeeper.server.api.receipts.SellerRequests.Seller;
 import io.seatkeeper.server.api.shows.ShowsFeature;
 import io.seatkeeper.server.api.texts.CustomTextsFeature;
-import io.seatkeeper.server.receipt.TaxHistory;
+import io.seatkeeper.server.ticketing.receipt.TaxHistory;
 
 /** Receipts, taxes and the seller's details. */
 public final class ReceiptsFeature extends ApiFeature {

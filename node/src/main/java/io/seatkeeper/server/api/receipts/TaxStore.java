@@ -7,9 +7,9 @@ import io.seatkeeper.server.api.context.EventAttachedData;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
-import io.seatkeeper.server.receipt.TaxHistory;
-import io.seatkeeper.server.receipt.TaxHistory.TaxVersion;
-import io.seatkeeper.server.receipt.TaxRequests.Taxes;
+import io.seatkeeper.server.ticketing.receipt.TaxHistory;
+import io.seatkeeper.server.ticketing.receipt.TaxHistory.TaxVersion;
+import io.seatkeeper.server.ticketing.receipt.TaxRequests.Taxes;
 import java.util.List;
 
 /**

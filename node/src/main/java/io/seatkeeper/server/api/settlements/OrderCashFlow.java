@@ -5,7 +5,7 @@ import io.seatkeeper.core.state.OrderLedger.Refund;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.api.orders.PaymentMethodName;
 import io.seatkeeper.server.api.payments.TillTransaction;
-import io.seatkeeper.server.receipt.ReceiptAmounts;
+import io.seatkeeper.server.ticketing.receipt.ReceiptAmounts;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

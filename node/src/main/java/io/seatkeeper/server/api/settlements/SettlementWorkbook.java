@@ -9,7 +9,7 @@ import io.seatkeeper.server.api.settlements.SettlementBodies.BooksRow;
 import io.seatkeeper.server.api.settlements.SettlementBodies.BooksSheet;
 import io.seatkeeper.server.api.settlements.SettlementBodies.BooksSums;
 import io.seatkeeper.server.api.settlements.SettlementBodies.BooksTax;
-import io.seatkeeper.server.page.SettlementTexts;
+import io.seatkeeper.server.ticketing.page.SettlementTexts;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Arrays;

@@ -3,7 +3,7 @@ package io.seatkeeper.server.api.texts;
 import static java.util.stream.Collectors.toCollection;
 
 import io.seatkeeper.server.api.texts.TextRequests.Wording;
-import io.seatkeeper.server.page.TextFiles;
+import io.seatkeeper.server.ticketing.page.TextFiles;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import java.util.LinkedHashMap;

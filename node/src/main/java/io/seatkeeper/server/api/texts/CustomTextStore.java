@@ -10,7 +10,7 @@ import io.seatkeeper.server.api.context.DocumentStore.Kept;
 import io.seatkeeper.server.api.texts.TextRequests.OwnText;
 import io.seatkeeper.server.api.texts.TextRequests.OwnTexts;
 import io.seatkeeper.server.api.texts.TextRequests.Wording;
-import io.seatkeeper.server.page.PageTexts;
+import io.seatkeeper.server.ticketing.page.PageTexts;
 import io.seatkeeper.server.problem.ProblemException;
 import java.util.HashMap;
 import java.util.List;

@@ -7,7 +7,7 @@ import io.seatkeeper.server.auth.ScannerTokenSigner;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.ResponseSchema;
-import io.seatkeeper.server.ticket.Scan;
+import io.seatkeeper.server.ticketing.ticket.Scan;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

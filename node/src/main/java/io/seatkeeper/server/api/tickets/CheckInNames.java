@@ -5,7 +5,7 @@ import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.shows.ShowStore;
 import io.seatkeeper.server.api.shows.ShowTimeParser;
 import io.seatkeeper.server.api.tickets.CheckInList.Names;
-import io.seatkeeper.server.personaldata.PersonalDataStore;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.problem.ProblemException;
 import java.time.Duration;
 import java.time.Instant;

@@ -7,7 +7,7 @@ import io.seatkeeper.server.api.shows.EventCancellationBodies.CalledOff;
 import io.seatkeeper.server.api.shows.EventCancellationStore;
 import io.seatkeeper.server.api.shows.ShowRequests.Show;
 import io.seatkeeper.server.api.shows.ShowStore;
-import io.seatkeeper.server.ticket.TicketBodies.TicketShow;
+import io.seatkeeper.server.ticketing.ticket.TicketBodies.TicketShow;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;

@@ -8,7 +8,7 @@ import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
-import io.seatkeeper.server.waitingroom.ProofOfWork;
+import io.seatkeeper.server.ticketing.waitingroom.ProofOfWork;
 import java.util.Base64;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -6,7 +6,7 @@ import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.Credential;
-import io.seatkeeper.server.page.ShopRedirectKeys;
+import io.seatkeeper.server.ticketing.page.ShopRedirectKeys;
 import java.time.Duration;
 
 /** Issues the keys and passes that lead buyers from the built-in pages to a shop. */

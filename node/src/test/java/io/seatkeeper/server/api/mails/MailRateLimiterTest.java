@@ -2,8 +2,8 @@ package io.seatkeeper.server.api.mails;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.server.personaldata.Buyer;
-import io.seatkeeper.server.personaldata.BuyerMail;
+import io.seatkeeper.server.ticketing.personaldata.Buyer;
+import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,5 +1,0 @@
-/** What an operator sees of the cluster, and does to it, over HTTP. */
-@NullMarked
-package io.seatkeeper.server.cluster;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,71 @@
+package io.seatkeeper.server.listener;
+
+import io.netty.handler.timeout.IdleStateHandler;
+import io.seatkeeper.server.exchange.HttpBounds;
+import io.seatkeeper.server.exchange.TrustedProxies;
+import io.vertx.core.http.Http2Settings;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpVersion;
+import io.vertx.core.net.impl.ConnectionBase;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The limits of a connection, by the kind of its peer. A trusted proxy brings the requests of many
+ * people over one connection: nothing that one of them does closes it, and it stays open for longer
+ * than the proxy keeps it, so that no request meets a connection that is being closed.
+ */
+public final class ConnectionLimits {
+  /** What Vert.x calls its own handler that closes idle connections. */
+  private static final String IDLE = "idle";
+
+  /** As much as the largest CDNs let people send. */
+  private static final long PROXY_HEADERS = 128 * 1024;
+
+  private final HttpBounds bounds;
+  private final TrustedProxies proxies;
+
+  /**
+   * The rules of a node or a gateway.
+   *
+   * @param proxies who may bring many people
+   */
+  public ConnectionLimits(HttpBounds bounds, TrustedProxies proxies) {
+    this.bounds = bounds;
+    this.proxies = proxies;
+  }
+
+  /** How long whoever is connected may be silent, as long as nothing more is known of them. */
+  int strangersMillis() {
+    return bounds.idleMillis();
+  }
+
+  /** A connection was made, and no request of it was read yet. On its loop only. */
+  void came(HttpConnection connection) {
+    if (connection instanceof ConnectionBase base) {
+      switch (proxies.peer(connection)) {
+        case STRANGER -> Http2ResetLimit.watch(base.channel());
+        case PROXY -> {
+          keep(base, bounds.proxyIdleMillis());
+          takeLargeHeaders(connection);
+        }
+        case GATEWAY -> keep(base, HttpBounds.DEFAULT.proxyIdleMillis());
+      }
+    }
+  }
+
+  /** HTTP/2 ends the connection with a request whose headers are far too large. */
+  private static void takeLargeHeaders(HttpConnection connection) {
+    if (connection.protocolVersion() == HttpVersion.HTTP_2
+        && connection.settings() instanceof Http2Settings usual) {
+      var _ =
+          connection.updateSettings(new Http2Settings(usual).setMaxHeaderListSize(PROXY_HEADERS));
+    }
+  }
+
+  private static void keep(ConnectionBase connection, int idleMillis) {
+    connection
+        .channel()
+        .pipeline()
+        .replace(IDLE, IDLE, new IdleStateHandler(0, 0, idleMillis, TimeUnit.MILLISECONDS));
+  }
+}

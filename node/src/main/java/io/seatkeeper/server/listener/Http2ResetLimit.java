@@ -1,0 +1,66 @@
+package io.seatkeeper.server.listener;
+
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.http2.Http2ConnectionAdapter;
+import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2Stream;
+import io.seatkeeper.server.exchange.EventLoopMailbox;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Closes an HTTP/2 connection whose requests end again and again before they are answered. Each
+ * costs the node work that nobody waits for, and none counts as one of the requests that a
+ * connection may have at once. Who leaves during an answer, as people who watch maps do, costs no
+ * more than others and is not counted.
+ */
+final class Http2ResetLimit extends Http2ConnectionAdapter {
+  /** More than a person who changes their mind, less than an attack needs. */
+  static final int MOST = 200;
+
+  private static final long WINDOW_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+  private final Http2ConnectionHandler connection;
+  private final ChannelHandlerContext here;
+  private long sinceNanos = EventLoopMailbox.nanos();
+  private int unanswered;
+
+  private Http2ResetLimit(Http2ConnectionHandler connection, ChannelHandlerContext here) {
+    this.connection = connection;
+    this.here = here;
+  }
+
+  /** Begins to count, if the connection speaks HTTP/2. */
+  static void watch(Channel channel) {
+    ChannelHandlerContext here = channel.pipeline().context(Http2ConnectionHandler.class);
+    if (here != null && here.handler() instanceof Http2ConnectionHandler connection) {
+      connection.connection().addListener(new Http2ResetLimit(connection, here));
+    }
+  }
+
+  @Override
+  public void onStreamClosed(Http2Stream stream) {
+    if (stream.isHeadersSent()) {
+      return;
+    }
+    long nowNanos = EventLoopMailbox.nanos();
+    if (nowNanos - sinceNanos > WINDOW_NANOS) {
+      sinceNanos = nowNanos;
+      unanswered = 0;
+    }
+    unanswered++;
+    if (unanswered == MOST + 1) {
+      end();
+    }
+  }
+
+  /** What has come behind the last request is not looked at any more. */
+  private void end() {
+    int last = connection.connection().remote().lastStreamCreated();
+    long reason = Http2Error.ENHANCE_YOUR_CALM.code();
+    var _ = connection.goAway(here, last, reason, Unpooled.EMPTY_BUFFER, here.newPromise());
+    here.flush();
+  }
+}

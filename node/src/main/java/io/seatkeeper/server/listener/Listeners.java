@@ -1,0 +1,289 @@
+package io.seatkeeper.server.listener;
+
+import io.seatkeeper.replication.raft.ListenCheck;
+import io.seatkeeper.server.exchange.AdmissionQueue;
+import io.seatkeeper.server.exchange.EventLoopMailbox;
+import io.seatkeeper.server.exchange.RequestListener;
+import io.vertx.core.Context;
+import io.vertx.core.DeploymentOptions;
+import io.vertx.core.Future;
+import io.vertx.core.Handler;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.net.SocketAddress;
+import io.vertx.core.net.impl.ConnectionBase;
+import io.vertx.core.transport.Transport;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The HTTP server on its event loops, all on one port. */
+public final class Listeners implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Listeners.class);
+  private static final int MOST_LINE_BYTES = 4096;
+
+  /** The largest headers a request may have. */
+  public static final int MOST_HEADER_BYTES = 16 * 1024;
+
+  private static final int BACKLOG = 8192;
+  private static final long SWEEP_MILLIS = 1000;
+  private static final long START_SECONDS = 30;
+  private static final long DRAIN_SECONDS = 10;
+
+  private final Vertx vertx;
+  private final List<HttpServer> servers;
+  private final RequestListener front;
+  private final ConnectionLimits limits;
+
+  private Listeners(
+      Vertx vertx, List<HttpServer> servers, RequestListener front, ConnectionLimits limits) {
+    this.front = front;
+    this.limits = limits;
+    this.vertx = vertx;
+    this.servers = servers;
+  }
+
+  /**
+   * As many event loops as there are processors. Where Linux allows it they use io_uring: one call
+   * for what came and goes on many connections, which saves a quarter of a node's processor time.
+   * Otherwise they use epoll themselves, which tells of all requests that have come: the JDK's
+   * selector tells of 1,024, so that nobody would know how long the others wait.
+   */
+  public static Vertx vertx() {
+    VertxOptions options =
+        new VertxOptions()
+            .setEventLoopPoolSize(Runtime.getRuntime().availableProcessors())
+            .setPreferNativeTransport(true);
+    Transport ring = Transport.IO_URING;
+    boolean allowed = ring != null && ring.available();
+    LOG.info(
+        "HTTP connections use {}", allowed ? "io_uring" : "no io_uring: it cannot be used here");
+    return allowed
+        ? Vertx.builder().with(options).withTransport(ring).build()
+        : Vertx.vertx(options);
+  }
+
+  /**
+   * Listens on every event loop.
+   *
+   * @param vertx the event loops, which are closed with the listeners
+   * @param others the other ports it listens on as well
+   * @param limits what connections may do
+   * @throws IOException when a port cannot be listened on
+   */
+  public static Listeners open(
+      Vertx vertx,
+      String host,
+      int port,
+      RequestListener front,
+      List<? extends TlsPort> others,
+      ConnectionLimits limits)
+      throws IOException {
+    int loops = Runtime.getRuntime().availableProcessors();
+    List<HttpServer> servers = new CopyOnWriteArrayList<>();
+    try {
+      SocketAddress address =
+          port == 0
+              ? SocketAddress.sharedRandomPort(1, host)
+              : SocketAddress.inetSocketAddress(port, host);
+      listen(vertx, address, options(limits), front, limits, servers, loops);
+      for (TlsPort other : others) {
+        SocketAddress own = SocketAddress.inetSocketAddress(other.port(), other.host());
+        listen(vertx, own, other.secured(options(limits)), front, limits, servers, loops);
+      }
+      return new Listeners(vertx, servers, front, limits);
+    } catch (IOException e) {
+      var _ = vertx.close();
+      throw e;
+    }
+  }
+
+  /** A port that was opened while the node runs. */
+  @FunctionalInterface
+  interface Opened {
+    void close();
+  }
+
+  /**
+   * Takes the same requests on a further port.
+   *
+   * @throws IOException when it cannot be listened on
+   */
+  Opened openTls(TlsPort other) throws IOException {
+    SocketAddress address = SocketAddress.inetSocketAddress(other.port(), other.host());
+    List<HttpServer> its = new CopyOnWriteArrayList<>();
+    int loops = Runtime.getRuntime().availableProcessors();
+    String deployment =
+        listen(vertx, address, other.secured(options(limits)), front, limits, its, loops);
+    servers.addAll(its);
+    return () -> {
+      servers.removeAll(its);
+      var _ = vertx.undeploy(deployment);
+    };
+  }
+
+  /**
+   * Has a handler of its own answer on a further port.
+   *
+   * @throws IOException when it cannot be listened on
+   */
+  Opened openPlain(String host, int port, Handler<HttpServerRequest> handler) throws IOException {
+    SocketAddress address = SocketAddress.inetSocketAddress(port, host);
+    HttpServer server =
+        started(
+            address,
+            () -> vertx.createHttpServer(options(limits)).requestHandler(handler).listen(address));
+    return () -> {
+      var _ = server.close();
+    };
+  }
+
+  /** The port it listens on. */
+  public int port() {
+    return servers.getFirst().actualPort();
+  }
+
+  @Override
+  public void close() {
+    try {
+      Future.join(
+              servers.stream()
+                  .map(server -> server.shutdown(DRAIN_SECONDS, TimeUnit.SECONDS))
+                  .toList())
+          .toCompletionStage()
+          .toCompletableFuture()
+          .get(DRAIN_SECONDS + 5, TimeUnit.SECONDS);
+      vertx.close().toCompletionStage().toCompletableFuture().get(5, TimeUnit.SECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (ExecutionException | TimeoutException e) {
+      LOG.warn("The HTTP server did not close in time", e);
+    }
+  }
+
+  private static HttpServerOptions options(ConnectionLimits limits) {
+    return new HttpServerOptions()
+        .setAcceptBacklog(BACKLOG)
+        .setTcpNoDelay(true)
+        // Load balancers speak HTTP/1.1 to what is behind them, and so does everything here.
+        .setHttp2ClearTextEnabled(false)
+        .setIdleTimeout(limits.strangersMillis())
+        .setIdleTimeoutUnit(TimeUnit.MILLISECONDS)
+        // It would count what all people of a proxy do together: the rules have one of their own.
+        .setHttp2RstFloodMaxRstFramePerWindow(0)
+        .setMaxInitialLineLength(MOST_LINE_BYTES)
+        .setMaxHeaderSize(MOST_HEADER_BYTES)
+        // Nobody speaks WebSocket here, and each request would be looked at for it.
+        .setPerMessageWebSocketCompressionSupported(false)
+        .setPerFrameWebSocketCompressionSupported(false)
+        .setHandle100ContinueAutomatically(false);
+  }
+
+  /** Answers the name under which Vert.x knows the listeners. */
+  private static String listen(
+      Vertx vertx,
+      SocketAddress address,
+      HttpServerOptions options,
+      RequestListener front,
+      ConnectionLimits limits,
+      List<HttpServer> servers,
+      int instances)
+      throws IOException {
+    return started(
+        address,
+        () ->
+            vertx.deployVerticle(
+                () -> new Listener(options, address, front, limits, servers),
+                new DeploymentOptions().setInstances(instances)));
+  }
+
+  private static <T> T started(SocketAddress address, Supplier<Future<T>> start)
+      throws IOException {
+    try {
+      if (address.port() > 0) {
+        try (ListenCheck check = new ListenCheck()) {
+          check.take(address.host(), address.port(), "the address");
+        }
+      }
+      return start
+          .get()
+          .toCompletionStage()
+          .toCompletableFuture()
+          .get(START_SECONDS, TimeUnit.SECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted while starting to listen", e);
+    } catch (ExecutionException | TimeoutException e) {
+      throw new IOException(
+          "Cannot listen on "
+              + address.host()
+              + ":"
+              + Math.max(0, address.port())
+              + ": is another program using it? Choose another"
+              + " port.",
+          e);
+    }
+  }
+
+  /** One event loop's share of the connections. */
+  private static final class Listener extends VerticleBase {
+    private final HttpServerOptions options;
+    private final SocketAddress address;
+    private final RequestListener front;
+    private final ConnectionLimits limits;
+    private final List<HttpServer> servers;
+
+    Listener(
+        HttpServerOptions options,
+        SocketAddress address,
+        RequestListener front,
+        ConnectionLimits limits,
+        List<HttpServer> servers) {
+      this.options = options;
+      this.address = address;
+      this.front = front;
+      this.limits = limits;
+      this.servers = servers;
+    }
+
+    @Override
+    public Future<?> start() {
+      Context own = context;
+      EventLoopMailbox loop = new EventLoopMailbox(own);
+      vertx.setPeriodic(SWEEP_MILLIS, _ -> front.sweep(loop));
+      vertx.setPeriodic(EventLoopMailbox.TICK_MILLIS, _ -> loop.tick());
+      return vertx
+          .createHttpServer(options)
+          .connectionHandler(came(loop))
+          .requestHandler(front.on(loop))
+          .invalidRequestHandler(front::malformed)
+          .listen(address)
+          .onSuccess(servers::add);
+    }
+
+    private Handler<HttpConnection> came(EventLoopMailbox loop) {
+      AdmissionQueue admissionQueue = front.doorway(loop);
+      ConnectionThrottle connectionThrottle = new ConnectionThrottle(admissionQueue == null);
+      return connection -> {
+        limits.came(connection);
+        if (connection instanceof ConnectionBase base) {
+          connectionThrottle.came(base.channel());
+          if (admissionQueue != null) {
+            admissionQueue.came(base.channel());
+          }
+        }
+      };
+    }
+  }
+}

@@ -1,0 +1,14 @@
+package io.seatkeeper.server.listener;
+
+import io.vertx.core.http.HttpServerOptions;
+
+/** A further port that the same requests may come to, over TLS. */
+public interface TlsPort {
+  /** The address it listens on. */
+  String host();
+
+  int port();
+
+  /** The options of plain HTTP, with what this port adds. */
+  HttpServerOptions secured(HttpServerOptions options);
+}

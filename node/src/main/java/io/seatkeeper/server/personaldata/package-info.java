@@ -1,5 +1,0 @@
-/** What is kept about buyers: found, corrected, handed out, and forgotten. */
-@NullMarked
-package io.seatkeeper.server.personaldata;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Taxes, and numbered receipts with their corrections: their sums, their words, their paper. */
-@NullMarked
-package io.seatkeeper.server.receipt;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Tickets: the code that a door checks without a network, and what a ticket says to people. */
-@NullMarked
-package io.seatkeeper.server.ticket;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,268 @@
+package io.seatkeeper.server.ticketing.page;
+
+import java.math.BigDecimal;
+import java.text.NumberFormat;
+import java.util.Currency;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The texts of buyers' emails in one language. */
+public final class EmailTexts {
+  private final PageTexts texts;
+  private final String language;
+
+  /** Words in a language that the pages have; in English for others. */
+  public EmailTexts(PageTexts texts, String language) {
+    this.texts = texts;
+    this.language = PageTexts.LANGUAGES.contains(language) ? language : "en";
+  }
+
+  private String text(String name) {
+    return texts.text(language, name);
+  }
+
+  public String language() {
+    return language;
+  }
+
+  /** The words of tickets in the same language. */
+  public TicketTexts ofTickets() {
+    return new TicketTexts(texts, language);
+  }
+
+  public String greeting(String name) {
+    return name.isEmpty() ? text("mail.hello") : text("mail.helloName").replace("{name}", name);
+  }
+
+  public String ticketsSubject(String event) {
+    return text("mail.ticketsSubject").replace("{event}", event);
+  }
+
+  public String tickets(String order) {
+    return text("mail.tickets").replace("{order}", order);
+  }
+
+  /** That the paper is attached. */
+  public String attached() {
+    return text("mail.attached");
+  }
+
+  public String open() {
+    return text("mail.open");
+  }
+
+  /** What the link to the receipt is called. */
+  public String receipt() {
+    return text("mail.receipt");
+  }
+
+  /** That each person's ticket has a link. */
+  public String each() {
+    return text("mail.each");
+  }
+
+  public String confirmSubject(String event) {
+    return text("mail.confirmSubject").replace("{event}", event);
+  }
+
+  /** That tickets come once somebody has pressed a button. */
+  public String confirm() {
+    return text("mail.confirm");
+  }
+
+  public String confirmOpen() {
+    return text("mail.confirmOpen");
+  }
+
+  /** What to do who has ordered nothing. */
+  public String confirmNot() {
+    return text("mail.confirmNot");
+  }
+
+  public String cancelledSubject(String event) {
+    return text("mail.cancelledSubject").replace("{event}", event);
+  }
+
+  public String cancelled(String order) {
+    return text("mail.cancelled").replace("{order}", order);
+  }
+
+  public String calledOffSubject(String event) {
+    return text("mail.calledOffSubject").replace("{event}", event);
+  }
+
+  public String calledOff(String order) {
+    return text("mail.calledOff").replace("{order}", order);
+  }
+
+  /** That one of several shows of an order does not take place. */
+  public String calledOffPart() {
+    return text("mail.calledOffPart");
+  }
+
+  public String reservedSubject(String event) {
+    return text("mail.reservedSubject").replace("{event}", event);
+  }
+
+  /** What comes before the places of an order that is to be paid later. */
+  public String reserved(String order, boolean changed) {
+    return (changed ? text("mail.reservationChanged") : text("mail.reserved"))
+        .replace("{order}", order);
+  }
+
+  /** What a line of the payment instructions is called, such as {@code iban}. */
+  public String paymentDetail(String name) {
+    return text("order.pay." + name);
+  }
+
+  /** What happens if the money of a transfer, or at the counter, does not come in time. */
+  public String paymentHint(String way) {
+    return text(way.equals("transfer") ? "order.transferHint" : "order.counterHint");
+  }
+
+  public String expiredSubject(String event) {
+    return text("mail.expiredSubject").replace("{event}", event);
+  }
+
+  public String expired(String order) {
+    return text("mail.expired").replace("{order}", order);
+  }
+
+  public String reservationCancelled(String order) {
+    return text("mail.reservationCancelled").replace("{order}", order);
+  }
+
+  public String doNotPay() {
+    return text("mail.doNotPay");
+  }
+
+  /** That money has gone back already, in minor units. */
+  public String refundedEarlier(long amount, String currency, int digits) {
+    return text("mail.refundedEarlier").replace("{amount}", amount(amount, currency, digits));
+  }
+
+  public String updatedSubject(String event) {
+    return text("mail.updatedSubject").replace("{event}", event);
+  }
+
+  public String refundedSubject(String event) {
+    return text("mail.refundedSubject").replace("{event}", event);
+  }
+
+  /** What comes before the amount that goes back without any change of places. */
+  public String refunded(String order) {
+    return text("mail.refunded").replace("{order}", order);
+  }
+
+  /** What comes before the places that an order has by now. */
+  public String updated(String order) {
+    return text("mail.updated").replace("{order}", order);
+  }
+
+  /**
+   * That money goes back.
+   *
+   * @param amount in minor units
+   */
+  public String money(long amount, String currency, int digits) {
+    return text("mail.money").replace("{amount}", amount(amount, currency, digits));
+  }
+
+  /**
+   * That something is still to be paid.
+   *
+   * @param amount in minor units
+   */
+  public String owed(long amount, String currency, int digits) {
+    return text("mail.owed").replace("{amount}", amount(amount, currency, digits));
+  }
+
+  /** An amount in minor units, as people of the language write it. */
+  public String amount(long amount, String currency, int digits) {
+    NumberFormat format =
+        NumberFormat.getCurrencyInstance(language.equals("en") ? Locale.UK : Locale.of(language));
+    format.setCurrency(Currency.getInstance(currency));
+    format.setMinimumFractionDigits(digits);
+    format.setMaximumFractionDigits(digits);
+    return format.format(BigDecimal.valueOf(amount, digits));
+  }
+
+  public String changedSubject(String event) {
+    return text("mail.changedSubject").replace("{event}", event);
+  }
+
+  public String changed() {
+    return text("mail.changed");
+  }
+
+  /** What comes before the shows of an order that have not changed. */
+  public String unchanged() {
+    return text("mail.unchanged");
+  }
+
+  public String reminderSubject(String event) {
+    return text("mail.reminderSubject").replace("{event}", event);
+  }
+
+  public String reminder() {
+    return text("mail.reminder");
+  }
+
+  public String lineSubject(String event) {
+    return text("mail.lineSubject").replace("{event}", event);
+  }
+
+  /** What the link of somebody is for who has registered for a line. */
+  public String line(String event) {
+    return text("mail.line").replace("{event}", event);
+  }
+
+  public String lineOpen() {
+    return text("mail.lineOpen");
+  }
+
+  /** What to do who has not registered. */
+  public String lineNot() {
+    return text("mail.lineNot");
+  }
+
+  public String testSubject() {
+    return text("mail.testSubject");
+  }
+
+  /** That mail works. */
+  public String test() {
+    return text("mail.test");
+  }
+
+  public String ordersSubject() {
+    return text("mail.ordersSubject");
+  }
+
+  /** That the links to all orders follow. */
+  public String orders() {
+    return text("mail.orders");
+  }
+
+  /** What to do who has not asked for them. */
+  public String ordersNot() {
+    return text("mail.ordersNot");
+  }
+
+  /** What the link to one order of several is called. */
+  public String order(String event, String order) {
+    return text("mail.order").replace("{event}", event).replace("{order}", order);
+  }
+
+  /** A place as people say it; empty parts are left out. */
+  public String place(String kind, String section, String row, String seat) {
+    TicketTexts ticketTexts = ofTickets();
+    return Stream.of(
+            section,
+            row.isEmpty() ? "" : ticketTexts.row() + " " + row,
+            seat.isEmpty() ? "" : ticketTexts.place(kind) + " " + seat)
+        .filter(part -> !part.isEmpty())
+        .collect(Collectors.joining(", "));
+  }
+}

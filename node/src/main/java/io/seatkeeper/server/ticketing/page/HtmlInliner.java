@@ -1,0 +1,87 @@
+package io.seatkeeper.server.ticketing.page;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.seatkeeper.server.ticketing.page.files.ImportMap;
+import io.seatkeeper.server.ticketing.page.files.PageFile;
+import io.seatkeeper.server.ticketing.page.files.StaticFiles;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Prepares an HTML document for browsers. Its icon, its styles and {@code page-start.js} are
+ * written into it: a phone would wait for each of them as long as for all its modules.
+ *
+ * @param inlined what stands for {@code @name@} in the template as it is
+ * @param policy the Content-Security-Policy that lets it run
+ */
+record HtmlInliner(String template, Map<String, String> inlined, String policy) {
+  private static final String ENTRY = "<script type=\"module\" id=\"entry\"";
+  private static final Pattern ICON = Pattern.compile("(?<=rel=\"icon\" href=\")/page/[\\w.-]+");
+  private static final Pattern STYLES =
+      Pattern.compile("(<link rel=\"stylesheet\" href=\"/page/[\\w.-]+\">\\s*)+");
+  private static final Pattern FILE = Pattern.compile("/page/[\\w.-]+(?=\")");
+
+  /**
+   * @param source the document as it is written
+   * @param folder where it is to load its modules
+   * @param texts the markup that loads its texts
+   * @param files the pages' files by their paths
+   */
+  static HtmlInliner of(
+      String source, String folder, String texts, Function<String, PageFile> files) {
+    Function<String, String> read = path -> files.apply(path).plain().toString(UTF_8);
+    Map<String, String> inlined = new HashMap<>();
+    inlined.put("importmap", ImportMap.JSON);
+    inlined.put("start", read.apply("/page/page-start.js"));
+    String template =
+        ICON.matcher(source)
+            .replaceFirst(
+                icon -> "data:image/svg+xml;base64," + base64(bytes(read.apply(icon.group()))));
+    template =
+        STYLES
+            .matcher(template)
+            .replaceFirst(
+                links -> {
+                  inlined.put(
+                      "style",
+                      FILE.matcher(links.group())
+                          .results()
+                          .map(link -> read.apply(link.group()))
+                          .collect(Collectors.joining()));
+                  return "<style>@style@</style>\n";
+                });
+    template =
+        FILE.matcher(template)
+            .replaceAll(file -> folder + file.group().substring(StaticFiles.PAGE.length()))
+            .replace(ENTRY, "<script type=\"module\">@start@</script>\n" + texts + "\n" + ENTRY);
+    return new HtmlInliner(
+        template,
+        Map.copyOf(inlined),
+        "default-src 'none'; script-src 'self' %s %s; style-src 'self' %s; img-src 'self' data:;"
+                .formatted(
+                    hashOf(inlined, "importmap"),
+                    hashOf(inlined, "start"),
+                    hashOf(inlined, "style"))
+            + " connect-src 'self'; worker-src 'self'; base-uri 'none'; form-action 'none';"
+            + " frame-ancestors 'none'");
+  }
+
+  /** Browsers hash what they have read, and read every end of a line as a line feed. */
+  private static String hashOf(Map<String, String> inlined, String name) {
+    String read = inlined.getOrDefault(name, "").replace("\r\n", "\n");
+    return "'sha256-" + base64(PageFile.sha256(bytes(read))) + "'";
+  }
+
+  private static byte[] bytes(String text) {
+    return text.getBytes(UTF_8);
+  }
+
+  private static String base64(byte[] bytes) {
+    return Base64.getEncoder().encodeToString(bytes);
+  }
+}

@@ -1,0 +1,99 @@
+package io.seatkeeper.server.ticketing.page;
+
+import io.seatkeeper.server.ticketing.page.files.PageFile;
+import io.seatkeeper.server.ticketing.page.files.PageSourceFiles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The pages' files as a developer edits them: read anew for each request, so that a reload shows
+ * what has changed. What is made by the build comes from there. Until there is a folder this has no
+ * files.
+ */
+final class LiveReloadFiles {
+  private static final Logger LOG = LoggerFactory.getLogger(LiveReloadFiles.class);
+  private static final String PATH = "/page/";
+
+  private volatile @Nullable Path folder;
+  private String textsRead = "";
+
+  /** Reads from a folder that has those of the pages. */
+  void follow(Path sources) {
+    LOG.warn(
+        "The pages come from {}, read anew for each request: this is for developers only, and slow",
+        sources.toAbsolutePath());
+    folder = sources;
+  }
+
+  boolean isFollowed() {
+    return folder != null;
+  }
+
+  /** A file by its path below the folder; null when there is none. */
+  byte @Nullable [] read(String file) {
+    Path sources = folder;
+    return sources == null ? null : read(sources.resolve(file));
+  }
+
+  private static byte @Nullable [] read(Path file) {
+    try {
+      return Files.isRegularFile(file) ? Files.readAllBytes(file) : null;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** What browsers load from a path; null when it is not in the folder. */
+  @Nullable PageFile file(String path) {
+    Path sources = folder;
+    if (sources == null || !path.startsWith(PATH) || path.indexOf('/', PATH.length()) >= 0) {
+      return null;
+    }
+    String name = path.substring(PATH.length());
+    for (String purpose : PageSourceFiles.FOLDERS) {
+      Path file = sources.resolve(purpose).resolve(name);
+      byte[] content = PageSourceFiles.isServed(file) ? read(file) : null;
+      if (content != null) {
+        return PageFile.of(PageFile.typeOf(name), content, false);
+      }
+    }
+    return null;
+  }
+
+  /** Has the texts read again when one of their files has changed. */
+  void refresh(PageTexts texts) {
+    // Each request asks: without a folder none is to wait for another.
+    if (isFollowed()) {
+      readChanged(texts);
+    }
+  }
+
+  private synchronized void readChanged(PageTexts texts) {
+    String now = PageTexts.LANGUAGES.stream().map(this::stamp).collect(Collectors.joining(" "));
+    if (!now.equals(textsRead)) {
+      textsRead = now;
+      try {
+        texts.readFrom(this);
+      } catch (IllegalStateException e) {
+        LOG.warn("The pages keep their texts: {}", e.getMessage(), e);
+      }
+    }
+  }
+
+  private String stamp(String language) {
+    Path sources = folder;
+    try {
+      return sources == null
+          ? ""
+          : Files.getLastModifiedTime(sources.resolve(TextFiles.of(language))).toString();
+    } catch (IOException _) {
+      return "gone";
+    }
+  }
+}

@@ -1,0 +1,41 @@
+package io.seatkeeper.server.ticketing.page;
+
+import java.util.function.BooleanSupplier;
+
+/**
+ * Where buyers have the links to their orders sent to them again. Without mail it says whom to ask,
+ * and no page leads to it.
+ */
+final class LostOrderPage {
+  static final String PATH = "/orders";
+
+  private final PageTexts texts;
+  private final BooleanSupplier mails;
+  private final PageDocument document;
+  private final PageDocument withoutMail;
+
+  /**
+   * @param mails whether buyers get mail
+   */
+  LostOrderPage(PageTexts texts, BooleanSupplier mails, LiveReloadFiles edited) {
+    this.texts = texts;
+    this.mails = mails;
+    this.document = new PageDocument(edited, "shows/orders.html");
+    this.withoutMail = new PageDocument(edited, "shows/no-mail.html");
+  }
+
+  PageDocument document() {
+    return mails.getAsBoolean() ? document : withoutMail;
+  }
+
+  /** The link to it, as markup; empty where it is of no use. */
+  String link(String language) {
+    String words = PageDocument.escape(texts.text(language, "common.findOrder"));
+    return mails.getAsBoolean() ? "<a href=\"" + PATH + "\">" + words + "</a>" : "";
+  }
+
+  /** Tells a page's element whether buyers get mail, as markup. */
+  String attribute() {
+    return mails.getAsBoolean() ? " mails" : "";
+  }
+}

@@ -1,0 +1,422 @@
+package io.seatkeeper.server.ticketing.page;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.server.exchange.AllowedOrigins;
+import io.seatkeeper.server.exchange.CacheHeaders;
+import io.seatkeeper.server.ticketing.page.files.PageFile;
+import io.seatkeeper.server.ticketing.page.files.StaticFiles;
+import io.seatkeeper.server.payment.CardForm;
+import io.seatkeeper.server.payment.PageSalePolicy;
+import io.vertx.core.Future;
+import io.vertx.core.Handler;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import java.net.URLDecoder;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Answers every path outside the API: {@code /} with the shows that are listed, or with the way to
+ * the box office, {@code /e/{event}} with the buyer's page, or with the line before it or before a
+ * shop's own page ({@code ?shop=}), {@code /o/{event}/{order}} with an order's, with a ticket's and
+ * the receipts' below it, {@code /orders} with where buyers find theirs again, {@code /admin} with
+ * the box office, {@code /admin/cluster} with its part for operators, {@code /door} with the page
+ * of an entrance, {@code /page/…}, {@code /map/1/…} and {@code /webjars/…} with their files, and
+ * what is left with 404.
+ *
+ * <p>All files are read when this is made; a request only looks one up. Safe for concurrent use,
+ * never blocks, unless it follows a developer's edits.
+ */
+public final class PageHandler implements Handler<HttpServerRequest> {
+  private static final String EVENT_PATH = "/e/";
+
+  /** Where other sites load the map: what docs/MAP.md says holds below it in every release. */
+  private static final String MAP_PATH = "/map/1/";
+
+  private static final String LIVE_KEY = "pk_live_";
+  private static final String SHOP = "shop=";
+  private static final String ORDER_PATH = "/o/";
+
+  /** No ticket is called so. */
+  private static final String RECEIPT = "receipt";
+
+  private static final String TICKET_WORKER = "/page/ticket-worker.js";
+  private static final String BOX_OFFICE = "/admin";
+  private static final Set<String> BOX_OFFICE_PATHS = Set.of(BOX_OFFICE, "/admin/cluster");
+  private static final String CARD_TEST = "/admin/cards";
+  private static final String DOOR = "/door";
+
+  private static final int LONGEST_NAME = 400;
+  private static final byte[] NOT_FOUND =
+      "There is nothing here. An event's page is at /e/{event}, the box office at /admin.\n"
+          .getBytes(UTF_8);
+  private static final byte[] ONLY_READ = "This can only be read.\n".getBytes(UTF_8);
+  private static final byte[] SEE_SHOP = "There is no line: go on to the shop.\n".getBytes(UTF_8);
+
+  private final LiveReloadFiles edited = new LiveReloadFiles();
+  private final PageTexts texts;
+  private final PageSalePolicy policy;
+  private final PageDocument eventDocument =
+      PageDocument.kept(edited, "shop/page.html", PageTextBundles.SEATS);
+  private final PageDocument lineDocument =
+      PageDocument.kept(edited, "line/line.html", PageTextBundles.LINE);
+  private final PageDocument strangerDocument = new PageDocument(edited, "line/stranger.html");
+  private final PageDocument orderDocument =
+      new PageDocument(edited, "shop/order.html", PageTextBundles.ORDER);
+  private final PageDocument ticketDocument =
+      new PageDocument(edited, "shop/ticket.html", PageTextBundles.TICKET);
+  private final PageDocument receiptDocument =
+      new PageDocument(edited, "shop/receipt.html", PageTextBundles.RECEIPT);
+  private final PageDocument doorDocument =
+      new PageDocument(edited, "door/door.html", PageTextBundles.DOOR);
+  private final PageDocument boxOfficeDocument =
+      PageDocument.kept(edited, "office/admin.html", PageTextBundles.OFFICE);
+  private final AllowedOrigins origins;
+  private final PageKeyLookup lookup;
+  private final Predicate<String> rooms;
+  private final ShopRedirectKeys shops;
+  private final ShowPages shows;
+  private final LostOrderPage lost;
+
+  /**
+   * A page that uses these keys.
+   *
+   * @param rooms whether an event's buyers come in through a waiting room; must not block
+   * @param shows what is told of shows
+   * @param texts what the pages say
+   * @param policy how the page takes cards
+   * @param mails whether buyers get mail
+   * @param origins whose pages may embed the map: modules load across origins only where they are
+   *     allowed to. To those that are listed a line may lead.
+   */
+  public PageHandler(
+      AllowedOrigins origins,
+      PageKeyLookup lookup,
+      Predicate<String> rooms,
+      ShopRedirectKeys shops,
+      ShowList shows,
+      PageTexts texts,
+      PageSalePolicy policy,
+      BooleanSupplier mails) {
+    this.origins = origins;
+    this.lookup = lookup;
+    this.rooms = rooms;
+    this.shops = shops;
+    this.texts = texts;
+    this.policy = policy;
+    this.lost = new LostOrderPage(texts, mails, edited);
+    this.shows = new ShowPages(shows, texts, lost, edited);
+  }
+
+  /**
+   * Answers with what is in a developer's folder from now on, read anew each time.
+   *
+   * @param sources as {@code node/src/main/resources/page}
+   */
+  public void follow(Path sources) {
+    edited.follow(sources);
+  }
+
+  @Override
+  public void handle(HttpServerRequest request) {
+    HttpServerResponse response = request.response();
+    response.putHeader("x-content-type-options", "nosniff");
+    response.putHeader("referrer-policy", "no-referrer");
+    if (!request.method().equals(HttpMethod.GET) && !request.method().equals(HttpMethod.HEAD)) {
+      response.putHeader(HttpHeaders.ALLOW, "GET, HEAD");
+      text(request, 405, ONLY_READ);
+      return;
+    }
+    String path = String.valueOf(request.path());
+    PageFile file = file(path);
+    if (file != null) {
+      send(request, file);
+    } else {
+      sendDocument(request, path);
+    }
+  }
+
+  private @Nullable PageFile file(String path) {
+    if (path.startsWith(MAP_PATH)) {
+      return file(StaticFiles.PAGE + path.substring(MAP_PATH.length()));
+    }
+    edited.refresh(texts);
+    PageFile newer = edited.file(StaticFiles.DOOR_WORKERS.contains(path) ? "/page" + path : path);
+    return newer != null ? newer : StaticFiles.OURS.files().getOrDefault(path, texts.file(path));
+  }
+
+  private void sendDocument(HttpServerRequest request, String path) {
+    List<String> event = names(path, EVENT_PATH, 1);
+    List<String> order = names(path, ORDER_PATH, 2);
+    List<String> ticket = names(path, ORDER_PATH, 3);
+    if (ShowPages.has(path)) {
+      shows.answer(request, path);
+    } else if (path.equals(LostOrderPage.PATH)) {
+      send(request, lost.document(), Map.of());
+    } else if (BOX_OFFICE_PATHS.contains(path)) {
+      send(request, boxOfficeDocument, Map.of());
+    } else if (path.equals(CARD_TEST)) {
+      // Only here may the provider's script run in the box office.
+      CardForm cards = policy.cardForm("live".equals(request.query()) ? Mode.LIVE : Mode.TEST);
+      send(request, boxOfficeDocument, VisitorLanguage.of(request), Map.of(), Map.of(), cards);
+    } else if (path.equals(DOOR)) {
+      send(request, doorDocument, Map.of());
+    } else if (!event.isEmpty()) {
+      keyOf(event.getFirst()).onComplete(key -> sendEvent(request, event.getFirst(), key.result()));
+    } else if (!order.isEmpty()) {
+      keyOf(order.getFirst())
+          .otherwise("")
+          .onSuccess(key -> sendOrder(request, order.getFirst(), order.getLast(), key));
+    } else if (!ticket.isEmpty() && ticket.getLast().equals(RECEIPT)) {
+      send(request, receiptDocument, Map.of("event", ticket.get(0), "order", ticket.get(1)));
+    } else if (!ticket.isEmpty()) {
+      send(
+          request,
+          ticketDocument,
+          Map.of("event", ticket.get(0), "order", ticket.get(1), "ticket", ticket.get(2)));
+    } else {
+      text(request, 404, NOT_FOUND);
+    }
+  }
+
+  /** Without a key a page sells nothing, and shows all the rest: also while that cannot be read. */
+  private Future<String> keyOf(String event) {
+    return Future.fromCompletionStage(lookup.publicKey(event), Vertx.currentContext());
+  }
+
+  /**
+   * Where the page sells, whoever opens it stands in line first.
+   *
+   * @param key null while it cannot be read
+   */
+  private void sendEvent(HttpServerRequest request, String event, @Nullable String key) {
+    String shop = shop(request.query());
+    if (shop != null) {
+      sendToShop(request, event, ShopAddress.of(shop));
+    } else if (key == null) {
+      shows.of(event, show -> sendSeats(request, event, "", show));
+    } else if (!key.isEmpty() && rooms.test(event)) {
+      sendLine(request, event, key, "");
+    } else {
+      letCachesKeep(request);
+      shows.of(event, show -> sendSeats(request, event, key, show));
+    }
+  }
+
+  /**
+   * For a page that a crowd opens at once: caches may keep it for all who read the same language
+   * and have not chosen another one.
+   */
+  private static void letCachesKeep(HttpServerRequest request) {
+    if (!VisitorLanguage.isChosen(request)) {
+      request
+          .response()
+          .putHeader(HttpHeaders.VARY, "accept-language, cookie")
+          .putHeader(HttpHeaders.CACHE_CONTROL, CacheHeaders.MOMENT);
+    }
+  }
+
+  private void sendLine(HttpServerRequest request, String event, String key, String shop) {
+    letCachesKeep(request);
+    // The shop takes the line's place in the same document, unless it is on a page of its own.
+    CardForm cards = shop.isEmpty() ? cards(key) : null;
+    send(
+        request,
+        lineDocument,
+        VisitorLanguage.of(request),
+        Map.of("event", event, "key", key, "shop", shop),
+        Map.of("cards", attributes(cards), "mails", lost.attribute()),
+        cards);
+  }
+
+  /** The page where places are chosen, and paid for where there is a key. */
+  private void sendSeats(
+      HttpServerRequest request, String event, String key, @Nullable ListedShow show) {
+    CardForm cards = cards(key);
+    send(
+        request,
+        eventDocument,
+        VisitorLanguage.of(request),
+        Map.of("event", event, "key", key),
+        Map.of(
+            "head",
+            shows.head(request, show),
+            "cards",
+            attributes(cards),
+            "mails",
+            lost.attribute()),
+        cards);
+  }
+
+  /** An order's page, where a difference is paid: the buyer was moved to dearer places. */
+  private void sendOrder(HttpServerRequest request, String event, String order, String key) {
+    CardForm cards = cards(key);
+    send(
+        request,
+        orderDocument,
+        VisitorLanguage.of(request),
+        Map.of("event", event, "order", order, "key", key),
+        Map.of("cards", attributes(cards), "mails", lost.attribute()),
+        cards);
+  }
+
+  private @Nullable CardForm cards(String key) {
+    return key.isEmpty() ? null : policy.cardForm(key.startsWith(LIVE_KEY) ? Mode.LIVE : Mode.TEST);
+  }
+
+  private static String attributes(@Nullable CardForm cards) {
+    return cards == null
+        ? ""
+        : " card-key=\"%s\" card-script=\"%s\""
+            .formatted(PageDocument.escape(cards.key()), PageDocument.escape(cards.script()));
+  }
+
+  /**
+   * Before a shop's own page people stand in line, whoever sells there; without a line they go on.
+   */
+  private void sendToShop(HttpServerRequest request, String event, ShopAddress shop) {
+    String key = shops.lineKey(event);
+    if (!shop.isAllowed(origins, request)) {
+      request.response().setStatusCode(403);
+      send(request, strangerDocument, Map.of("shop", shop.text()));
+    } else if (key.isEmpty()) {
+      sendSeats(request, event, "", null);
+    } else if (rooms.test(event)) {
+      sendLine(request, event, key, shop.text());
+    } else {
+      String pass = shops.freePass(event);
+      request.response().putHeader(HttpHeaders.LOCATION, shop.with(pass));
+      text(request, 302, SEE_SHOP);
+    }
+  }
+
+  /** What a link says about the shop; null for nothing, and empty where nobody can read it. */
+  private static @Nullable String shop(@Nullable String query) {
+    if (query != null) {
+      for (String field : query.split("&", -1)) {
+        if (field.startsWith(SHOP)) {
+          return decoded(field.substring(SHOP.length()));
+        }
+      }
+    }
+    return null;
+  }
+
+  /** The decoded segments of a path below a folder; none when they are not so many. */
+  private static List<String> names(String path, String folder, int count) {
+    if (!path.startsWith(folder) || path.length() > folder.length() + LONGEST_NAME) {
+      return List.of();
+    }
+    List<String> names = new ArrayList<>();
+    for (String segment : path.substring(folder.length()).split("/", -1)) {
+      String name = decoded(segment);
+      if (name.isEmpty()) {
+        return List.of();
+      }
+      names.add(name);
+    }
+    return names.size() == count ? names : List.of();
+  }
+
+  private static String decoded(String segment) {
+    try {
+      return URLDecoder.decode(segment.replace("+", "%2B"), UTF_8);
+    } catch (IllegalArgumentException e) {
+      return "";
+    }
+  }
+
+  private void send(HttpServerRequest request, PageDocument document, Map<String, String> names) {
+    send(request, document, VisitorLanguage.of(request), names, Map.of(), null);
+  }
+
+  private void send(
+      HttpServerRequest request,
+      PageDocument document,
+      String language,
+      Map<String, String> names,
+      Map<String, String> markup,
+      @Nullable CardForm cards) {
+    HttpServerResponse response = request.response();
+    response.putHeader("content-security-policy", document.policy(cards));
+    if (!response.headers().contains(HttpHeaders.CACHE_CONTROL)) {
+      response.putHeader(HttpHeaders.CACHE_CONTROL, CacheHeaders.NEVER);
+    }
+    byte[] html = document.html(texts, language, names, markup);
+    end(
+        request,
+        "text/html; charset=utf-8",
+        Buffer.buffer(compresses(request) ? PageFile.compress(html) : html));
+  }
+
+  private void send(HttpServerRequest request, PageFile file) {
+    HttpServerResponse response = request.response();
+    origins.permit(request.getHeader(HttpHeaders.ORIGIN), response.headers());
+    // The map runs on pages of other origins, which may have shut others out.
+    response.putHeader("cross-origin-resource-policy", "cross-origin");
+    boolean compressed = compresses(request);
+    response
+        .putHeader(HttpHeaders.ETAG, file.etag())
+        .putHeader(
+            HttpHeaders.CACHE_CONTROL,
+            file.isExact(request.query())
+                ? "public, max-age=31536000, immutable"
+                : CacheHeaders.MOMENT);
+    if (file.etag().equals(request.getHeader(HttpHeaders.IF_NONE_MATCH))) {
+      response.headers().remove(HttpHeaders.CONTENT_ENCODING);
+      response.setStatusCode(304).end();
+      return;
+    }
+    if (request.path().equals(TICKET_WORKER)) {
+      response.putHeader("service-worker-allowed", ORDER_PATH);
+    }
+    end(request, file.contentType(), compressed ? file.gzip().bytes() : file.plain());
+  }
+
+  /** Whether the answer is to be compressed; it says so itself then. */
+  private static boolean compresses(HttpServerRequest request) {
+    // In one line: some caches read only the last of several.
+    String others = request.response().headers().get(HttpHeaders.VARY);
+    request
+        .response()
+        .putHeader(HttpHeaders.VARY, (others == null ? "" : others + ", ") + "accept-encoding");
+    String accepted = request.getHeader(HttpHeaders.ACCEPT_ENCODING);
+    boolean compressed = accepted != null && accepted.contains("gzip");
+    if (compressed) {
+      request.response().putHeader(HttpHeaders.CONTENT_ENCODING, "gzip");
+    }
+    return compressed;
+  }
+
+  private static void text(HttpServerRequest request, int status, byte[] text) {
+    request
+        .response()
+        .setStatusCode(status)
+        .putHeader(HttpHeaders.CACHE_CONTROL, CacheHeaders.NEVER);
+    end(request, "text/plain; charset=utf-8", Buffer.buffer(text));
+  }
+
+  static void end(HttpServerRequest request, String contentType, Buffer body) {
+    HttpServerResponse response = request.response();
+    response
+        .putHeader(HttpHeaders.CONTENT_TYPE, contentType)
+        .putHeader(HttpHeaders.CONTENT_LENGTH, Integer.toString(body.length()));
+    if (request.method().equals(HttpMethod.HEAD)) {
+      response.end();
+    } else {
+      response.end(body);
+    }
+  }
+}

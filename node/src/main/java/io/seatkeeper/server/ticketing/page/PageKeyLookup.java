@@ -1,0 +1,17 @@
+package io.seatkeeper.server.ticketing.page;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** Knows which public key the page may use. */
+@FunctionalInterface
+public interface PageKeyLookup {
+  /** Gives no key: the page shows the map and sells nothing. */
+  PageKeyLookup NONE = _ -> CompletableFuture.completedStage("");
+
+  /**
+   * The public key with which the page sells an event; empty when it does not, or the event is
+   * unknown. Must not block; a failure is as good as no key. Anybody who opens the page sees it.
+   */
+  CompletionStage<String> publicKey(String event);
+}

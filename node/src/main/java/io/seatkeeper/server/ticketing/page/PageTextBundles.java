@@ -1,0 +1,32 @@
+package io.seatkeeper.server.ticketing.page;
+
+import java.util.List;
+import java.util.Locale;
+
+/** The texts that a document's modules need at once, by part: one file brings them all. */
+enum PageTextBundles {
+  SEATS("common map order shop"),
+  LINE("common line"),
+  ORDER("common map order shop ticket"),
+  TICKET("common ticket"),
+  RECEIPT("common order receipt"),
+  DOOR("common door"),
+  OFFICE(
+      "common map about draw plan start words office orders refused sell lists money books setup"
+          + " cluster");
+
+  private final String parts;
+
+  PageTextBundles(String parts) {
+    this.parts = parts;
+  }
+
+  List<String> parts() {
+    return List.of(parts.split(" "));
+  }
+
+  /** What the file is called; no part has a dash in its name. */
+  String file() {
+    return "page-" + name().toLowerCase(Locale.ROOT);
+  }
+}

@@ -1,0 +1,144 @@
+package io.seatkeeper.server.ticketing.page;
+
+import java.math.BigDecimal;
+import java.text.NumberFormat;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.time.format.FormatStyle;
+import java.util.Locale;
+
+/** The texts of PDF receipts in one language. */
+public final class ReceiptTexts {
+  private final PageTexts texts;
+  private final String language;
+  private final Locale locale;
+
+  /** Words in a language that the pages have; in English for others. */
+  public ReceiptTexts(PageTexts texts, String language) {
+    this.texts = texts;
+    this.language = PageTexts.LANGUAGES.contains(language) ? language : "en";
+    this.locale = this.language.equals("en") ? Locale.UK : Locale.of(this.language);
+  }
+
+  private String text(String name) {
+    return texts.text(language, name);
+  }
+
+  public String title(boolean correction) {
+    return correction ? text("receipt.correction") : text("receipt.title");
+  }
+
+  public String corrects(String number) {
+    return text("receipt.corrects").replace("{number}", number);
+  }
+
+  /** A seat in a row; its section may be empty. */
+  public String seat(String section, String row, String number) {
+    return (section.isEmpty() ? text("receipt.seatInRow") : text("receipt.seatOfSection"))
+        .replace("{seat}", number)
+        .replace("{row}", row)
+        .replace("{section}", section);
+  }
+
+  public String test() {
+    return text("receipt.test");
+  }
+
+  public String order(String reference) {
+    return text("order.order").replace("{order}", reference);
+  }
+
+  public String taxNumber(String number) {
+    return text("receipt.taxNumber").replace("{number}", number);
+  }
+
+  public String vatNumber(String number) {
+    return text("receipt.vatNumber").replace("{number}", number);
+  }
+
+  /** What a charge is called that is for no place. */
+  public String charge(String kind) {
+    return switch (kind) {
+      case "fee" -> text("order.bookingFee");
+      case "kept" -> text("order.keptFee");
+      case "allowance" -> text("order.allowance");
+      default -> text("ticket.ticket");
+    };
+  }
+
+  /** What the tax is called where the organiser has not said it. */
+  public String vat() {
+    return text("receipt.vat");
+  }
+
+  /** What stands above the prices of one. */
+  public String price() {
+    return text("receipt.price");
+  }
+
+  /** What stands above the prices of all. */
+  public String amount() {
+    return text("receipt.amount");
+  }
+
+  public String net() {
+    return text("receipt.net");
+  }
+
+  /**
+   * What stands before the tax of a rate.
+   *
+   * @param tax its name and rate
+   * @param net the amount that it is reckoned from
+   */
+  public String taxOn(String tax, String net) {
+    return text("receipt.taxOn").replace("{tax}", tax).replace("{net}", net);
+  }
+
+  public String total() {
+    return text("order.total");
+  }
+
+  /** How the money came. */
+  public String paidBy(String way) {
+    return switch (way) {
+      case "card" -> text("receipt.byCard");
+      case "transfer" -> text("receipt.byTransfer");
+      case "counter" -> text("receipt.atCounter");
+      case "cash" -> text("receipt.inCash");
+      case "terminal" -> text("receipt.atTerminal");
+      default -> text("receipt.paid");
+    };
+  }
+
+  /** An amount in minor units, without its currency. */
+  public String amount(long minorUnits, int digits) {
+    NumberFormat format = NumberFormat.getNumberInstance(locale);
+    format.setMinimumFractionDigits(digits);
+    format.setMaximumFractionDigits(digits);
+    return format.format(BigDecimal.valueOf(minorUnits, digits));
+  }
+
+  /** A rate such as {@code 8.875}. */
+  public String percent(String percent) {
+    NumberFormat format = NumberFormat.getNumberInstance(locale);
+    format.setMaximumFractionDigits(3);
+    return format.format(new BigDecimal(percent)) + (language.equals("en") ? "%" : "\u00a0%");
+  }
+
+  /** A day such as {@code 2027-01-16}. */
+  public String date(String date) {
+    return DateTimeFormatter.ofLocalizedDate(FormatStyle.LONG)
+        .withLocale(locale)
+        .format(LocalDate.parse(date));
+  }
+
+  /** When a show begins. */
+  public String starts(Instant time, ZoneId zone) {
+    return DateTimeFormatter.ofLocalizedDateTime(FormatStyle.LONG, FormatStyle.SHORT)
+        .withLocale(locale)
+        .format(time.atZone(zone));
+  }
+}

@@ -1,0 +1,42 @@
+package io.seatkeeper.server.ticketing.page;
+
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The texts of a settlement's workbook in one language: as its page is. */
+public final class SettlementTexts {
+  private final PageTexts texts;
+  private final String language;
+
+  /** Words in a language that the pages have; in English for others. */
+  public SettlementTexts(PageTexts texts, String language) {
+    this.texts = texts;
+    this.language = PageTexts.LANGUAGES.contains(language) ? language : "en";
+  }
+
+  /** One of the texts of {@code settlement-sheet.js}, by its name there. */
+  public String of(String name) {
+    return texts.text(language, "books." + name);
+  }
+
+  /** Several of them. */
+  public String[] all(String... names) {
+    return Stream.of(names).map(name -> name.isEmpty() ? "" : of(name)).toArray(String[]::new);
+  }
+
+  /**
+   * An evening by its name and date.
+   *
+   * @param startsAt null where nobody has said it
+   */
+  public String evening(String name, @Nullable String startsAt, String zone) {
+    return startsAt == null
+        ? name
+        : name
+            + ", "
+            + new TicketTexts(texts, language)
+                .starts(OffsetDateTime.parse(startsAt).toInstant(), ZoneId.of(zone));
+  }
+}

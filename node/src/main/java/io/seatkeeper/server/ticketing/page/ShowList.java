@@ -1,0 +1,15 @@
+package io.seatkeeper.server.ticketing.page;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** Knows the shows that pages tell of. Must not block, and never fails. */
+@FunctionalInterface
+public interface ShowList {
+  /** Knows of no show. */
+  ShowList NONE = () -> CompletableFuture.completedStage(List.of());
+
+  /** All shows that are not over and of which something is told, the next one first. */
+  CompletionStage<List<ListedShow>> shows();
+}

@@ -1,0 +1,72 @@
+package io.seatkeeper.server.ticketing.page;
+
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.time.format.FormatStyle;
+import java.util.Locale;
+
+/** The texts of PDF tickets in one language. */
+public final class TicketTexts {
+  private final PageTexts texts;
+  private final String language;
+  private final Locale locale;
+
+  /** Words in a language that the pages have; in English for others. */
+  public TicketTexts(PageTexts texts, String language) {
+    this.texts = texts;
+    this.language = PageTexts.LANGUAGES.contains(language) ? language : "en";
+    // Pages write English dates as in Europe, too.
+    this.locale = this.language.equals("en") ? Locale.UK : Locale.of(this.language);
+  }
+
+  private String text(String name) {
+    return texts.text(language, name);
+  }
+
+  public String entrance() {
+    return text("ticket.entrance");
+  }
+
+  public String section() {
+    return text("ticket.section");
+  }
+
+  public String row() {
+    return text("ticket.row");
+  }
+
+  /** What a place of some kind is called: seat, table, booth or area. */
+  public String place(String kind) {
+    return switch (kind) {
+      case "table" -> text("ticket.table");
+      case "booth" -> text("ticket.booth");
+      case "area" -> text("ticket.area");
+      default -> text("ticket.seat");
+    };
+  }
+
+  public String ticket() {
+    return text("ticket.ticket");
+  }
+
+  public String test() {
+    return text("ticket.test");
+  }
+
+  /** The day and the time of a show's beginning. */
+  public String starts(Instant time, ZoneId zone) {
+    return DateTimeFormatter.ofLocalizedDateTime(FormatStyle.FULL, FormatStyle.SHORT)
+        .withLocale(locale)
+        .format(time.atZone(zone));
+  }
+
+  /** When the doors open. */
+  public String doors(Instant time, ZoneId zone) {
+    String at =
+        DateTimeFormatter.ofLocalizedTime(FormatStyle.SHORT)
+            .withLocale(locale)
+            .format(time.atZone(zone));
+    return text("ticket.doors").replace("{time}", at);
+  }
+}

@@ -1,0 +1,77 @@
+package io.seatkeeper.server.ticketing.page;
+
+import io.vertx.core.http.Cookie;
+import io.vertx.core.http.CookieSameSite;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerRequest;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Locale.LanguageRange;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The language that a visitor reads: what the link says ({@code ?lang=de}), what was chosen before,
+ * or what the browser asks for; else English.
+ */
+final class VisitorLanguage {
+  private static final String FIELD = "lang=";
+  private static final String COOKIE = "seatkeeper-language";
+  private static final Duration REMEMBERED = Duration.ofDays(365);
+
+  private VisitorLanguage() {}
+
+  /** The language to answer in; one that the link names is remembered. */
+  static String of(HttpServerRequest request) {
+    String named = named(request.query());
+    if (named != null) {
+      request
+          .response()
+          .addCookie(
+              Cookie.cookie(COOKIE, named)
+                  .setPath("/")
+                  .setMaxAge(REMEMBERED.toSeconds())
+                  .setSameSite(CookieSameSite.LAX));
+      return named;
+    }
+    String chosen = remembered(request);
+    return chosen == null ? asked(request.getHeader(HttpHeaders.ACCEPT_LANGUAGE)) : chosen;
+  }
+
+  /** Whether the visitor wants another language than the browser may ask for. */
+  static boolean isChosen(HttpServerRequest request) {
+    return named(request.query()) != null || remembered(request) != null;
+  }
+
+  private static @Nullable String remembered(HttpServerRequest request) {
+    Cookie chosen = request.getCookie(COOKIE);
+    return chosen != null && PageTexts.LANGUAGES.contains(chosen.getValue())
+        ? chosen.getValue()
+        : null;
+  }
+
+  private static @Nullable String named(@Nullable String query) {
+    if (query != null) {
+      for (String field : query.split("&", -1)) {
+        if (field.startsWith(FIELD)
+            && PageTexts.LANGUAGES.contains(field.substring(FIELD.length()))) {
+          return field.substring(FIELD.length());
+        }
+      }
+    }
+    return null;
+  }
+
+  private static String asked(@Nullable String header) {
+    String found = null;
+    if (header != null) {
+      try {
+        List<LanguageRange> ranges = LanguageRange.parse(header);
+        found = Locale.lookupTag(ranges, PageTexts.LANGUAGES);
+      } catch (IllegalArgumentException _) {
+        // A header that nobody can read asks for nothing.
+      }
+    }
+    return found == null ? PageTexts.LANGUAGES.getFirst() : found;
+  }
+}

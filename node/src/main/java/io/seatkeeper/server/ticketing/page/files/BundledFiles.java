@@ -1,0 +1,63 @@
+package io.seatkeeper.server.ticketing.page.files;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What the build makes of the pages' modules, by path. Each file answers in place of the module
+ * that it begins with.
+ *
+ * @param alone files that import nothing
+ * @param together files that import each other by names that the build has made up: they work only
+ *     with those of the same release
+ */
+record BundledFiles(Map<String, PageFile> alone, Map<String, PageFile> together) {
+  private static final Logger LOG = LoggerFactory.getLogger(BundledFiles.class);
+  private static final String FOLDER = "/page/bundled/";
+  private static final String CONTENTS = "contents.txt";
+  private static final String ALONE = "alone/";
+
+  /** Those of these modules. */
+  static BundledFiles of(Map<String, PageFile> own) {
+    BundledFiles files = new BundledFiles(new HashMap<>(), new HashMap<>());
+    if (BundledFiles.class.getResource(FOLDER + CONTENTS) == null) {
+      return files;
+    }
+    for (String name : names(new String(WebLibrary.read(FOLDER + CONTENTS), UTF_8), own)) {
+      (name.startsWith(ALONE) ? files.alone : files.together)
+          .put(
+              StaticFiles.PAGE + name.substring(name.indexOf('/') + 1),
+              PageFile.of(PageFile.typeOf(name), WebLibrary.read(FOLDER + name), false));
+    }
+    return files;
+  }
+
+  /**
+   * What the files are called; none when they were made of other modules, as it is while somebody
+   * works on these.
+   *
+   * @param contents a line for each file, then one for each module with its SHA-256
+   */
+  static List<String> names(String contents, Map<String, PageFile> own) {
+    List<String> names = new ArrayList<>();
+    for (String line : contents.lines().toList()) {
+      int end = line.indexOf(' ');
+      if (end < 0) {
+        names.add(line);
+        continue;
+      }
+      PageFile module = own.get(StaticFiles.PAGE + line.substring(0, end));
+      if (module == null || !module.has(line.substring(end + 1))) {
+        LOG.info("Browsers load the pages' modules one by one: the build had another {}", line);
+        return List.of();
+      }
+    }
+    return names;
+  }
+}

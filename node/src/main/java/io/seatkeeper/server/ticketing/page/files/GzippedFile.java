@@ -1,0 +1,35 @@
+package io.seatkeeper.server.ticketing.page.files;
+
+import io.vertx.core.buffer.Buffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A file in gzip. A small one is compressed when somebody first asks for it: most of the hundreds
+ * are never asked for, and a node that starts has buyers waiting. A large one is compressed at
+ * once, since that would hold up other requests. Safe for concurrent use.
+ */
+public final class GzippedFile {
+  private static final int SMALL_BYTES = 64 * 1024;
+
+  private final Buffer plain;
+  private volatile @Nullable Buffer gzip;
+
+  GzippedFile(Buffer plain) {
+    this.plain = plain;
+    this.gzip = plain.length() > SMALL_BYTES ? compress(plain) : null;
+  }
+
+  private static Buffer compress(Buffer plain) {
+    return Buffer.buffer(PageFile.compress(plain.getBytes()));
+  }
+
+  /** Two who ask first at the same time both do the work. */
+  public Buffer bytes() {
+    Buffer known = gzip;
+    if (known == null) {
+      known = compress(plain);
+      gzip = known;
+    }
+    return known;
+  }
+}

@@ -1,0 +1,27 @@
+package io.seatkeeper.server.ticketing.page.files;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Where browsers find the libraries that modules import by their names. */
+public final class ImportMap {
+  /** What modules get as {@code lit}: texts that go on changing when a browser translates them. */
+  private static final String LASTING_LIT = "/page/lasting-lit.js";
+
+  public static final String JSON = write();
+
+  private ImportMap() {}
+
+  private static String write() {
+    Map<String, String> names = new LinkedHashMap<>();
+    for (WebLibrary library : WebLibrary.ALL) {
+      boolean lit = library.module().equals("lit");
+      names.put(library.module(), lit ? LASTING_LIT : library.base() + library.entry());
+      names.put(library.module() + "/", library.base());
+    }
+    return names.entrySet().stream()
+        .map(name -> '"' + name.getKey() + "\":\"" + name.getValue() + '"')
+        .collect(Collectors.joining(",", "{\"imports\":{", "}}"));
+  }
+}

@@ -1,0 +1,87 @@
+package io.seatkeeper.server.ticketing.page.files;
+
+import io.vertx.core.buffer.Buffer;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
+import java.util.zip.GZIPOutputStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One file of the page, ready to be sent.
+ *
+ * @param plain the content
+ * @param gzip the content, compressed
+ * @param etag names the content, quoted
+ * @param forever whether the content of its path never changes
+ */
+public record PageFile(
+    String contentType, Buffer plain, GzippedFile gzip, String etag, boolean forever) {
+  /** Begins the query of an address that names the content. */
+  public static final String VERSION = "v=";
+
+  private static final int ETAG_START = 3;
+  private static final int VERSION_CHARS = 10;
+
+  public static PageFile of(String contentType, byte[] content, boolean forever) {
+    String digest = Base64.getUrlEncoder().withoutPadding().encodeToString(sha256(content));
+    Buffer plain = Buffer.buffer(content);
+    return new PageFile(contentType, plain, new GzippedFile(plain), etagOf(digest), forever);
+  }
+
+  /** Names the content in an address. */
+  public String version() {
+    return etag.substring(ETAG_START, ETAG_START + VERSION_CHARS);
+  }
+
+  /** Whether a request with this query asks for exactly this content. */
+  public boolean isExact(@Nullable String query) {
+    return forever || (VERSION + version()).equals(query);
+  }
+
+  /** The same at a path whose content never changes. */
+  PageFile keptForever() {
+    return new PageFile(contentType, plain, gzip, etag, true);
+  }
+
+  /** Whether the content has this SHA-256, in URL-safe Base64. */
+  boolean has(String digest) {
+    return etag.equals(etagOf(digest));
+  }
+
+  private static String etagOf(String digest) {
+    return "W/\"" + digest.substring(0, 22) + '"';
+  }
+
+  /** The type of a file by its name's ending. */
+  public static String typeOf(String name) {
+    return switch (name.substring(name.lastIndexOf('.') + 1)) {
+      case "js", "mjs" -> "text/javascript; charset=utf-8";
+      case "css" -> "text/css; charset=utf-8";
+      case "svg" -> "image/svg+xml";
+      case "json" -> "application/json";
+      default -> throw new IllegalArgumentException("no content type for " + name);
+    };
+  }
+
+  public static byte[] sha256(byte[] content) {
+    try {
+      return MessageDigest.getInstance("SHA-256").digest(content);
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every Java has SHA-256", e);
+    }
+  }
+
+  public static byte[] compress(byte[] content) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream(content.length / 2 + 64);
+    try (GZIPOutputStream gzip = new GZIPOutputStream(bytes)) {
+      gzip.write(content);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return bytes.toByteArray();
+  }
+}

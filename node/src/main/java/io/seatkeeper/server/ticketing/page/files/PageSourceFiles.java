@@ -1,0 +1,82 @@
+package io.seatkeeper.server.ticketing.page.files;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URISyntaxException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The pages' own files: in folders by purpose, and all of them below {@code /page}. */
+public final class PageSourceFiles {
+  public static final List<String> FOLDERS =
+      List.of(
+          "base",
+          "text",
+          "map",
+          "purchase",
+          "shop",
+          "line",
+          "office",
+          "draw",
+          "shows",
+          "samples",
+          "door");
+
+  /** What reads QR codes comes from a module of its own. */
+  private static final String PICTURE_READER = "picture-reader.js";
+
+  private PageSourceFiles() {}
+
+  /** What browsers load besides the documents, by its path. */
+  public static Map<String, PageFile> all() {
+    try {
+      Path classes =
+          Path.of(
+              PageSourceFiles.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+      if (Files.isDirectory(classes)) {
+        return read(classes);
+      }
+      try (FileSystem jar = FileSystems.newFileSystem(classes)) {
+        return read(jar.getPath("/"));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } catch (URISyntaxException e) {
+      throw new IllegalStateException("a class path has URLs", e);
+    }
+  }
+
+  private static Map<String, PageFile> read(Path classes) throws IOException {
+    Map<String, PageFile> files = new HashMap<>();
+    files.put(
+        "/page/" + PICTURE_READER,
+        PageFile.of(
+            PageFile.typeOf(PICTURE_READER),
+            WebLibrary.read("/page/reader/" + PICTURE_READER),
+            false));
+    for (String folder : FOLDERS) {
+      try (Stream<Path> found = Files.list(classes.resolve("page").resolve(folder))) {
+        for (Path file : found.filter(PageSourceFiles::isServed).toList()) {
+          String name = String.valueOf(file.getFileName());
+          String path = "/page/" + name;
+          if (files.put(path, PageFile.of(PageFile.typeOf(name), Files.readAllBytes(file), false))
+              != null) {
+            throw new IllegalStateException("two files would answer at " + path);
+          }
+        }
+      }
+    }
+    return files;
+  }
+
+  /** Documents have paths of their own, and folders within are not for browsers. */
+  public static boolean isServed(Path path) {
+    return Files.isRegularFile(path) && !path.toString().endsWith(".html");
+  }
+}

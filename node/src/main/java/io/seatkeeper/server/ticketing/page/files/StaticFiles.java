@@ -1,0 +1,57 @@
+package io.seatkeeper.server.ticketing.page.files;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/**
+ * Serves the static files that come with the program. The pages' own files answer twice: below
+ * {@code /page/}, where every release has them, and in a folder that is named after all their
+ * content. Browsers keep that folder for ever, and a page that loads from it never mixes two
+ * releases.
+ *
+ * @param folder the path of that folder, with a slash at its end
+ * @param files by path
+ */
+public record StaticFiles(String folder, Map<String, PageFile> files) {
+  public static final String PAGE = "/page/";
+
+  /** Only beside the door's page they may answer for it, and start without a network. */
+  public static final List<String> DOOR_WORKERS = List.of("/door-worker.js", "/door-reader.js");
+
+  private static final int NAME_BYTES = 6;
+
+  /** Read once, however many nodes a process has. */
+  public static final StaticFiles OURS = read();
+
+  private static StaticFiles read() {
+    Map<String, PageFile> own = PageSourceFiles.all();
+    return of(own, BundledFiles.of(own));
+  }
+
+  /** With these files of the pages, by their paths below {@code /page/}. */
+  static StaticFiles of(Map<String, PageFile> own, BundledFiles bundled) {
+    Map<String, PageFile> files = new HashMap<>(own);
+    files.putAll(bundled.alone());
+    Map<String, PageFile> release = new TreeMap<>(files);
+    release.putAll(bundled.together());
+    String folder = PAGE + nameOf(release) + "/";
+    release.forEach(
+        (path, file) -> files.put(folder + path.substring(PAGE.length()), file.keptForever()));
+    DOOR_WORKERS.forEach(
+        path -> files.put(path, Objects.requireNonNull(files.remove("/page" + path))));
+    WebLibrary.ALL.forEach(library -> files.putAll(library.files()));
+    return new StaticFiles(folder, Map.copyOf(files));
+  }
+
+  private static String nameOf(Map<String, PageFile> sorted) {
+    StringBuilder all = new StringBuilder();
+    sorted.forEach((path, file) -> all.append(path).append(file.etag()));
+    return HexFormat.of().formatHex(PageFile.sha256(all.toString().getBytes(UTF_8)), 0, NAME_BYTES);
+  }
+}

@@ -1,0 +1,82 @@
+package io.seatkeeper.server.ticketing.personaldata;
+
+import io.avaje.jsonb.Json;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Who bought an order, as it is kept.
+ *
+ * @param event the key of the event through which the order was bought
+ * @param order its reference
+ * @param name what the buyer is called; empty when that was not said
+ * @param mail where mail goes to; empty for nowhere
+ * @param language the language of that mail, by its two letters; empty for English
+ * @param bought whether the order has been paid: until then it is kept for a short time only
+ * @param mails what became of the mails about the order, the newest of each kind
+ * @param unconfirmed whether the address was said without the secret key, and nobody has shown that
+ *     mail reaches the buyer there
+ * @param told what the buyer knows of the order by mail; null when none said it
+ */
+@Json
+public record Buyer(
+    String event,
+    String order,
+    String name,
+    String mail,
+    String language,
+    boolean bought,
+    List<BuyerMail> mails,
+    boolean unconfirmed,
+    @Nullable NotifiedState told) {
+  public Buyer {
+    // Buyers that an earlier release has kept have none.
+    mails = mails == null ? List.of() : List.copyOf(mails);
+  }
+
+  /** The newest mail of a kind; null when there was none. */
+  public @Nullable BuyerMail mail(String kind) {
+    return mails.stream().filter(each -> each.kind().equals(kind)).findFirst().orElse(null);
+  }
+
+  /** What the buyer knows of money that goes back, in minor units. */
+  public long knownMoneyBack() {
+    return told == null ? 0 : told.moneyBack();
+  }
+
+  /**
+   * The same with a mail in place of the one of its kind.
+   *
+   * @param news what it has told; null for nothing of the order
+   */
+  Buyer with(BuyerMail other, @Nullable NotifiedState news) {
+    List<BuyerMail> others =
+        mails.stream().filter(each -> !each.kind().equals(other.kind())).toList();
+    return new Buyer(
+        event,
+        order,
+        name,
+        mail,
+        language,
+        bought,
+        Stream.concat(others.stream(), Stream.of(other)).toList(),
+        unconfirmed,
+        news == null ? told : news);
+  }
+
+  /** The same whose order has its places in another event by now. */
+  public Buyer movedTo(String other) {
+    return new Buyer(other, order, name, mail, language, bought, mails, unconfirmed, told);
+  }
+
+  /** The same whose order has been paid. */
+  public Buyer whoBought() {
+    return new Buyer(event, order, name, mail, language, true, mails, unconfirmed, told);
+  }
+
+  /** The same whom mail reaches. */
+  public Buyer whoConfirmed() {
+    return new Buyer(event, order, name, mail, language, bought, mails, false, told);
+  }
+}

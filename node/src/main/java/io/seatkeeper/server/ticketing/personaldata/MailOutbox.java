@@ -1,0 +1,158 @@
+package io.seatkeeper.server.ticketing.personaldata;
+
+import io.avaje.jsonb.JsonType;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.replication.personaldata.PersonalDataChange;
+import io.seatkeeper.replication.personaldata.PersonalDataRecord;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
+import io.seatkeeper.server.problem.ProblemException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores the queued emails to buyers, and the results of the others. A mail begins to wait, and
+ * ends, together with a note at its buyer, so none is forgotten and none waits twice.
+ *
+ * <p>Not for event loops. Methods throw as those of {@link PersonalDataStore} do.
+ */
+public final class MailOutbox {
+  private static final String UNSENT = "mail";
+  private static final JsonType<QueuedEmail> WRITTEN = Json.type(QueuedEmail.class);
+  private static final JsonType<QueuedEmail> READ = Json.lenient(QueuedEmail.class);
+
+  private final TimeSource time;
+  private final PersonalDataStore people;
+
+  public MailOutbox(PersonalDataStore people, TimeSource time) {
+    this.time = time;
+    this.people = people;
+  }
+
+  /**
+   * A mail that waits.
+   *
+   * @param group the placement group of its order
+   * @param revision under which it waits
+   */
+  public record Waiting(String workspace, String group, long revision, QueuedEmail mail) {}
+
+  /** The mails of a workspace that wait. */
+  public List<Waiting> waiting(String workspace) {
+    return people.records(workspace, UNSENT, "").stream()
+        .map(record -> waiting(workspace, record))
+        .toList();
+  }
+
+  private static Waiting waiting(String workspace, PersonalDataRecord record) {
+    String[] key = record.key().split("/", 3);
+    return new Waiting(
+        workspace, key[2], record.revision(), READ.fromJson(record.bytes().toArray()));
+  }
+
+  private static String key(String kind, String order, String group) {
+    return kind + "/" + order + "/" + group;
+  }
+
+  /**
+   * Has buyers get a mail, all of them or none.
+   *
+   * @param buyers as last read
+   * @param number tells it from other mails of the kind
+   * @return false when one of them was changed meanwhile, and nothing was done
+   */
+  public boolean announce(String workspace, List<Kept> buyers, String kind, long number)
+      throws InterruptedException {
+    Instant now = time.instant();
+    BuyerMail mail = new BuyerMail(kind, number, BuyerMail.WAITING, now.toString(), "");
+    List<PersonalDataChange> changes = new ArrayList<>();
+    for (Kept kept : buyers) {
+      Buyer buyer = kept.buyer();
+      QueuedEmail unsent =
+          new QueuedEmail(buyer.event(), buyer.order(), kind, number, now.toEpochMilli());
+      changes.add(PersonalDataStore.storing(workspace, kept, buyer.with(mail, null)));
+      changes.add(
+          PersonalDataChange.store(
+              workspace,
+              UNSENT,
+              key(kind, buyer.order(), kept.group()),
+              PersonalDataChange.ANY_REVISION,
+              kept.endsWallMillis(),
+              WRITTEN.toJsonBytes(unsent)));
+    }
+    return change(changes);
+  }
+
+  /**
+   * Notes why a mail still waits. Whoever changes its buyer at the same moment comes first: the
+   * same is noted after the next try.
+   */
+  public void putOff(Waiting waiting, String reason) throws InterruptedException {
+    QueuedEmail mail = waiting.mail;
+    Kept kept = people.buyer(waiting.workspace, waiting.group, mail.order());
+    String since = Instant.ofEpochMilli(mail.since()).toString();
+    BuyerMail put = new BuyerMail(mail.kind(), mail.number(), BuyerMail.WAITING, since, reason);
+    if (kept != null && !kept.buyer().mails().contains(put) && waits(waiting)) {
+      var _ =
+          change(
+              List.of(
+                  PersonalDataStore.storing(
+                      waiting.workspace, kept, kept.buyer().with(put, null))));
+    }
+  }
+
+  /**
+   * Notes what became of a mail: it does not wait any more.
+   *
+   * @param state any but {@link BuyerMail#WAITING}
+   * @param notifiedState what the buyer knows by it; null for nothing of the order
+   */
+  public void settle(
+      Waiting waiting, String state, String reason, @Nullable NotifiedState notifiedState)
+      throws InterruptedException {
+    QueuedEmail mail = waiting.mail;
+    BuyerMail became =
+        new BuyerMail(mail.kind(), mail.number(), state, time.instant().toString(), reason);
+    boolean done = false;
+    while (!done && waits(waiting)) {
+      Kept kept = people.buyer(waiting.workspace, waiting.group, mail.order());
+      done =
+          change(
+              kept == null
+                  ? List.of(end(waiting))
+                  : List.of(
+                      PersonalDataStore.storing(
+                          waiting.workspace, kept, kept.buyer().with(became, notifiedState)),
+                      end(waiting)));
+    }
+  }
+
+  /** Whether it still waits, and not another of its kind in its place. */
+  public boolean waits(Waiting waiting) {
+    PersonalDataRecord record = people.record(waiting.workspace, UNSENT, keyOf(waiting));
+    return record != null && record.revision() == waiting.revision;
+  }
+
+  private static PersonalDataChange end(Waiting waiting) {
+    return PersonalDataChange.forget(waiting.workspace, UNSENT, keyOf(waiting), waiting.revision);
+  }
+
+  private static String keyOf(Waiting waiting) {
+    return key(waiting.mail.kind(), waiting.mail.order(), waiting.group);
+  }
+
+  private boolean change(List<PersonalDataChange> changes) throws InterruptedException {
+    try {
+      people.change(changes);
+      return true;
+    } catch (ProblemException refused) {
+      if (refused.problem().is(Rejection.PAPER_CHANGED)) {
+        return false;
+      }
+      throw refused;
+    }
+  }
+}

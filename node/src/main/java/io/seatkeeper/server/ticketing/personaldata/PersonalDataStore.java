@@ -1,0 +1,317 @@
+package io.seatkeeper.server.ticketing.personaldata;
+
+import io.avaje.json.JsonException;
+import io.avaje.jsonb.JsonType;
+import io.seatkeeper.core.outcome.Outcome.PaperStored;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.ShardException;
+import io.seatkeeper.replication.personaldata.PersonalDataChange;
+import io.seatkeeper.replication.personaldata.PersonalDataLog;
+import io.seatkeeper.replication.personaldata.PersonalDataRecord;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.Problems;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores a workspace's personal data, on every node. Nothing of it is in the sales log, in texts
+ * that are logged or in figures, and a record goes by itself when its time is over.
+ *
+ * <p>Every method may throw a {@link io.seatkeeper.server.problem.ProblemException}: when a change
+ * is refused, or while the node does not answer about people. Changes wait for the log: they are
+ * not for event loops.
+ */
+public final class PersonalDataStore {
+  /** The kind of records that say who bought an order. */
+  static final String ORDER = "order";
+
+  private static final Duration CATCH_UP = Duration.ofSeconds(5);
+  private static final Duration PATIENCE = Duration.ofSeconds(3);
+  private static final Duration PAUSE = Duration.ofMillis(20);
+  private static final JsonType<Buyer> WRITTEN = Json.type(Buyer.class);
+  private static final JsonType<Buyer> BUYER = Json.lenient(Buyer.class);
+  private static final JsonType<DataSubject> CONCERNED = Json.lenient(DataSubject.class);
+
+  private final TimeSource time;
+  private final PersonalDataLog log;
+
+  public PersonalDataStore(PersonalDataLog log, TimeSource time) {
+    this.time = time;
+    this.log = log;
+  }
+
+  /**
+   * The buyer of an order as it was stored.
+   *
+   * @param group the order's placement group, in which its reference is unique
+   * @param revision under which it was stored; 0 when nothing is kept
+   * @param endsWallMillis when it goes by itself
+   */
+  public record Kept(String group, long revision, long endsWallMillis, Buyer buyer) {}
+
+  /** Whether this node answers about people now. */
+  public boolean isOpen() {
+    return log.isOpen();
+  }
+
+  /** Whether this node leads the log: work that is to be done once in a cluster is its. */
+  public boolean isLeader() {
+    return log.isLeader();
+  }
+
+  /** The buyer of an order; null when nothing is kept. */
+  public @Nullable Kept buyer(String workspace, String group, String order) {
+    PersonalDataRecord record = record(workspace, ORDER, key(group, order));
+    return record == null ? null : kept(record);
+  }
+
+  /**
+   * Keeps who bought an order.
+   *
+   * @param revision the revision that must be there; 0 for none
+   * @return the new revision
+   */
+  public long keep(String workspace, String group, long revision, long endsWallMillis, Buyer buyer)
+      throws InterruptedException {
+    return store(
+        workspace,
+        ORDER,
+        key(group, buyer.order()),
+        revision,
+        endsWallMillis,
+        WRITTEN.toJsonBytes(buyer));
+  }
+
+  /** What the buyers of some orders of a group are called, by order; without those nobody knows. */
+  public Map<String, String> names(String workspace, String group, Collection<String> orders) {
+    List<PersonalDataRecord> records = new ArrayList<>();
+    read(
+        () ->
+            log.read(
+                view -> {
+                  for (String order : orders) {
+                    PersonalDataRecord record = view.record(workspace, ORDER, key(group, order));
+                    if (record != null) {
+                      records.add(record);
+                    }
+                  }
+                  return records;
+                }));
+    Map<String, String> names = new HashMap<>();
+    for (PersonalDataRecord record : records) {
+      Buyer buyer = kept(record).buyer();
+      names.put(buyer.order(), buyer.name());
+    }
+    return names;
+  }
+
+  /** What stores a buyer in place of the one that was read. */
+  static PersonalDataChange storing(String workspace, Kept kept, Buyer buyer) {
+    return PersonalDataChange.store(
+        workspace,
+        ORDER,
+        key(kept.group, buyer.order()),
+        kept.revision,
+        kept.endsWallMillis,
+        WRITTEN.toJsonBytes(buyer));
+  }
+
+  /** Forgets who bought an order. */
+  public void forgetBuyer(String workspace, String group, String order)
+      throws InterruptedException {
+    forget(workspace, ORDER, key(group, order));
+  }
+
+  /** All buyers of a workspace. */
+  public List<Kept> buyers(String workspace) {
+    return records(workspace, ORDER, "").stream().map(PersonalDataStore::kept).toList();
+  }
+
+  /**
+   * The orders whose buyer's name or address, to whom receipts are made out, or whose reference,
+   * has each word of a text: without regard to case and accents, with umlauts typed as {@code ae},
+   * too.
+   */
+  public List<Kept> find(String workspace, String text, int most) {
+    List<SearchText> words = SearchText.words(text);
+    if (words.isEmpty()) {
+      return List.of();
+    }
+    Map<String, ReceiptRecipientStore.Found> recipients = new LinkedHashMap<>();
+    for (PersonalDataRecord record : records(workspace, ReceiptRecipientStore.KIND, "")) {
+      recipients.put(record.key(), ReceiptRecipientStore.found(record));
+    }
+    List<Kept> found = new ArrayList<>();
+    for (PersonalDataRecord record : records(workspace, ORDER, "")) {
+      Kept kept = kept(record);
+      ReceiptRecipientStore.Found recipient = recipients.remove(record.key());
+      if (has(kept, recipient == null ? "" : recipient.recipient().name(), words)) {
+        found.add(kept);
+        if (found.size() == most) {
+          return found;
+        }
+      }
+    }
+    recipients.values().stream()
+        .map(ReceiptRecipientStore.Found::asBuyer)
+        .filter(kept -> has(kept, "", words))
+        .limit(most - found.size())
+        .forEach(found::add);
+    return found;
+  }
+
+  private static boolean has(Kept kept, String recipient, List<SearchText> words) {
+    Buyer buyer = kept.buyer();
+    SearchText told =
+        SearchText.of(String.join(" ", buyer.name(), buyer.mail(), buyer.order(), recipient));
+    return words.stream().allMatch(told::has);
+  }
+
+  /** Everything that is kept about who has a mail address, of every kind. */
+  public List<PersonalDataRecord> about(String workspace, String mail) {
+    return all(workspace).stream().filter(record -> isAbout(record, mail)).toList();
+  }
+
+  /** Whom a record is about, and which order. */
+  public static DataSubject concerned(PersonalDataRecord record) {
+    return CONCERNED.fromJson(record.bytes().toArray());
+  }
+
+  /**
+   * Forgets everything about who has a mail address.
+   *
+   * @return how many records that were
+   */
+  public int forgetAll(String workspace, String mail) throws InterruptedException {
+    List<PersonalDataRecord> records = about(workspace, mail);
+    change(
+        records.stream()
+            .map(
+                record ->
+                    PersonalDataChange.forget(
+                        workspace, record.kind(), record.key(), PersonalDataChange.ANY_REVISION))
+            .toList());
+    return records.size();
+  }
+
+  private static boolean isAbout(PersonalDataRecord record, String mail) {
+    try {
+      String its = concerned(record).mail();
+      return its != null
+          && !its.isEmpty()
+          && its.toLowerCase(Locale.ROOT).equals(mail.strip().toLowerCase(Locale.ROOT));
+    } catch (JsonException | IllegalStateException _) {
+      return false;
+    }
+  }
+
+  private static Kept kept(PersonalDataRecord record) {
+    String group = record.key().substring(record.key().indexOf('/') + 1);
+    return new Kept(
+        group,
+        record.revision(),
+        record.endsWallMillis(),
+        BUYER.fromJson(record.bytes().toArray()));
+  }
+
+  static String key(String group, String order) {
+    return order + "/" + group;
+  }
+
+  /** A record of any kind; null when there is none. */
+  public @Nullable PersonalDataRecord record(String workspace, String kind, String key) {
+    return read(() -> log.read(view -> view.record(workspace, kind, key)));
+  }
+
+  /** The records of a kind whose keys begin with a text, by key. */
+  public List<PersonalDataRecord> records(String workspace, String kind, String beginning) {
+    return read(() -> log.read(view -> view.records(workspace, kind, beginning)));
+  }
+
+  /** All records of a workspace. */
+  public List<PersonalDataRecord> all(String workspace) {
+    return read(() -> log.read(view -> view.records(workspace)));
+  }
+
+  /**
+   * Stores a record of any kind.
+   *
+   * @param key nothing that says who the person is
+   * @param revision the revision that must be there; 0 for none, {@link
+   *     PersonalDataChange#ANY_REVISION} for whatever is
+   * @param endsWallMillis when it goes by itself
+   * @param json an object as {@link DataSubject} says
+   * @return the new revision
+   */
+  public long store(
+      String workspace, String kind, String key, long revision, long endsWallMillis, byte[] json)
+      throws InterruptedException {
+    return change(
+        List.of(PersonalDataChange.store(workspace, kind, key, revision, endsWallMillis, json)));
+  }
+
+  /** Forgets a record of any kind; nothing happens where there is none. */
+  public void forget(String workspace, String kind, String key) throws InterruptedException {
+    change(
+        List.of(PersonalDataChange.forget(workspace, kind, key, PersonalDataChange.ANY_REVISION)));
+  }
+
+  /**
+   * Stores and forgets several records, all of them or none.
+   *
+   * @return the revision of what was stored
+   */
+  public long change(List<PersonalDataChange> changes) throws InterruptedException {
+    if (changes.isEmpty()) {
+      return 0;
+    }
+    awaitOpen();
+    try {
+      Reply reply = log.change(changes).get();
+      if (reply.outcome() instanceof Refused refused) {
+        throw Problem.of(refused).thrown();
+      }
+      log.await(reply, CATCH_UP).get();
+      return ((PaperStored) reply.outcome()).revision();
+    } catch (ExecutionException e) {
+      throw Problems.of(e).thrown();
+    }
+  }
+
+  /** A node that has just started answers in a moment. */
+  private void awaitOpen() {
+    long beganNanos = time.nanos();
+    while (!log.isOpen()
+        && time.nanos() - beganNanos < PATIENCE.toNanos()
+        && !Thread.currentThread().isInterrupted()) {
+      LockSupport.parkNanos(PAUSE.toNanos());
+    }
+  }
+
+  /** Reads what the node may not answer yet. */
+  @FunctionalInterface
+  private interface Reading<T extends @Nullable Object> {
+    T read();
+  }
+
+  private <T extends @Nullable Object> T read(Reading<T> reading) {
+    awaitOpen();
+    try {
+      return reading.read();
+    } catch (ShardException e) {
+      throw Problems.of(e).thrown();
+    }
+  }
+}

@@ -1,0 +1,131 @@
+package io.seatkeeper.server.ticketing.personaldata;
+
+import io.avaje.jsonb.Json;
+import io.avaje.jsonb.JsonType;
+import io.seatkeeper.replication.personaldata.PersonalDataChange;
+import io.seatkeeper.replication.personaldata.PersonalDataRecord;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores the recipients of receipts that are not the buyer: a company, for instance. Kept as long
+ * as the buyer, and found and forgotten with the buyer's mail address.
+ *
+ * <p>Not for event loops. Methods throw as those of {@link PersonalDataStore} do.
+ */
+public final class ReceiptRecipientStore {
+  /** The kind of the records. */
+  static final String KIND = "recipient";
+
+  private static final JsonType<KeptRecipient> WRITTEN =
+      io.seatkeeper.server.json.Json.type(KeptRecipient.class);
+  private static final JsonType<KeptRecipient> READ =
+      io.seatkeeper.server.json.Json.lenient(KeptRecipient.class);
+
+  private final PersonalDataStore people;
+
+  public ReceiptRecipientStore(PersonalDataStore people) {
+    this.people = people;
+  }
+
+  /**
+   * A recipient as it is kept.
+   *
+   * @param event the key of the event through which the order was bought
+   * @param mail the buyer's; empty when nobody has said it
+   */
+  @Json
+  public record KeptRecipient(
+      String event, String order, String mail, String name, String address, String vatNumber) {
+    KeptRecipient withMail(String other) {
+      return new KeptRecipient(event, order, other, name, address, vatNumber);
+    }
+  }
+
+  /**
+   * The same with where it is kept.
+   *
+   * @param group the order's placement group
+   */
+  public record Found(String group, long revision, long endsWallMillis, KeptRecipient recipient) {
+    /** The same for an order of which no buyer is kept. */
+    PersonalDataStore.Kept asBuyer() {
+      Buyer buyer =
+          new Buyer(
+              recipient.event,
+              recipient.order,
+              recipient.name,
+              recipient.mail,
+              "",
+              true,
+              List.of(),
+              false,
+              null);
+      return new PersonalDataStore.Kept(group, 0, endsWallMillis, buyer);
+    }
+  }
+
+  /** The recipient of an order's receipts; null when it is the buyer. */
+  public @Nullable KeptRecipient of(String workspace, String group, String order) {
+    PersonalDataRecord record = people.record(workspace, KIND, key(group, order));
+    return record == null ? null : found(record).recipient;
+  }
+
+  /** All of a workspace. */
+  public List<Found> all(String workspace) {
+    return people.records(workspace, KIND, "").stream().map(ReceiptRecipientStore::found).toList();
+  }
+
+  /** Keeps a recipient in place of whatever was there. */
+  public void keep(String workspace, String group, long endsWallMillis, KeptRecipient recipient)
+      throws InterruptedException {
+    store(workspace, group, PersonalDataChange.ANY_REVISION, endsWallMillis, recipient);
+  }
+
+  /** Keeps one until another time, unless it was changed meanwhile. */
+  public void keepUntil(String workspace, Found found, long endsWallMillis)
+      throws InterruptedException {
+    store(workspace, found.group, found.revision, endsWallMillis, found.recipient);
+  }
+
+  /** Notes that the buyer has another mail address. */
+  public void follow(String workspace, String group, String order, String mail)
+      throws InterruptedException {
+    PersonalDataRecord record = people.record(workspace, KIND, key(group, order));
+    if (record != null && !found(record).recipient.mail.equals(mail)) {
+      KeptRecipient known = found(record).recipient;
+      store(workspace, group, record.revision(), record.endsWallMillis(), known.withMail(mail));
+    }
+  }
+
+  /** Forgets a recipient, if there is one. */
+  public void forget(String workspace, String group, String order) throws InterruptedException {
+    if (people.record(workspace, KIND, key(group, order)) != null) {
+      people.forget(workspace, KIND, key(group, order));
+    }
+  }
+
+  private void store(
+      String workspace, String group, long revision, long endsWallMillis, KeptRecipient recipient)
+      throws InterruptedException {
+    people.store(
+        workspace,
+        KIND,
+        key(group, recipient.order),
+        revision,
+        endsWallMillis,
+        WRITTEN.toJsonBytes(recipient));
+  }
+
+  static Found found(PersonalDataRecord record) {
+    return new Found(
+        record.key().substring(record.key().indexOf('/') + 1),
+        record.revision(),
+        record.endsWallMillis(),
+        READ.fromJson(record.bytes().toArray()));
+  }
+
+  private static String key(String group, String order) {
+    return order + "/" + group;
+  }
+}

@@ -1,0 +1,204 @@
+package io.seatkeeper.server.ticketing.receipt;
+
+import io.seatkeeper.core.state.OrderLine;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.server.ticketing.receipt.OrderRevisions.Correction;
+import io.seatkeeper.server.ticketing.receipt.PricePart.Kind;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Rebuilds an order's charges, one correction at a time. Each correction's tax is the tax of what
+ * the order costs after it, less what was told before: so an order's receipts always come to the
+ * tax on their sum.
+ */
+public final class OrderChargeReplay {
+  private static final Comparator<OrderLine> BY_PLACE =
+      Comparator.comparingInt(OrderLine::event)
+          .thenComparingInt(OrderLine::object)
+          .thenComparing(OrderLine::ticketType)
+          .thenComparingLong(OrderLine::price);
+
+  private final OrderView order;
+  private final IntFunction<TaxRates> rates;
+  private final boolean included;
+  private final List<PricePart> charges = new ArrayList<>();
+  private final List<ReceiptAmounts> statements = new ArrayList<>();
+  private List<TaxSum> told = List.of();
+
+  private OrderChargeReplay(OrderView order, IntFunction<TaxRates> rates, boolean included) {
+    this.order = order;
+    this.rates = rates;
+    this.included = included;
+  }
+
+  /**
+   * What the receipts of a paid order say.
+   *
+   * @param turns how it stood since it was paid, the first one first; there is at least one
+   * @param rates those of its events
+   * @param included whether the tax is in the prices that buyers read
+   */
+  public static List<ReceiptAmounts> statements(
+      OrderView order, List<OrderRevision> turns, IntFunction<TaxRates> rates, boolean included) {
+    return changes(order, turns, rates, included).stream()
+        .filter(change -> !change.taxes().isEmpty())
+        .map(
+            change ->
+                new ReceiptAmounts(change.wallMillis(), joined(change.charges()), change.taxes()))
+        .toList();
+  }
+
+  /** The same charge by charge, and with the changes that changed no amount. */
+  public static List<ReceiptAmounts> changes(
+      OrderView order, List<OrderRevision> turns, IntFunction<TaxRates> rates, boolean included) {
+    OrderChargeReplay replay = new OrderChargeReplay(order, rates, included);
+    OrderRevisions revisions = OrderRevisions.of(order, turns);
+    replay.pay(revisions);
+    revisions.corrections().forEach(replay::correct);
+    turns.stream().filter(revision -> !revision.booked()).findFirst().ifPresent(replay::end);
+    return replay.statements;
+  }
+
+  private void pay(OrderRevisions revisions) {
+    List<PricePart> paid = new ArrayList<>(of(revisions.first()));
+    if (order.orderFee() > 0) {
+      paid.add(new PricePart(Kind.FEE, null, fees(order.event()), order.orderFee(), 1));
+    }
+    long rest = revisions.firstTotal() - sum(paid);
+    if (rest != 0) {
+      paid.add(new PricePart(Kind.ALLOWANCE, null, fees(order.event()), rest, 1));
+    }
+    state(revisions.wallMillis(), paid);
+  }
+
+  private void correct(Correction correction) {
+    List<PricePart> changed = new ArrayList<>();
+    of(correction.returned()).forEach(charge -> changed.add(charge.back()));
+    changed.addAll(of(correction.taken()));
+    if (correction.adjusted() > 0) {
+      changed.addAll(kept(correction.returned(), correction.adjusted()));
+    } else if (correction.adjusted() < 0) {
+      changed.addAll(allowance(changed, -correction.adjusted()));
+    }
+    state(correction.wallMillis(), changed);
+  }
+
+  /** Everything is given back but what was kept, before and now. */
+  private void end(OrderRevision revision) {
+    List<PricePart> changed = new ArrayList<>();
+    long kept = 0;
+    for (PricePart charge : charges) {
+      if (charge.kind() == Kind.KEPT) {
+        kept += charge.amount();
+      } else {
+        changed.add(charge.back());
+      }
+    }
+    long more = OrderRevisions.keptAtEnd(order) - kept;
+    changed.addAll(more == 0 ? List.of() : kept(order.lines(), more));
+    state(revision.wallMillis(), changed);
+  }
+
+  private void state(long wallMillis, List<PricePart> changed) {
+    charges.addAll(changed);
+    List<TaxSum> now = TaxSum.of(charges, included);
+    statements.add(new ReceiptAmounts(wallMillis, changed, TaxSum.change(told, now)));
+    told = now;
+  }
+
+  /** Tickets and their fees, in an order that does not depend on what became of them. */
+  private List<PricePart> of(List<OrderLine> lines) {
+    Map<OrderLine, Integer> quantities = new LinkedHashMap<>();
+    lines.stream()
+        .sorted(BY_PLACE)
+        .forEach(line -> quantities.merge(line.of(1), line.quantity(), Integer::sum));
+    List<PricePart> found = new ArrayList<>();
+    quantities.forEach(
+        (line, quantity) -> {
+          TaxRate rate = rates.apply(line.event()).ofTickets(line.ticketType());
+          found.add(new PricePart(Kind.TICKET, line, rate, line.price(), quantity));
+          if (line.fee() > 0) {
+            found.add(
+                new PricePart(Kind.FEE, null, line, fees(line.event()), line.fee(), quantity));
+          }
+        });
+    return found;
+  }
+
+  private TaxRate fees(int event) {
+    return rates.apply(event).ofFees();
+  }
+
+  /** The fees are what is kept first; after them the prices, place by place. */
+  private List<PricePart> kept(List<OrderLine> returned, long amount) {
+    Map<TaxRate, Long> parts = new LinkedHashMap<>();
+    long left = amount;
+    for (OrderLine line : returned) {
+      long fee = Math.min(left, line.fee() * line.quantity());
+      parts.merge(fees(line.event()), fee, Long::sum);
+      left -= fee;
+    }
+    for (OrderLine line : returned) {
+      long price = Math.min(left, line.price() * line.quantity());
+      parts.merge(rates.apply(line.event()).ofTickets(line.ticketType()), price, Long::sum);
+      left -= price;
+    }
+    parts.merge(fees(order.event()), left, Long::sum);
+    return charges(Kind.KEPT, parts, 1);
+  }
+
+  /** What is given without places lowers all prices alike. */
+  private List<PricePart> allowance(List<PricePart> changed, long amount) {
+    List<PricePart> now = new ArrayList<>(charges);
+    now.addAll(changed);
+    List<TaxSum> sums = TaxSum.of(now, included).stream().filter(sum -> sum.gross() > 0).toList();
+    long left = amount;
+    long of = sums.stream().mapToLong(TaxSum::gross).sum();
+    Map<TaxRate, Long> parts = new LinkedHashMap<>();
+    for (TaxSum sum : sums) {
+      long part = Math.round((double) left * sum.gross() / of);
+      parts.merge(sum.rate(), part, Long::sum);
+      left -= part;
+      of -= sum.gross();
+    }
+    parts.merge(fees(order.event()), left, Long::sum);
+    return charges(Kind.ALLOWANCE, parts, -1);
+  }
+
+  private static List<PricePart> charges(Kind kind, Map<TaxRate, Long> parts, int quantity) {
+    return parts.entrySet().stream()
+        .filter(part -> part.getValue() != 0)
+        .map(part -> new PricePart(kind, null, part.getKey(), part.getValue(), quantity))
+        .toList();
+  }
+
+  private static long sum(List<PricePart> charges) {
+    return charges.stream().mapToLong(PricePart::amount).sum();
+  }
+
+  /** What a charge on paper is about: equal ones are one line. */
+  private record Item(Kind kind, @Nullable OrderLine line, TaxRate rate, long each) {}
+
+  private static List<PricePart> joined(List<PricePart> charges) {
+    Map<Item, Integer> items = new LinkedHashMap<>();
+    for (PricePart charge : charges) {
+      Item item = new Item(charge.kind(), charge.line(), charge.rate(), charge.each());
+      items.merge(item, charge.quantity(), Integer::sum);
+    }
+    List<PricePart> joined = new ArrayList<>();
+    items.forEach(
+        (item, quantity) -> {
+          if (quantity != 0) {
+            joined.add(new PricePart(item.kind, item.line, item.rate, item.each, quantity));
+          }
+        });
+    joined.sort(Comparator.comparing(PricePart::kind));
+    return joined;
+  }
+}

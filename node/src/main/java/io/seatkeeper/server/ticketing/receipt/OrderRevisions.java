@@ -1,0 +1,124 @@
+package io.seatkeeper.server.ticketing.receipt;
+
+import io.seatkeeper.core.state.OrderCorrections.Adjustment;
+import io.seatkeeper.core.state.OrderLine;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.server.ticketing.receipt.OrderRevision.Taken;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+
+/**
+ * The first state of a paid order, and each of its corrections. The order knows what it has and all
+ * that it ever gave back; its trail knows what each correction changed. So this goes back from the
+ * order as it is, correction by correction.
+ *
+ * @param first the lines that were paid
+ * @param firstTotal what they cost with the order's fee
+ */
+public record OrderRevisions(
+    long wallMillis, List<OrderLine> first, long firstTotal, List<Correction> corrections) {
+  /**
+   * A correction.
+   *
+   * @param adjusted what the order costs more by it, besides its lines: what was kept, less what
+   *     was given for nothing
+   */
+  public record Correction(
+      long wallMillis, List<OrderLine> returned, List<OrderLine> taken, long adjusted) {}
+
+  /**
+   * The past of an order.
+   *
+   * @param turns how it stood since it was paid, the first one first; there is at least one
+   */
+  public static OrderRevisions of(OrderView order, List<OrderRevision> turns) {
+    List<OrderLine> lines = new ArrayList<>(order.lines());
+    List<OrderLine> returned = new ArrayList<>(order.corrections().returned());
+    Deque<Correction> corrections = new ArrayDeque<>();
+    for (int at = turns.size() - 1; at > 0; at--) {
+      OrderRevision revision = turns.get(at);
+      OrderRevision before = turns.get(at - 1);
+      if (revision.isCorrectionOf(before)) {
+        List<OrderLine> taken = takeOff(lines, revision.taken());
+        int left = Math.max(0, returned.size() - revision.returned());
+        List<OrderLine> back = List.copyOf(returned.subList(left, returned.size()));
+        returned.subList(left, returned.size()).clear();
+        back.forEach(line -> putBack(lines, line));
+        long adjusted = revision.total() - before.total() - sum(taken) + sum(back);
+        corrections.addFirst(new Correction(revision.wallMillis(), back, taken, adjusted));
+      }
+    }
+    OrderRevision paid = turns.getFirst();
+    return new OrderRevisions(
+        paid.wallMillis(), List.copyOf(lines), paid.total(), List.copyOf(corrections));
+  }
+
+  /** When something of an event first came on a receipt. */
+  public long since(int event) {
+    return first.stream().anyMatch(line -> line.event() == event)
+        ? wallMillis
+        : corrections.stream()
+            .filter(each -> each.taken.stream().anyMatch(line -> line.event() == event))
+            .mapToLong(Correction::wallMillis)
+            .findFirst()
+            .orElse(wallMillis);
+  }
+
+  /** What a correction added stands behind what the order had before. */
+  private static List<OrderLine> takeOff(List<OrderLine> lines, List<Taken> taken) {
+    List<OrderLine> found = new ArrayList<>();
+    for (Taken place : taken.reversed()) {
+      int at = placeOf(lines, place);
+      if (at >= 0) {
+        OrderLine line = lines.get(at);
+        found.addFirst(line.of(place.quantity()));
+        if (line.quantity() == place.quantity()) {
+          lines.remove(at);
+        } else {
+          lines.set(at, line.of(line.quantity() - place.quantity()));
+        }
+      }
+    }
+    return found;
+  }
+
+  private static int placeOf(List<OrderLine> lines, Taken place) {
+    int larger = -1;
+    for (int at = lines.size() - 1; at >= 0; at--) {
+      OrderLine line = lines.get(at);
+      if (line.event() == place.event() && line.object() == place.object()) {
+        if (line.quantity() == place.quantity()) {
+          return at;
+        }
+        larger = larger < 0 && line.quantity() > place.quantity() ? at : larger;
+      }
+    }
+    return larger;
+  }
+
+  private static void putBack(List<OrderLine> lines, OrderLine returned) {
+    for (int at = 0; at < lines.size(); at++) {
+      OrderLine line = lines.get(at);
+      if (line.of(1).equals(returned.of(1))) {
+        lines.set(at, line.of(line.quantity() + returned.quantity()));
+        return;
+      }
+    }
+    lines.addFirst(returned);
+  }
+
+  static long sum(List<OrderLine> lines) {
+    return lines.stream().mapToLong(OrderLine::amount).sum();
+  }
+
+  /** What the organiser may keep of an order that has ended. */
+  static long keptAtEnd(OrderView order) {
+    long kept = order.corrections().keptAtEnd();
+    for (Adjustment each : order.corrections().adjustments()) {
+      kept += Math.max(0, each.amount());
+    }
+    return kept;
+  }
+}

@@ -1,0 +1,39 @@
+package io.seatkeeper.server.ticketing.receipt;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The amounts of one receipt: the first of an order, or a correction.
+ *
+ * @param charges what is paid for, or given back
+ * @param taxes the same by rate
+ */
+public record ReceiptAmounts(long wallMillis, List<PricePart> charges, List<TaxSum> taxes) {
+  public long net() {
+    return taxes.stream().mapToLong(TaxSum::net).sum();
+  }
+
+  /** The tax in each of its charges. What rounding leaves goes to the last one of a rate. */
+  public long[] taxOfCharges() {
+    long[] parts = new long[charges.size()];
+    Map<TaxRate, Integer> last = new HashMap<>();
+    Map<TaxRate, Long> left = new HashMap<>();
+    taxes.forEach(sum -> left.put(sum.rate(), sum.tax()));
+    for (int at = 0; at < parts.length; at++) {
+      PricePart charge = charges.get(at);
+      parts[at] = (charge.each() - charge.rate().net(charge.each())) * charge.quantity();
+      left.merge(charge.rate(), -parts[at], Long::sum);
+      if (charge.each() != 0) {
+        last.put(charge.rate(), at);
+      }
+    }
+    last.forEach((rate, at) -> parts[at] += left.getOrDefault(rate, 0L));
+    return parts;
+  }
+
+  public long gross() {
+    return taxes.stream().mapToLong(TaxSum::gross).sum();
+  }
+}

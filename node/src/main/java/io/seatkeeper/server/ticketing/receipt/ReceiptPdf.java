@@ -1,0 +1,166 @@
+package io.seatkeeper.server.ticketing.receipt;
+
+import io.seatkeeper.server.ticketing.page.ReceiptTexts;
+import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.Receipt;
+import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.ReceiptLine;
+import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.ReceiptSeat;
+import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.ReceiptSeller;
+import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.ReceiptTax;
+import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.Receipts;
+import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.Recipient;
+import io.seatkeeper.server.ticketing.ticket.PdfFonts;
+import io.seatkeeper.server.ticketing.ticket.PdfTextWriter.Style;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.pdfbox.pdmodel.PDDocument;
+import org.apache.pdfbox.pdmodel.PDDocumentInformation;
+
+/** A receipt as a PDF: A4, on as many sheets as its lines need. */
+public final class ReceiptPdf {
+  private static final Style TITLE = new Style(20, true, 0);
+  private static final Style NAME = new Style(12, true, 0);
+  private static final Style PLAIN = new Style(10, false, 0.1f);
+  private static final Style BOLD = new Style(10, true, 0);
+  private static final Style SMALL = new Style(8.5f, false, 0.3f);
+
+  private static final int ADDRESS_LINES = 6;
+
+  private final ReceiptTexts texts;
+
+  public ReceiptPdf(ReceiptTexts texts) {
+    this.texts = texts;
+  }
+
+  /** One of an order's receipts. */
+  public byte[] print(Receipts order, Receipt receipt) {
+    try (PDDocument document = new PDDocument()) {
+      PDDocumentInformation about = new PDDocumentInformation();
+      about.setTitle(texts.title(receipt.corrects() != null) + " " + receipt.number());
+      about.setCreator("Seatkeeper");
+      document.setDocumentInformation(about);
+      try (PdfPageFlow flow = new PdfPageFlow(document, new PdfFonts(document))) {
+        head(flow, order, receipt);
+        lines(flow, order, receipt);
+        sums(flow, order, receipt);
+      }
+      ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+      document.save(bytes);
+      return bytes.toByteArray();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private void head(PdfPageFlow flow, Receipts order, Receipt receipt) throws IOException {
+    ReceiptSeller seller = order.seller();
+    flow.beside(
+        List.of(
+            texts.date(receipt.date()),
+            texts.order(order.order()),
+            order.test() ? texts.test() : ""),
+        PLAIN);
+    flow.text(seller.name(), NAME, 2);
+    flow.text(seller.address(), PLAIN, ADDRESS_LINES);
+    flow.text(seller.taxNumber().isEmpty() ? "" : texts.taxNumber(seller.taxNumber()), SMALL, 1);
+    flow.text(seller.vatNumber().isEmpty() ? "" : texts.vatNumber(seller.vatNumber()), SMALL, 1);
+    flow.space(22);
+    Recipient recipient = order.recipient();
+    if (recipient != null) {
+      flow.text(recipient.name(), BOLD, 2);
+      flow.text(recipient.address(), PLAIN, ADDRESS_LINES);
+      flow.text(
+          recipient.vatNumber().isEmpty() ? "" : texts.vatNumber(recipient.vatNumber()), SMALL, 1);
+      flow.space(22);
+    }
+    String corrects = receipt.corrects();
+    flow.text(texts.title(corrects != null) + " " + receipt.number(), TITLE, 2);
+    flow.text(corrects == null ? "" : texts.corrects(corrects), PLAIN, 1);
+    flow.space(14);
+  }
+
+  private void lines(PdfPageFlow flow, Receipts order, Receipt receipt) throws IOException {
+    int digits = order.currencyDigits();
+    String taxName = taxName(order);
+    flow.row(
+        "",
+        receipt.taxes() == null ? "" : taxName,
+        texts.price(),
+        texts.amount() + " " + order.currency(),
+        SMALL);
+    flow.rule();
+    String show = "";
+    for (ReceiptLine line : receipt.lines()) {
+      String its = show(line);
+      if (!its.isEmpty() && !its.equals(show)) {
+        flow.text(its, BOLD, 2);
+      }
+      show = its;
+      ReceiptSeat seat = line.seat();
+      String place =
+          seat == null ? line.place() : texts.seat(seat.section(), seat.row(), seat.number());
+      String name =
+          Stream.of(place, line.ticketTypeName())
+              .filter(part -> !part.isEmpty())
+              .collect(Collectors.joining(", "));
+      String percent = line.percent();
+      flow.row(
+          line.quantity() + " × " + (name.isEmpty() ? texts.charge(line.kind()) : name),
+          percent == null ? "" : texts.percent(percent),
+          texts.amount(line.price(), digits),
+          texts.amount(line.amount(), digits),
+          PLAIN);
+    }
+    flow.rule();
+  }
+
+  /** The name of a show and when it is; empty for what is of the whole order. */
+  private String show(ReceiptLine line) {
+    String starts = line.startsAt();
+    return starts == null
+        ? line.eventName()
+        : line.eventName()
+            + ", "
+            + texts.starts(OffsetDateTime.parse(starts).toInstant(), ZoneId.of(line.timeZone()));
+  }
+
+  private void sums(PdfPageFlow flow, Receipts order, Receipt receipt) throws IOException {
+    int digits = order.currencyDigits();
+    String total = texts.amount(receipt.total(), digits) + " " + order.currency();
+    List<ReceiptTax> taxes = Objects.requireNonNullElse(receipt.taxes(), List.of());
+    List<String> reasons = new ArrayList<>();
+    if (!taxes.isEmpty()) {
+      flow.sum(texts.net(), texts.amount(receipt.net(), digits), PLAIN);
+    }
+    for (ReceiptTax tax : taxes) {
+      String rate = taxName(order) + " " + texts.percent(tax.percent());
+      flow.sum(
+          texts.taxOn(rate, texts.amount(tax.net(), digits)),
+          texts.amount(tax.tax(), digits),
+          PLAIN);
+      if (!tax.reason().isEmpty()) {
+        reasons.add(rate + ": " + tax.reason());
+      }
+    }
+    flow.sum(texts.total(), total, NAME);
+    flow.space(14);
+    for (String reason : reasons) {
+      flow.text(reason, SMALL, 3);
+    }
+    String way = order.paidBy();
+    if (way != null && receipt.corrects() == null) {
+      flow.text(texts.paidBy(way), PLAIN, 1);
+    }
+  }
+
+  private String taxName(Receipts order) {
+    return Objects.requireNonNullElseGet(order.taxName(), texts::vat);
+  }
+}

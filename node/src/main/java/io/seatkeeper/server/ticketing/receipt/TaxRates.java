@@ -1,0 +1,60 @@
+package io.seatkeeper.server.ticketing.receipt;
+
+import io.seatkeeper.server.ticketing.receipt.TaxRequests.Rate;
+import io.seatkeeper.server.ticketing.receipt.TaxRequests.Taxes;
+import io.seatkeeper.server.ticketing.receipt.TaxRequests.TypeRate;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rates of one event as an order has them.
+ *
+ * @param taxes null where nobody has told any
+ */
+public record TaxRates(@Nullable Taxes taxes) {
+  /** Of the tickets of a type. */
+  TaxRate ofTickets(String ticketType) {
+    if (taxes == null) {
+      return TaxRate.NOT_TOLD;
+    }
+    for (TypeRate each : Objects.requireNonNullElse(taxes.ticketTypes(), List.<TypeRate>of())) {
+      if (each.ticketType().equals(ticketType)) {
+        return rate(each.percent(), each.reason());
+      }
+    }
+    return rate(taxes.tickets());
+  }
+
+  /** Of the booking fees. */
+  TaxRate ofFees() {
+    if (taxes == null) {
+      return TaxRate.NOT_TOLD;
+    }
+    return rate(Objects.requireNonNullElse(taxes.fees(), taxes.tickets()));
+  }
+
+  /** All percentages there are. */
+  public List<BigDecimal> percents() {
+    return taxes == null
+        ? List.of()
+        : Stream.concat(
+                Stream.of(
+                        taxes.tickets(), Objects.requireNonNullElse(taxes.fees(), taxes.tickets()))
+                    .map(TaxRates::rate),
+                Objects.requireNonNullElse(taxes.ticketTypes(), List.<TypeRate>of()).stream()
+                    .map(type -> rate(type.percent(), type.reason())))
+            .map(rate -> new BigDecimal(rate.percent()))
+            .toList();
+  }
+
+  private static TaxRate rate(Rate rate) {
+    return rate(rate.percent(), rate.reason());
+  }
+
+  private static TaxRate rate(String percent, @Nullable String reason) {
+    return TaxRate.of(percent, Objects.requireNonNullElse(reason, ""));
+  }
+}

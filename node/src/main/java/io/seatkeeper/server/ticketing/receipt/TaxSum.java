@@ -1,0 +1,48 @@
+package io.seatkeeper.server.ticketing.receipt;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * What charges of one rate come to: the net price and the tax are always the gross price together.
+ */
+public record TaxSum(TaxRate rate, long net, long gross) {
+  private static final Comparator<TaxRate> HIGHEST_FIRST =
+      Comparator.comparingInt(TaxRate::thousandths).reversed().thenComparing(TaxRate::reason);
+
+  public long tax() {
+    return gross - net;
+  }
+
+  /**
+   * The sums of an order's charges by rate, the highest first. Where prices have their tax in them,
+   * it is reckoned once for each rate, from the sum. Where it comes on top, each price was rounded
+   * when it was made, and buyers have read the net ones: these add up.
+   */
+  static List<TaxSum> of(List<PricePart> charges, boolean included) {
+    Map<TaxRate, long[]> sums = new TreeMap<>(HIGHEST_FIRST);
+    for (PricePart charge : charges) {
+      long[] sum = sums.computeIfAbsent(charge.rate(), _ -> new long[2]);
+      sum[0] += charge.rate().net(charge.each()) * charge.quantity();
+      sum[1] += charge.amount();
+    }
+    List<TaxSum> found = new ArrayList<>();
+    sums.forEach(
+        (rate, sum) -> found.add(new TaxSum(rate, included ? rate.net(sum[1]) : sum[0], sum[1])));
+    return found;
+  }
+
+  /** What has changed from some sums to others; rates of which nothing has are left out. */
+  static List<TaxSum> change(List<TaxSum> before, List<TaxSum> after) {
+    Map<TaxRate, TaxSum> changes = new TreeMap<>(HIGHEST_FIRST);
+    after.forEach(sum -> changes.put(sum.rate, sum));
+    for (TaxSum sum : before) {
+      TaxSum now = changes.getOrDefault(sum.rate, new TaxSum(sum.rate, 0, 0));
+      changes.put(sum.rate, new TaxSum(sum.rate, now.net - sum.net, now.gross - sum.gross));
+    }
+    return changes.values().stream().filter(sum -> sum.net != 0 || sum.gross != 0).toList();
+  }
+}

@@ -1,0 +1,70 @@
+package io.seatkeeper.server.ticketing.receipt;
+
+import io.avaje.jsonb.Json;
+import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.ReceiptSeller;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** What receipts said of an event, or of the seller, before it was changed; the oldest first. */
+@Json
+public record WordingHistory(List<WordingVersion> versions) {
+  public static final WordingHistory NONE = new WordingHistory(List.of());
+
+  public WordingHistory {
+    versions = List.copyOf(versions);
+  }
+
+  /**
+   * What the receipts say that were issued up to a time. It has an event or a seller.
+   *
+   * @param untilWallMillis inclusive, by the log's clock
+   */
+  @Json
+  public record WordingVersion(
+      long untilWallMillis, @Nullable EventWording event, @Nullable ReceiptSeller seller) {}
+
+  /**
+   * What a receipt says of an event.
+   *
+   * @param chartVersion the version that names its places
+   * @param ticketTypes their names by key
+   */
+  @Json
+  public record EventWording(
+      String name,
+      @Nullable String startsAt,
+      String timeZone,
+      int chartVersion,
+      Map<String, String> ticketTypes) {}
+
+  /** The version for a receipt of this time; null when nothing was changed since. */
+  public @Nullable WordingVersion at(long issuedWallMillis) {
+    return versions.stream()
+        .filter(each -> issuedWallMillis <= each.untilWallMillis)
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Receipts up to this time have a version; 0 when none has. */
+  public long untilWallMillis() {
+    return versions.isEmpty() ? 0 : versions.getLast().untilWallMillis;
+  }
+
+  /** With a later version, which extends the last one if both say the same. */
+  public WordingHistory with(WordingVersion later) {
+    if (later.untilWallMillis <= untilWallMillis()) {
+      return this;
+    }
+    List<WordingVersion> longer = new ArrayList<>(versions);
+    if (!longer.isEmpty()
+        && Objects.equals(longer.getLast().event, later.event)
+        && Objects.equals(longer.getLast().seller, later.seller)) {
+      longer.removeLast();
+    }
+    longer.add(later);
+    return new WordingHistory(longer);
+  }
+}

@@ -1,0 +1,88 @@
+package io.seatkeeper.server.ticketing.ticket;
+
+import io.seatkeeper.server.ticketing.ticket.PhoneScans.Ticket;
+import io.seatkeeper.server.ticketing.ticket.Scan.Step;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Combines the scans of all phones. The page of an entrance reckons in the same way.
+ *
+ * @param inside people who are in
+ * @param entrances by name
+ * @param twice tickets with which somebody came in who was in already, the first to do so first
+ */
+public record CheckInTally(int inside, List<Entrance> entrances, List<Twice> twice) {
+  /**
+   * What happened at an entrance.
+   *
+   * @param seconds Unix time of its last scan
+   */
+  public record Entrance(String name, int phones, int in, int out, int byHand, long seconds) {
+    Entrance plus(Entrance other) {
+      return new Entrance(
+          name,
+          phones + other.phones,
+          in + other.in,
+          out + other.out,
+          byHand + other.byHand,
+          Math.max(seconds, other.seconds));
+    }
+  }
+
+  /** Somebody came in at an entrance. */
+  public record Entry(String entrance, Scan scan) {}
+
+  /** Two who came in with one ticket. */
+  public record Twice(Ticket ticket, Entry first, Entry second) {}
+
+  /**
+   * Reckons it from the scans.
+   *
+   * @param moved tickets whose owners have others now: who is inside stays inside
+   */
+  public static CheckInTally of(List<PhoneScans> phones, Map<Ticket, Ticket> moved) {
+    Map<String, Entrance> entrances = new TreeMap<>();
+    List<Entry> entries = new ArrayList<>();
+    for (PhoneScans phone : phones) {
+      List<Scan> standing = phone.standing();
+      entrances.merge(phone.entrance(), entrance(phone, standing), Entrance::plus);
+      standing.forEach(scan -> entries.add(new Entry(phone.entrance(), scan)));
+    }
+    // The sort keeps the order in which one phone made scans of the same second.
+    entries.sort(Comparator.comparingLong(entry -> entry.scan.seconds()));
+    Map<Ticket, Entry> last = new HashMap<>();
+    Set<Ticket> inside = new HashSet<>();
+    List<Twice> twice = new ArrayList<>();
+    for (Entry entry : entries) {
+      Ticket scanned = Ticket.of(entry.scan);
+      Ticket ticket = moved.getOrDefault(scanned, scanned);
+      if (entry.scan.step() == Step.OUT) {
+        inside.remove(ticket);
+      } else if (inside.add(ticket)) {
+        last.put(ticket, entry);
+      } else {
+        twice.add(new Twice(ticket, last.getOrDefault(ticket, entry), entry));
+      }
+    }
+    return new CheckInTally(inside.size(), List.copyOf(entrances.values()), twice);
+  }
+
+  private static Entrance entrance(PhoneScans phone, List<Scan> standing) {
+    int in = 0;
+    int byHand = 0;
+    long seconds = 0;
+    for (Scan scan : standing) {
+      in += scan.step() == Step.IN ? 1 : 0;
+      byHand += scan.step() == Step.IN && scan.byHand() ? 1 : 0;
+      seconds = Math.max(seconds, scan.seconds());
+    }
+    return new Entrance(phone.entrance(), 1, in, standing.size() - in, byHand, seconds);
+  }
+}

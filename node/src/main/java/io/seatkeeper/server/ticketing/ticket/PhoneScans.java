@@ -1,0 +1,40 @@
+package io.seatkeeper.server.ticketing.ticket;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * All that a phone at the door has noted of an event.
+ *
+ * @param phone its random name
+ * @param scans in the order in which it made them
+ */
+public record PhoneScans(String phone, String entrance, List<Scan> scans) {
+  /** A ticket of the event. */
+  public record Ticket(int object, int ordinal, long order) {
+    static Ticket of(Scan scan) {
+      return new Ticket(scan.object(), scan.ordinal(), scan.order());
+    }
+  }
+
+  /** What is left of its scans without its mistakes. */
+  List<Scan> standing() {
+    Map<Ticket, Deque<Integer>> before = new HashMap<>();
+    List<Scan> standing = new ArrayList<>(scans);
+    for (int number = 0; number < scans.size(); number++) {
+      Scan scan = scans.get(number);
+      Deque<Integer> steps = before.computeIfAbsent(Ticket.of(scan), _ -> new ArrayDeque<>());
+      if (scan.step() != Scan.Step.UNDONE) {
+        steps.push(number);
+      } else if (!steps.isEmpty()) {
+        standing.set(steps.pop(), scan);
+      }
+    }
+    standing.removeIf(scan -> scan.step() == Scan.Step.UNDONE);
+    return standing;
+  }
+}

@@ -1,0 +1,106 @@
+package io.seatkeeper.server.ticketing.ticket;
+
+import java.nio.ByteBuffer;
+import java.util.Base64;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a phone at the door noted of a ticket, in {@value #BYTES} bytes, big-endian: object (3),
+ * ordinal (2), order (5), Unix seconds (4), and one byte with the step in its low two bits.
+ *
+ * @param object the venue index
+ * @param ordinal as in {@link TicketCode}
+ * @param order as in {@link TicketCode}
+ * @param seconds by the node's clock, as well as the phone knew it
+ * @param byHand whether somebody was let in without a scan, or against a refusal
+ * @param unsure whether the phone's clock was found to be wrong since the node was heard last
+ */
+public record Scan(
+    int object, int ordinal, long order, long seconds, Step step, boolean byHand, boolean unsure) {
+  /** The bytes of each. */
+  public static final int BYTES = 15;
+
+  /** The characters of each as a text: base64url. */
+  public static final int CHARACTERS = 20;
+
+  private static final int STEP_BITS = 0x03;
+  private static final int BY_HAND = 0x40;
+  private static final int UNSURE = 0x80;
+
+  /** What happened; the numbers are stored. */
+  public enum Step {
+    /** Somebody came in. */
+    IN(0),
+    /** Somebody went out, and may come back. */
+    OUT(1),
+    /** This phone's last step for this ticket was a mistake. */
+    UNDONE(2);
+
+    private final int number;
+
+    Step(int number) {
+      this.number = number;
+    }
+  }
+
+  /** The scan in a text; null when there is none in it. */
+  public static @Nullable Scan of(String text) {
+    if (text.length() != CHARACTERS) {
+      return null;
+    }
+    try {
+      return read(ByteBuffer.wrap(Base64.getUrlDecoder().decode(text)));
+    } catch (IllegalArgumentException e) {
+      return null;
+    }
+  }
+
+  /** The next scan; null when its step is unknown. */
+  static @Nullable Scan read(ByteBuffer bytes) {
+    int object = (int) take(bytes, 3);
+    int ordinal = (int) take(bytes, 2);
+    long order = take(bytes, 5);
+    long seconds = take(bytes, 4);
+    int flags = bytes.get();
+    int step = flags & STEP_BITS;
+    return step >= Step.values().length
+        ? null
+        : new Scan(
+            object,
+            ordinal,
+            order,
+            seconds,
+            Step.values()[step],
+            (flags & BY_HAND) != 0,
+            (flags & UNSURE) != 0);
+  }
+
+  void write(ByteBuffer bytes) {
+    put(bytes, object, 3);
+    put(bytes, ordinal, 2);
+    put(bytes, order, 5);
+    put(bytes, seconds, 4);
+    bytes.put((byte) (step.number | (byHand ? BY_HAND : 0) | (unsure ? UNSURE : 0)));
+  }
+
+  /** The text that phones send and get. */
+  public String text() {
+    ByteBuffer bytes = ByteBuffer.allocate(BYTES);
+    write(bytes);
+    return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes.array());
+  }
+
+  private static long take(ByteBuffer bytes, int count) {
+    long value = 0;
+    for (int at = 0; at < count; at++) {
+      value = (value << Byte.SIZE) | (bytes.get() & 0xFF);
+    }
+    return value;
+  }
+
+  private static void put(ByteBuffer bytes, long value, int count) {
+    for (int at = count - 1; at >= 0; at--) {
+      bytes.put((byte) (value >>> (at * Byte.SIZE)));
+    }
+  }
+}

@@ -1,0 +1,133 @@
+package io.seatkeeper.server.ticketing.ticket;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * Some of a phone's scans as they are stored: version 1, the entrance's name with its length in one
+ * byte before it, then {@value Scan#BYTES} bytes a scan. Version 2 has the revisions between them,
+ * in runs of equal ones: a byte for the length of a run, then its step from the revision before in
+ * groups of 7 bits, the lowest first. A length of 0 ends them.
+ *
+ * <p>A sheet is written again for each scan that is added, so that a small one keeps the log short.
+ *
+ * @param scans in the order in which the phone made them, at most {@value #MOST}
+ * @param revisions of the papers that first had its first scans; the others came with this paper
+ */
+public record ScanChunk(String entrance, List<Scan> scans, List<Long> revisions) {
+  /** Scans of a full sheet. */
+  public static final int MOST = 32;
+
+  private static final byte PLAIN = 1;
+  private static final byte DATED = 2;
+
+  public ScanChunk {
+    scans = List.copyOf(scans);
+    revisions = List.copyOf(revisions);
+  }
+
+  /** A sheet whose scans all come with the paper that has it. */
+  public ScanChunk(String entrance, List<Scan> scans) {
+    this(entrance, scans, List.of());
+  }
+
+  /** The revision that first had a scan, where the sheet is in a paper with a revision. */
+  public long revisionOf(int scan, long ofPaper) {
+    return scan < revisions.size() ? revisions.get(scan) : ofPaper;
+  }
+
+  /** The same sheet, which remembers that it was read from a paper with a revision. */
+  public ScanChunk dated(long ofPaper) {
+    List<Long> all =
+        IntStream.range(0, scans.size()).mapToObj(at -> revisionOf(at, ofPaper)).toList();
+    return new ScanChunk(entrance, scans, all);
+  }
+
+  /**
+   * The sheet that was stored.
+   *
+   * @throws IllegalArgumentException when it is of no version that this build knows
+   */
+  public static ScanChunk read(byte[] stored) {
+    ByteBuffer bytes = ByteBuffer.wrap(stored);
+    try {
+      byte version = bytes.get();
+      if (version != PLAIN && version != DATED) {
+        throw new IllegalArgumentException("the scans were stored by a newer build");
+      }
+      byte[] entrance = new byte[bytes.get() & 0xFF];
+      bytes.get(entrance);
+      List<Long> revisions = version == DATED ? readRevisions(bytes) : List.of();
+      List<Scan> scans = new ArrayList<>(bytes.remaining() / Scan.BYTES);
+      while (bytes.hasRemaining()) {
+        Scan scan = Scan.read(bytes);
+        if (scan == null) {
+          throw new IllegalArgumentException("a scan has an unknown step");
+        }
+        scans.add(scan);
+      }
+      return new ScanChunk(new String(entrance, UTF_8), scans, revisions);
+    } catch (BufferUnderflowException e) {
+      throw new IllegalArgumentException("the scans are cut off", e);
+    }
+  }
+
+  /** The bytes to be stored. */
+  public byte[] write() {
+    byte[] name = entrance.getBytes(UTF_8);
+    byte[] runs = revisions.isEmpty() ? new byte[0] : writeRevisions();
+    ByteBuffer bytes =
+        ByteBuffer.allocate(2 + name.length + runs.length + Scan.BYTES * scans.size());
+    bytes.put(revisions.isEmpty() ? PLAIN : DATED).put((byte) name.length).put(name).put(runs);
+    scans.forEach(scan -> scan.write(bytes));
+    return bytes.array();
+  }
+
+  /** The sheet with more scans, as many of them as fit. */
+  public ScanChunk with(List<Scan> more) {
+    List<Scan> all = new ArrayList<>(scans);
+    all.addAll(more.subList(0, Math.min(more.size(), MOST - scans.size())));
+    return new ScanChunk(entrance, all, revisions);
+  }
+
+  private byte[] writeRevisions() {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    long before = 0;
+    int at = 0;
+    while (at < revisions.size()) {
+      long revision = revisions.get(at);
+      int length = (int) revisions.stream().skip(at).takeWhile(each -> each == revision).count();
+      bytes.write(length);
+      long step = revision - before;
+      for (; step >>> 7 != 0; step >>>= 7) {
+        bytes.write((int) (step & 0x7F) | 0x80);
+      }
+      bytes.write((int) step);
+      before = revision;
+      at += length;
+    }
+    bytes.write(0);
+    return bytes.toByteArray();
+  }
+
+  private static List<Long> readRevisions(ByteBuffer bytes) {
+    List<Long> revisions = new ArrayList<>();
+    long revision = 0;
+    for (int length = bytes.get(); length > 0; length = bytes.get()) {
+      int group = -1;
+      for (int shift = 0; group < 0; shift += 7) {
+        group = bytes.get();
+        revision += (group & 0x7FL) << shift;
+      }
+      revisions.addAll(Collections.nCopies(length, revision));
+    }
+    return revisions;
+  }
+}

@@ -1,0 +1,151 @@
+package io.seatkeeper.server.ticketing.ticket;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.seatkeeper.server.auth.SigningKey;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.security.PublicKey;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The content of a ticket's code. A ticket is one person's place, named by event, object, ordinal
+ * and order.
+ *
+ * <p>The code is the digit 1, then 200 digits: 19 bytes of content and 64 of signature as one
+ * number. Printed tickets have it, so none of this may change; another format begins with another
+ * digit.
+ *
+ * @param event the first 4 bytes of SHA-256 of the event's key
+ * @param object the venue index
+ * @param ordinal counts the people of this object in this order from 0; 0 for a seat
+ * @param order the first 5 bytes of SHA-256 of the order's reference
+ * @param ticketType its place in the event's list of ticket types; {@link #NO_TICKET_TYPE} for none
+ * @param seconds Unix time at which the order came into the state in which it has the place
+ */
+public record TicketCode(
+    long event, int object, int ordinal, long order, int ticketType, long seconds) {
+  /** Stands for no ticket type, or one that the event does not know. */
+  public static final int NO_TICKET_TYPE = 255;
+
+  private static final String FORMAT = "1";
+  private static final int DIGITS = 200;
+  private static final int CONTENT_BYTES = 19;
+  private static final int SIGNATURE_BYTES = 64;
+  private static final byte[] PURPOSE = "seatkeeper ticket 1".getBytes(US_ASCII);
+
+  public TicketCode {
+    requireBytes(event, 4);
+    requireBytes(object, 3);
+    requireBytes(ordinal, 2);
+    requireBytes(order, 5);
+    requireBytes(ticketType, 1);
+    requireBytes(seconds, 4);
+  }
+
+  /** How codes name an event. */
+  public static long eventNumber(String eventKey) {
+    return hashed(eventKey, 4);
+  }
+
+  /** How codes name an order, by its reference or the text that a shop's server booked with. */
+  public static long orderNumber(String reference) {
+    return hashed(reference, 5);
+  }
+
+  /** The digits that the QR code shows, always the same for the same content. */
+  public String signed(SigningKey key) {
+    ByteBuffer code = ByteBuffer.allocate(CONTENT_BYTES + SIGNATURE_BYTES);
+    put(code, event, 4);
+    put(code, object, 3);
+    put(code, ordinal, 2);
+    put(code, order, 5);
+    put(code, ticketType, 1);
+    put(code, seconds, 4);
+    code.put(key.sign(message(Arrays.copyOf(code.array(), CONTENT_BYTES))));
+    String number = new BigInteger(1, code.array()).toString();
+    return FORMAT + "0".repeat(DIGITS - number.length()) + number;
+  }
+
+  /** Whether a text has the form of a ticket's code; it may still be forged. */
+  public static boolean isCode(String text) {
+    return bytes(text) != null;
+  }
+
+  /** What a code says, or null when it is none or was not signed with the key's private half. */
+  public static @Nullable TicketCode verified(String text, PublicKey key) {
+    byte[] code = bytes(text);
+    if (code == null) {
+      return null;
+    }
+    byte[] message = message(Arrays.copyOf(code, CONTENT_BYTES));
+    byte[] signature = Arrays.copyOfRange(code, CONTENT_BYTES, code.length);
+    if (!SigningKey.isSigned(key, message, signature)) {
+      return null;
+    }
+    ByteBuffer content = ByteBuffer.wrap(code);
+    return new TicketCode(
+        take(content, 4),
+        (int) take(content, 3),
+        (int) take(content, 2),
+        take(content, 5),
+        (int) take(content, 1),
+        take(content, 4));
+  }
+
+  private static byte @Nullable [] bytes(String text) {
+    if (text.length() != FORMAT.length() + DIGITS
+        || !text.startsWith(FORMAT)
+        || !text.chars().allMatch(letter -> letter >= '0' && letter <= '9')) {
+      return null;
+    }
+    BigInteger number = new BigInteger(text.substring(FORMAT.length()));
+    int length = CONTENT_BYTES + SIGNATURE_BYTES;
+    if (number.bitLength() > length * Byte.SIZE) {
+      return null;
+    }
+    // The array may have a leading zero byte for the sign, or be shorter.
+    byte[] found = number.toByteArray();
+    int used = Math.min(found.length, length);
+    byte[] bytes = new byte[length];
+    System.arraycopy(found, found.length - used, bytes, length - used, used);
+    return bytes;
+  }
+
+  private static byte[] message(byte[] content) {
+    return ByteBuffer.allocate(PURPOSE.length + content.length).put(PURPOSE).put(content).array();
+  }
+
+  private static long hashed(String text, int bytes) {
+    try {
+      byte[] hash = MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8));
+      return take(ByteBuffer.wrap(hash), bytes);
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every Java has SHA-256", e);
+    }
+  }
+
+  private static void requireBytes(long value, int bytes) {
+    if (value < 0 || value >>> (bytes * Byte.SIZE) != 0) {
+      throw new IllegalArgumentException(value + " does not fit into " + bytes + " bytes");
+    }
+  }
+
+  private static void put(ByteBuffer buffer, long value, int bytes) {
+    for (int at = bytes - 1; at >= 0; at--) {
+      buffer.put((byte) (value >>> (at * Byte.SIZE)));
+    }
+  }
+
+  private static long take(ByteBuffer buffer, int bytes) {
+    long value = 0;
+    for (int at = 0; at < bytes; at++) {
+      value = (value << Byte.SIZE) | (buffer.get() & 0xFF);
+    }
+    return value;
+  }
+}

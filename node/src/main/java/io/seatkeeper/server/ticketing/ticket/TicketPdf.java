@@ -1,0 +1,259 @@
+package io.seatkeeper.server.ticketing.ticket;
+
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.server.ticketing.page.TicketTexts;
+import io.seatkeeper.server.text.Letterhead;
+import io.seatkeeper.server.ticketing.ticket.PdfTextWriter.Style;
+import io.seatkeeper.server.ticketing.ticket.TicketBodies.Ticket;
+import io.seatkeeper.server.ticketing.ticket.TicketBodies.TicketShow;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.pdfbox.pdmodel.PDDocument;
+import org.apache.pdfbox.pdmodel.PDDocumentInformation;
+import org.apache.pdfbox.pdmodel.PDPage;
+import org.apache.pdfbox.pdmodel.PDPageContentStream;
+import org.apache.pdfbox.pdmodel.common.PDRectangle;
+import org.apache.pdfbox.pdmodel.graphics.image.PDImageXObject;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tickets as a PDF. Three on a sheet of A4, to be cut apart, come from any printer; one on a page
+ * of 80 mm comes from a counter's printer for receipts.
+ */
+public final class TicketPdf {
+  private static final Logger LOG = LoggerFactory.getLogger(TicketPdf.class);
+
+  private static final int ON_A_SHEET = 3;
+  private static final float WIDTH = PDRectangle.A4.getWidth();
+  private static final float HEIGHT = PDRectangle.A4.getHeight() / ON_A_SHEET;
+  private static final float MARGIN = 32;
+
+  /** The code with its white border. */
+  private static final float CODE = 184;
+
+  private static final int BORDER_MODULES = 4;
+  private static final float TEXT = WIDTH - 2 * MARGIN - CODE;
+
+  private static final float POINTS_A_MILLIMETRE = 72 / 25.4f;
+  private static final PDRectangle ROLL =
+      new PDRectangle(80 * POINTS_A_MILLIMETRE, 165 * POINTS_A_MILLIMETRE);
+
+  /** Such printers reach the middle 72 mm. */
+  private static final float ROLL_MARGIN = 5 * POINTS_A_MILLIMETRE;
+
+  private static final float LOGO_HEIGHT = 22;
+  private static final float MOST_LOGO_WIDTH = 88;
+
+  private static final Style NAME = new Style(17, true, 0);
+  private static final Style TIME = new Style(12, true, 0);
+  private static final Style PLACE = new Style(20, true, 0);
+
+  private final TicketTexts texts;
+  private final Letterhead house;
+
+  public TicketPdf(TicketTexts texts, Letterhead house) {
+    this.texts = texts;
+    this.house = house;
+  }
+
+  /** A document of A4 with valid tickets. */
+  public byte[] print(List<Ticket> tickets) {
+    return print(tickets, false);
+  }
+
+  /**
+   * A document with valid tickets.
+   *
+   * @param roll whether it is for a printer of receipts
+   */
+  public byte[] print(List<Ticket> tickets, boolean roll) {
+    try (PDDocument document = new PDDocument()) {
+      PDDocumentInformation about = new PDDocumentInformation();
+      about.setTitle(
+          tickets.stream().map(Ticket::eventName).distinct().collect(Collectors.joining(", ")));
+      about.setCreator("Seatkeeper");
+      document.setDocumentInformation(about);
+      PdfFonts fonts = new PdfFonts(document);
+      PDImageXObject logo = logo(document);
+      int onAPage = roll ? 1 : ON_A_SHEET;
+      for (int first = 0; first < tickets.size(); first += onAPage) {
+        PDPage sheet = new PDPage(roll ? ROLL : PDRectangle.A4);
+        document.addPage(sheet);
+        try (PDPageContentStream page = new PDPageContentStream(document, sheet)) {
+          Printer printer = new Printer(page, new PdfTextWriter(page, fonts), logo, roll);
+          for (int at = first; at < Math.min(first + onAPage, tickets.size()); at++) {
+            if (roll) {
+              printer.onRoll(tickets.get(at));
+            } else {
+              printer.onSheet(tickets.get(at), PDRectangle.A4.getHeight() - (at - first) * HEIGHT);
+            }
+          }
+        }
+      }
+      ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+      document.save(bytes);
+      return bytes.toByteArray();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** A picture that is broken keeps nobody from their tickets. */
+  private @Nullable PDImageXObject logo(PDDocument document) {
+    Bytes picture = house.picture();
+    try {
+      return picture == null
+          ? null
+          : PDImageXObject.createFromByteArray(document, picture.toArray(), house.logo());
+    } catch (IOException | RuntimeException e) {
+      LOG.warn("Tickets are printed without the logo, which cannot be read: {}", e.toString());
+      return null;
+    }
+  }
+
+  private static @Nullable Instant time(@Nullable String text) {
+    return text == null ? null : OffsetDateTime.parse(text).toInstant();
+  }
+
+  /** A part of a place's name with what it is. */
+  private record Part(String label, String name) {}
+
+  /** Prints on one page. */
+  private final class Printer {
+    private final PDPageContentStream page;
+    private final PdfTextWriter writer;
+    private final @Nullable PDImageXObject logo;
+    private final float left;
+    private final float width;
+    private final Style plain;
+    private final Style label;
+
+    /** Printers for receipts know no grey. */
+    Printer(
+        PDPageContentStream page,
+        PdfTextWriter writer,
+        @Nullable PDImageXObject logo,
+        boolean roll) {
+      this.page = page;
+      this.writer = writer;
+      this.logo = logo;
+      this.left = roll ? ROLL_MARGIN : MARGIN;
+      this.width = roll ? ROLL.getWidth() - 2 * ROLL_MARGIN : TEXT;
+      this.plain = new Style(10, false, roll ? 0 : 0.25f);
+      this.label = new Style(8, false, roll ? 0 : 0.35f);
+    }
+
+    void onSheet(Ticket ticket, float top) throws IOException {
+      float bottom = top - HEIGHT;
+      if (bottom > 1) {
+        page.setStrokingColor(0.6f);
+        page.setLineWidth(0.5f);
+        page.setLineDashPattern(new float[] {4, 4}, 0);
+        page.moveTo(0, bottom);
+        page.lineTo(WIDTH, bottom);
+        page.stroke();
+        page.setLineDashPattern(new float[0], 0);
+      }
+      show(ticket, house(top - MARGIN + 8) - 8);
+      place(ticket, bottom + MARGIN + 8);
+      code(ticket, WIDTH - MARGIN / 2 - CODE, top - (HEIGHT - CODE) / 2 + 8);
+    }
+
+    void onRoll(Ticket ticket) throws IOException {
+      float below = show(ticket, house(ROLL.getHeight() - ROLL_MARGIN) - 6) - 60;
+      place(ticket, below);
+      code(ticket, (ROLL.getWidth() - CODE) / 2, below - 6);
+    }
+
+    /** Answers where the next thing may begin. */
+    private float house(float top) throws IOException {
+      if (logo == null && house.name().isEmpty()) {
+        return top;
+      }
+      float taken = 0;
+      if (logo != null) {
+        float scale = Math.min(LOGO_HEIGHT / logo.getHeight(), MOST_LOGO_WIDTH / logo.getWidth());
+        float height = logo.getHeight() * scale;
+        page.drawImage(
+            logo, left, top - (LOGO_HEIGHT + height) / 2, logo.getWidth() * scale, height);
+        taken = logo.getWidth() * scale + 8;
+      }
+      writer.write(house.name(), left + taken, top - LOGO_HEIGHT / 2 - 3.5f, plain, width - taken);
+      return top - LOGO_HEIGHT;
+    }
+
+    /** Answers where the next thing may begin. */
+    private float show(Ticket ticket, float top) throws IOException {
+      TicketShow show = ticket.show();
+      ZoneId zone = ZoneId.of(show.timeZone());
+      float y = writer.wrap(ticket.eventName(), left, top, NAME, width, 2);
+      y = writer.wrap(show.subtitle(), left, y, plain, width, 1) - 4;
+      Instant starts = time(show.startsAt());
+      if (starts != null) {
+        y = writer.wrap(texts.starts(starts, zone), left, y, TIME, width, 2);
+      }
+      Instant doors = time(show.doorsAt());
+      if (doors != null) {
+        y = writer.wrap(texts.doors(doors, zone), left, y, plain, width, 1);
+      }
+      String venue =
+          Stream.of(show.house(), show.street(), show.town())
+              .filter(part -> !part.isEmpty())
+              .collect(Collectors.joining(", "));
+      return writer.wrap(venue, left, y, plain, width, 2);
+    }
+
+    private void place(Ticket ticket, float bottom) throws IOException {
+      String type =
+          ticket.ticketTypeName().isEmpty() ? ticket.categoryName() : ticket.ticketTypeName();
+      List<Part> parts = new ArrayList<>();
+      for (Part part :
+          List.of(
+              new Part(texts.entrance(), ticket.entrance()),
+              new Part(texts.section(), ticket.section()),
+              new Part(texts.row(), ticket.row()),
+              new Part(texts.place(ticket.kind()), ticket.seat()))) {
+        if (writer.canWrite(part.name)) {
+          parts.add(part);
+        }
+      }
+      float room = (width - 14 * (parts.size() - 1)) / parts.size();
+      float x = left;
+      for (Part part : parts) {
+        float above = writer.write(part.label, x, bottom + 44, label, room);
+        x += Math.max(above, writer.write(part.name, x, bottom + 22, PLACE, room)) + 14;
+      }
+      writer.write(type, left, bottom, plain, width);
+    }
+
+    private void code(Ticket ticket, float x, float top) throws IOException {
+      String digits = ticket.code();
+      if (digits == null) {
+        throw new IllegalArgumentException("ticket " + ticket.number() + " is not valid");
+      }
+      TicketQrCode picture = TicketQrCode.of(digits);
+      float module = CODE / (picture.size() + 2 * BORDER_MODULES);
+      page.setNonStrokingColor(0f);
+      for (TicketQrCode.Bar bar : picture.bars()) {
+        page.addRect(
+            x + (BORDER_MODULES + bar.x()) * module,
+            top - (BORDER_MODULES + bar.y() + 1) * module,
+            bar.length() * module,
+            module);
+      }
+      page.fill();
+      String number = ticket.test() ? ticket.number() + " · " + texts.test() : ticket.number();
+      writer.write(number, x + BORDER_MODULES * module, top - CODE - 4, plain, CODE);
+    }
+  }
+}

@@ -1,0 +1,64 @@
+package io.seatkeeper.server.ticketing.ticket;
+
+import io.seatkeeper.core.state.OrderLine;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One person's place in an order.
+ *
+ * @param event the event's number
+ * @param object the venue index
+ * @param ordinal counts the people of this object in this order from 0; 0 for a seat
+ * @param ticketType its key; empty for none
+ */
+public record TicketPlace(int event, int object, int ordinal, String ticketType) {
+  private static final Pattern NAME = Pattern.compile("([0-9]{1,8})-([0-9]{1,5})");
+
+  /** The places of lines as tickets name them that were never changed. */
+  static List<TicketPlace> of(List<OrderLine> lines) {
+    List<TicketPlace> places = new ArrayList<>();
+    Map<Long, Integer> counted = new HashMap<>();
+    for (OrderLine line : lines) {
+      long object = ((long) line.event() << Integer.SIZE) | line.object();
+      for (int person = 0; person < line.quantity(); person++) {
+        int ordinal = counted.merge(object, 1, Integer::sum) - 1;
+        places.add(new TicketPlace(line.event(), line.object(), ordinal, line.ticketType()));
+      }
+    }
+    return places;
+  }
+
+  /** The same for another ticket type. */
+  TicketPlace of(String otherType) {
+    return new TicketPlace(event, object, ordinal, otherType);
+  }
+
+  TicketPlace withOrdinal(int other) {
+    return new TicketPlace(event, object, other, ticketType);
+  }
+
+  /** Whether another place's ticket has the same name. */
+  boolean isNamedAs(TicketPlace other) {
+    return event == other.event && object == other.object && ordinal == other.ordinal;
+  }
+
+  /** What a link calls the ticket within its event and order: it never changes. */
+  public String name() {
+    return object + "-" + ordinal;
+  }
+
+  /** The place that a link names, of no ticket type; null for none. */
+  public static @Nullable TicketPlace named(int event, String name) {
+    Matcher parts = NAME.matcher(name);
+    return parts.matches()
+        ? new TicketPlace(
+            event, Integer.parseInt(parts.group(1)), Integer.parseInt(parts.group(2)), "")
+        : null;
+  }
+}

@@ -1,0 +1,203 @@
+package io.seatkeeper.server.ticketing.ticket;
+
+import io.seatkeeper.core.state.OrderLine;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The places of an order with the names of their tickets. A ticket keeps its name, whatever becomes
+ * of the others: a place that is given back takes its own ticket along, and no other's.
+ *
+ * @param places in the order of its lines
+ * @param former tickets whose owners got another place
+ */
+public record TicketPlaces(List<TicketPlace> places, List<Former> former) {
+  public TicketPlaces {
+    places = List.copyOf(places);
+    former = List.copyOf(former);
+  }
+
+  /** What an order gave back, and got for it. */
+  public record Exchange(long wallMillis, List<OrderLine> returned, List<OrderLine> taken) {}
+
+  /**
+   * A ticket that is not its owner's any more.
+   *
+   * @param now the place instead
+   * @param reusedWallMillis 0, or since when this name was the new place's: earlier releases named
+   *     all tickets of an area anew when one of them was given back
+   */
+  public record Former(TicketPlace ticket, TicketPlace now, long reusedWallMillis) {}
+
+  /** Tells areas from places for one person, whose tickets have one name each time. */
+  @FunctionalInterface
+  public interface Areas {
+    /** Whether an object has tickets for many people. */
+    boolean has(int event, int object);
+  }
+
+  /** The places of an order of which nothing was given back. */
+  public static TicketPlaces of(List<OrderLine> lines) {
+    return new TicketPlaces(TicketPlace.of(lines), List.of());
+  }
+
+  /**
+   * The places of an order that was changed.
+   *
+   * @param first what it had at first
+   * @param lines what it has now
+   */
+  public static TicketPlaces of(
+      List<OrderLine> first, List<Exchange> exchanges, List<OrderLine> lines, Areas areas) {
+    Past past = new Past(areas);
+    TicketPlace.of(first).forEach(past::give);
+    exchanges.forEach(past::exchange);
+    List<TicketPlace> places = past.inTheOrderOf(lines);
+    List<Former> former = new ArrayList<>(past.former(places));
+    if (!exchanges.isEmpty()) {
+      former.addAll(reused(lines, places, exchanges.getLast().wallMillis()));
+    }
+    return new TicketPlaces(places, former);
+  }
+
+  /** The names that earlier releases gave to the same places, where no ticket has them now. */
+  private static List<Former> reused(
+      List<OrderLine> lines, List<TicketPlace> places, long wallMillis) {
+    List<TicketPlace> counted = TicketPlace.of(lines);
+    List<Former> reused = new ArrayList<>();
+    for (int at = 0; at < places.size(); at++) {
+      TicketPlace name = counted.get(at);
+      if (places.stream().noneMatch(name::isNamedAs)) {
+        reused.add(new Former(name, places.get(at), wallMillis));
+      }
+    }
+    return reused;
+  }
+
+  /** Somebody with a ticket. */
+  private static final class Holder {
+    private final List<TicketPlace> before = new ArrayList<>();
+    private TicketPlace place;
+
+    Holder(TicketPlace place) {
+      this.place = place;
+    }
+
+    void moveTo(TicketPlace other) {
+      before.add(place);
+      place = other;
+    }
+  }
+
+  /** Follows everybody through the exchanges. */
+  private static final class Past {
+    private final Areas areas;
+    private final List<Holder> holders = new ArrayList<>();
+
+    /** How many tickets an area has had. */
+    private final Map<Long, Integer> named = new HashMap<>();
+
+    Past(Areas areas) {
+      this.areas = areas;
+    }
+
+    void give(TicketPlace place) {
+      holders.add(new Holder(place));
+      named.merge(objectOf(place.event(), place.object()), 1, Integer::sum);
+    }
+
+    void exchange(Exchange exchange) {
+      List<Holder> leaving = new ArrayList<>();
+      for (TicketPlace place : TicketPlace.of(exchange.returned())) {
+        Holder last = last(place);
+        if (last != null) {
+          holders.remove(last);
+          leaving.add(last);
+        }
+      }
+      Deque<TicketPlace> taken = new ArrayDeque<>();
+      for (TicketPlace place : TicketPlace.of(exchange.taken())) {
+        Holder stays =
+            leaving.stream().filter(holder -> isAt(holder, place)).findFirst().orElse(null);
+        if (stays == null) {
+          taken.add(place);
+        } else {
+          // Only the price has changed: the ticket is still good.
+          leaving.remove(stays);
+          stays.place = stays.place.of(place.ticketType());
+          holders.add(stays);
+        }
+      }
+      for (TicketPlace place : taken) {
+        TicketPlace next = place.withOrdinal(nextOrdinal(place));
+        if (leaving.isEmpty()) {
+          give(next);
+        } else {
+          Holder moved = leaving.removeFirst();
+          moved.moveTo(next);
+          holders.add(moved);
+          named.merge(objectOf(next.event(), next.object()), 1, Integer::sum);
+        }
+      }
+    }
+
+    private int nextOrdinal(TicketPlace place) {
+      return areas.has(place.event(), place.object())
+          ? named.getOrDefault(objectOf(place.event(), place.object()), 0)
+          : 0;
+    }
+
+    /** The last one who got such a place: the first ones keep theirs longest. */
+    private @Nullable Holder last(TicketPlace place) {
+      Holder found = null;
+      for (Holder holder : holders) {
+        boolean same = holder.place.ticketType().equals(place.ticketType());
+        found = isAt(holder, place) && same ? holder : found;
+      }
+      return found;
+    }
+
+    private static boolean isAt(Holder holder, TicketPlace place) {
+      return holder.place.event() == place.event() && holder.place.object() == place.object();
+    }
+
+    private static long objectOf(int event, int object) {
+      return ((long) event << Integer.SIZE) | object;
+    }
+
+    List<TicketPlace> inTheOrderOf(List<OrderLine> lines) {
+      List<Holder> left = new ArrayList<>(holders);
+      List<TicketPlace> places = new ArrayList<>();
+      for (TicketPlace place : TicketPlace.of(lines)) {
+        Holder its =
+            left.stream()
+                .filter(
+                    holder ->
+                        isAt(holder, place) && holder.place.ticketType().equals(place.ticketType()))
+                .findFirst()
+                .orElse(null);
+        left.remove(its);
+        // A trail that began later than the order does not know everybody.
+        places.add(its == null ? place : its.place);
+      }
+      return places;
+    }
+
+    List<Former> former(List<TicketPlace> places) {
+      List<Former> former = new ArrayList<>();
+      for (Holder holder : holders) {
+        for (TicketPlace place : holder.before) {
+          if (places.stream().noneMatch(place::isNamedAs)) {
+            former.add(new Former(place, holder.place, 0));
+          }
+        }
+      }
+      return former;
+    }
+  }
+}

@@ -1,0 +1,60 @@
+package io.seatkeeper.server.ticketing.ticket;
+
+import com.google.zxing.WriterException;
+import com.google.zxing.qrcode.decoder.ErrorCorrectionLevel;
+import com.google.zxing.qrcode.encoder.ByteMatrix;
+import com.google.zxing.qrcode.encoder.Encoder;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A ticket's code as a QR code, without the white border that it needs. */
+public final class TicketQrCode {
+  private final ByteMatrix modules;
+
+  private TicketQrCode(ByteMatrix modules) {
+    this.modules = modules;
+  }
+
+  /** The picture of some digits; those of a ticket make 37 by 37 modules. */
+  public static TicketQrCode of(String digits) {
+    try {
+      return new TicketQrCode(Encoder.encode(digits, ErrorCorrectionLevel.M).getMatrix());
+    } catch (WriterException e) {
+      throw new IllegalArgumentException("no QR code holds " + digits, e);
+    }
+  }
+
+  /** How many modules a side has. */
+  public int size() {
+    return modules.getWidth();
+  }
+
+  /** Dark modules that touch each other in a row. */
+  record Bar(int x, int y, int length) {}
+
+  List<Bar> bars() {
+    List<Bar> bars = new ArrayList<>();
+    for (int y = 0; y < size(); y++) {
+      int start = 0;
+      for (int x = 0; x <= size(); x++) {
+        if (x == size() || modules.get(x, y) == 0) {
+          if (x > start) {
+            bars.add(new Bar(start, y, x - start));
+          }
+          start = x + 1;
+        }
+      }
+    }
+    return bars;
+  }
+
+  /** The dark modules as an SVG path to fill, in which a module is 1 by 1. */
+  public String path() {
+    StringBuilder path = new StringBuilder();
+    for (Bar bar : bars()) {
+      path.append('M').append(bar.x).append(' ').append(bar.y);
+      path.append('h').append(bar.length).append("v1h-").append(bar.length).append('z');
+    }
+    return path.toString();
+  }
+}

@@ -1,0 +1,107 @@
+package io.seatkeeper.server.ticketing.waitingroom;
+
+import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.json.ApiDoc;
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
+import org.bouncycastle.crypto.bls.BLS12_381G1;
+import org.bouncycastle.crypto.bls.BLS12_381G2;
+import org.bouncycastle.crypto.bls.BLS12_381G2Point;
+import org.bouncycastle.crypto.bls.BLS12_381Pairing;
+import org.bouncycastle.crypto.bls.BLS12_381Serialization;
+import org.bouncycastle.crypto.bls.BLS12_381SubgroupCheck;
+import org.bouncycastle.crypto.hash2curve.HashToCurveProfile;
+import org.bouncycastle.crypto.hash2curve.HashToEllipticCurve;
+import org.bouncycastle.math.ec.ECPoint;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A public source of randomness: a drand network of the scheme {@code bls-unchained-g1-rfc9380}.
+ * Each round has exactly one right signature, and nobody knows it before its time.
+ */
+public record DrandBeacon(
+    @ApiDoc("Where its rounds are, without /public/ and the number.") String url,
+    @ApiDoc("Hexadecimal.") String publicKey,
+    @ApiDoc("When its first round was, since 1970.") long genesisSeconds,
+    @ApiDoc("From one round to the next.") int periodSeconds) {
+
+  /** The League of Entropy's network. */
+  public static final DrandBeacon QUICKNET =
+      new DrandBeacon(
+          "https://api.drand.sh/52db9ba70e0cc0f6eaf7803dd07447a1f5477735fd3f661792ba94600c84e971",
+          "83cf0f2896adee7eb8b5f01fcad3912212c437e0073e911fb90022d3e760183c"
+              + "8c4b450b6a0a6c3ac6a5776a2d1064510d1fec758c921cc22b0e17e63aaf4bcb"
+              + "5ed66304de9cf809bd274ca73bab4af5a6e9c76a4bc09e76eae8991ef5ece45a",
+          1_692_803_367,
+          3);
+
+  /** So long after a draw's close its hash has reached everybody, also through a CDN. */
+  private static final long LEAD_MILLIS = 10_000;
+
+  private static final String SUITE = "BLS_SIG_BLS12381G1_XMD:SHA-256_SSWU_RO_NUL_";
+
+  /** The beacon that a room names; null for none. */
+  public static @Nullable DrandBeacon named(String name) {
+    if (name.isEmpty()) {
+      return null;
+    }
+    String[] parts = name.split(" ", -1);
+    return new DrandBeacon(
+        parts[0], parts[1], Long.parseLong(parts[2]), Integer.parseInt(parts[3]));
+  }
+
+  /** How a room names it. */
+  public String name() {
+    return url + " " + publicKey + " " + genesisSeconds + " " + periodSeconds;
+  }
+
+  /** The round that is mixed into the seed of a draw. */
+  public long roundAfter(long closedWallMillis) {
+    long since = closedWallMillis + LEAD_MILLIS - genesisSeconds * 1000;
+    return Math.max(0, Math.ceilDiv(since, periodSeconds * 1000L)) + 1;
+  }
+
+  /** When a round is made. */
+  public long wallMillisOf(long round) {
+    return (genesisSeconds + (round - 1) * periodSeconds) * 1000;
+  }
+
+  /** Whether its key is one; takes some milliseconds. */
+  public boolean hasKey() {
+    return key() != null;
+  }
+
+  private @Nullable BLS12_381G2Point key() {
+    try {
+      BLS12_381G2Point key =
+          BLS12_381Serialization.decompressG2(HexFormat.of().parseHex(publicKey));
+      return !key.isInfinity() && BLS12_381SubgroupCheck.isInG2Subgroup(key) ? key : null;
+    } catch (IllegalArgumentException _) {
+      return null;
+    }
+  }
+
+  /** Whether these bytes are what it has said in a round. */
+  public boolean hasSaid(long round, byte[] signature) {
+    BLS12_381G2Point key = key();
+    try {
+      ECPoint said = BLS12_381Serialization.decompressG1(signature, BLS12_381G1.createCurve());
+      return key != null
+          && !said.isInfinity()
+          && BLS12_381SubgroupCheck.isInG1Subgroup(said)
+          && BLS12_381Pairing.pair(said, BLS12_381G2.getGenerator())
+              .equals(BLS12_381Pairing.pair(pointOf(round), key));
+    } catch (IllegalArgumentException _) {
+      return false;
+    }
+  }
+
+  /** What is signed in a round. */
+  static ECPoint pointOf(long round) {
+    byte[] message = WorkspaceKeys.sha256().digest(ByteBuffer.allocate(8).putLong(round).array());
+    return HashToEllipticCurve.getInstance(
+            HashToCurveProfile.BLS12_381_G1_XMD_SHA_256_SSWU_RO, SUITE)
+        .hashToCurve(message)
+        .normalize();
+  }
+}

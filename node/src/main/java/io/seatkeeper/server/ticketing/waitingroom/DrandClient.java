@@ -1,0 +1,61 @@
+package io.seatkeeper.server.ticketing.waitingroom;
+
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.webhook.WebhookClient;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Asks beacons for their rounds, and believes only what their keys have signed. */
+public final class DrandClient {
+
+  private static final Logger LOG = LoggerFactory.getLogger(DrandClient.class);
+  private static final long AGAIN_MILLIS = 1000;
+  private static final int TRIES_A_WARNING = 10;
+
+  private final TimeSource time;
+  private final WebhookClient webhookClient;
+
+  public DrandClient(WebhookClient webhookClient, TimeSource time) {
+    this.time = time;
+    this.webhookClient = webhookClient;
+  }
+
+  /** Waits for a round; null when it is not wanted any more. */
+  byte @Nullable [] await(DrandBeacon beacon, long round, BooleanSupplier wanted)
+      throws InterruptedException {
+    int tries = 0;
+    while (wanted.getAsBoolean()) {
+      long earlyMillis = beacon.wallMillisOf(round) - time.millis();
+      if (earlyMillis <= 0) {
+        byte[] value = signatureIn(webhookClient.fetch(beacon.url() + "/public/" + round));
+        if (beacon.hasSaid(round, value)) {
+          return value;
+        }
+        if (++tries % TRIES_A_WARNING == 0) {
+          LOG.warn(
+              "Waiting rooms: a draw waits for round {} of the beacon {}. Let this node reach it,"
+                  + " or turn the beacon off",
+              round,
+              beacon.url());
+        }
+      }
+      time.sleep(
+          Duration.ofMillis(earlyMillis > 0 ? Math.min(earlyMillis, AGAIN_MILLIS) : AGAIN_MILLIS));
+    }
+    return null;
+  }
+
+  private static byte[] signatureIn(String answer) {
+    try {
+      return HexFormat.of().parseHex(String.valueOf(new JsonObject(answer).getValue("signature")));
+    } catch (DecodeException | IllegalArgumentException _) {
+      return new byte[0];
+    }
+  }
+}

@@ -1,0 +1,91 @@
+package io.seatkeeper.server.ticketing.waitingroom;
+
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.RoomCommand.RecordSeed;
+import io.seatkeeper.core.command.WaitingRoomSettings;
+import io.seatkeeper.core.state.QueueDraw;
+import io.seatkeeper.core.waitingroom.DrawSeedChain;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Works out the seeds of draws, each on a thread of its own. Every node does so for itself: when
+ * one is lost, another has the seed just as soon.
+ */
+final class DrawSeedComputer implements AutoCloseable {
+
+  private final Map<Bytes, Chain> chains = new ConcurrentHashMap<>();
+  private final DrandClient beacons;
+
+  DrawSeedComputer(DrandClient beacons) {
+    this.beacons = beacons;
+  }
+
+  /** The way from a line's hash to its seed. */
+  private final class Chain {
+    private final @Nullable DrandBeacon beacon;
+    private volatile boolean wanted = true;
+    private volatile @Nullable RecordSeed seed;
+
+    Chain(@Nullable DrandBeacon beacon) {
+      this.beacon = beacon;
+    }
+
+    void run(int event, QueueDraw draw, long steps) {
+      try {
+        byte[] value =
+            beacon == null
+                ? new byte[0]
+                : beacons.await(beacon, beacon.roundAfter(draw.closedWallMillis()), () -> wanted);
+        if (value != null) {
+          byte[] made =
+              DrawSeedChain.milestones(
+                  DrawSeedChain.start(draw.line().toArray(), value), steps, () -> wanted);
+          seed =
+              made == null
+                  ? null
+                  : new RecordSeed(event, draw.line(), Bytes.copyOf(made), Bytes.copyOf(value));
+        }
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  /** What tells the seed of a closed draw; null while it is worked out. */
+  @Nullable RecordSeed seed(int event, QueueDraw draw, WaitingRoomSettings settings) {
+    DrandBeacon beacon = settings.beacon().isEmpty() ? null : DrandBeacon.named(draw.beacon());
+    Chain chain = chains.get(draw.line());
+    if (chain != null && Objects.equals(chain.beacon, beacon)) {
+      return chain.seed;
+    }
+    forget(draw.line());
+    Chain begun = new Chain(beacon);
+    chains.put(draw.line(), begun);
+    Thread.ofPlatform()
+        .name("draw-seed")
+        .daemon()
+        .start(() -> begun.run(event, draw, settings.chainSteps()));
+    return null;
+  }
+
+  private void forget(Bytes line) {
+    Chain chain = chains.remove(line);
+    if (chain != null) {
+      chain.wanted = false;
+    }
+  }
+
+  /** Gives up all draws but these: their seeds are known, or their rooms are gone. */
+  void keep(Set<Bytes> lines) {
+    chains.keySet().stream().filter(line -> !lines.contains(line)).toList().forEach(this::forget);
+  }
+
+  @Override
+  public void close() {
+    keep(Set.of());
+  }
+}

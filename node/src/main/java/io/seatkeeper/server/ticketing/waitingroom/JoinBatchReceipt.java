@@ -1,0 +1,60 @@
+package io.seatkeeper.server.ticketing.waitingroom;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.state.JoinBatch;
+import io.seatkeeper.server.auth.SigningKey;
+import io.seatkeeper.server.json.Base64Url;
+import java.security.PublicKey;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * A node's signed statement of the batches that joined a queue, so that it cannot deny them later.
+ *
+ * @param puzzle the room's: it tells this line from an earlier one of the same name
+ * @param first the number of the first of the batches
+ * @param atMillis by the node's clock, since 1970
+ */
+public record JoinBatchReceipt(
+    String event, Bytes puzzle, long first, long atMillis, Kind kind, List<JoinBatch> batches) {
+
+  /** What is said of the batches. */
+  public enum Kind {
+    /** To who joined: they are in a draw. */
+    DRAWN,
+    /** To who joined: they stand in order of coming. */
+    LATE,
+    /** To anybody who reads the list: they have joined. */
+    LISTED;
+
+    /** What is said to who joined. */
+    public static Kind of(boolean late) {
+      return late ? LATE : DRAWN;
+    }
+  }
+
+  /** Its signature, in base64url. */
+  public String signedWith(SigningKey key) {
+    return Base64Url.of(key.sign(text()));
+  }
+
+  public boolean isSigned(PublicKey key, Bytes signature) {
+    return SigningKey.isSigned(key, text(), signature.toArray());
+  }
+
+  private byte[] text() {
+    StringBuilder text = new StringBuilder("seatkeeper receipt\n");
+    text.append(event).append('\n').append(Base64Url.of(puzzle)).append('\n');
+    text.append(first).append('\n').append(atMillis).append('\n');
+    text.append(kind.name().toLowerCase(Locale.ROOT)).append('\n');
+    batches.forEach(
+        batch ->
+            text.append(Base64Url.of(batch.root()))
+                .append(' ')
+                .append(batch.people())
+                .append('\n'));
+    return text.toString().getBytes(UTF_8);
+  }
+}

@@ -1,0 +1,58 @@
+package io.seatkeeper.server.ticketing.waitingroom;
+
+import io.seatkeeper.core.command.GroupState;
+import io.seatkeeper.core.command.RoomCommand.AddTime;
+import io.seatkeeper.core.command.SaleState;
+import io.seatkeeper.core.command.VersionedFeature;
+import io.seatkeeper.core.state.AdmittedVisitor;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.TokenView;
+import io.seatkeeper.core.state.WaitingRoomView;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Extends the time of admitted buyers while a sale is paused: they get the time that passes, a few
+ * seconds ahead. A new leader begins anew, so that nobody gets less. Belongs to one thread.
+ */
+final class PausedSaleExtender {
+
+  /** Enough for a look that comes late. */
+  static final long AHEAD_MILLIS = 6000;
+
+  private final Map<Integer, Long> givenUntilLogMillis = new HashMap<>();
+
+  /** The time that those inside are to get now; null for none. */
+  @Nullable AddTime due(ShardView view, EventView event, long logMillis) {
+    if (event.sale().state() != SaleState.PAUSED
+        || !VersionedFeature.FAIR_WAITING.isIn(view.behaviourVersion())
+        || view.group(event.group()).state() != GroupState.ACTIVE
+        || !isAnybodyInside(view, Objects.requireNonNull(event.room()))) {
+      givenUntilLogMillis.remove(event.event());
+      return null;
+    }
+    long given = givenUntilLogMillis.computeIfAbsent(event.event(), _ -> logMillis);
+    return given - logMillis > AHEAD_MILLIS / 2
+        ? null
+        : new AddTime(event.event(), logMillis + AHEAD_MILLIS - given);
+  }
+
+  /** The log has taken that time. */
+  void given(AddTime time) {
+    givenUntilLogMillis.computeIfPresent(time.event(), (_, until) -> until + time.millis());
+  }
+
+  private static boolean isAnybodyInside(ShardView view, WaitingRoomView room) {
+    for (int number = room.entries() - 1; number >= 0; number--) {
+      AdmittedVisitor visitor = room.entry(number);
+      TokenView token = view.token(visitor.token());
+      if (token == null ? visitor.deadlineLogMillis() > view.logMillis() : !token.ended()) {
+        return true;
+      }
+    }
+    return false;
+  }
+}

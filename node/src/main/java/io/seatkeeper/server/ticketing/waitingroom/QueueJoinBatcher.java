@@ -1,0 +1,157 @@
+package io.seatkeeper.server.ticketing.waitingroom;
+
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.RoomCommand;
+import io.seatkeeper.core.command.RoomCommand.LogSlips;
+import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.core.outcome.Outcome.SlipsLogged;
+import io.seatkeeper.core.state.JoinBatch;
+import io.seatkeeper.core.waitingroom.DrawHashes;
+import io.seatkeeper.core.waitingroom.MerkleTree;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.json.Base64Url;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds people to the queues of waiting rooms, in batches. Whoever joins an event within a quarter
+ * of a second is one entry in the log; when that is durable each gets a place, and nobody is
+ * remembered.
+ */
+public final class QueueJoinBatcher implements AutoCloseable {
+  /** How long slips are gathered. */
+  static final long GATHER_MILLIS = 250;
+
+  private final TimeSource time;
+  private final RoomLog log;
+  private final Signer signer;
+  private final ConcurrentHashMap<String, Gathering> gatherings = new ConcurrentHashMap<>();
+  private volatile boolean closed;
+
+  /** Sends commands about events' waiting rooms. */
+  @FunctionalInterface
+  public interface RoomLog {
+    /**
+     * Sends a command and waits until it is durable.
+     *
+     * @param command makes the command of the event's number
+     * @return the outcome, which is not a refusal
+     * @throws RuntimeException when it is refused, or nobody answers
+     */
+    Outcome send(String event, IntFunction<RoomCommand> command) throws InterruptedException;
+  }
+
+  /** Signs for a batch that the log has taken. */
+  @FunctionalInterface
+  public interface Signer {
+    PlaceInLine.Receipt sign(String event, SlipsLogged logged, JoinBatch batch);
+  }
+
+  /** An intake over the log of events. */
+  public QueueJoinBatcher(RoomLog log, Signer signer, TimeSource time) {
+    this.time = time;
+    this.log = log;
+    this.signer = signer;
+  }
+
+  /**
+   * Lets a slip join an event's line.
+   *
+   * @param then is told how to get the place, which is small to keep, or why there is none, on
+   *     another thread
+   * @return whether people are still taken; if not, nobody is told anything
+   */
+  public boolean join(
+      String event,
+      byte[] slip,
+      BiConsumer<@Nullable Supplier<PlaceInLine>, @Nullable Throwable> then) {
+    while (!closed) {
+      Gathering gathering = gatherings.computeIfAbsent(event, Gathering::new);
+      if (gathering.add(slip, then)) {
+        return true;
+      }
+      gatherings.remove(event, gathering);
+    }
+    return false;
+  }
+
+  /** Who joins an event now. */
+  private final class Gathering {
+    private final String event;
+    private final List<byte[]> slips = new ArrayList<>();
+    private final List<BiConsumer<@Nullable Supplier<PlaceInLine>, @Nullable Throwable>> waiting =
+        new ArrayList<>();
+    private boolean over;
+
+    Gathering(String event) {
+      this.event = event;
+    }
+
+    /** Adds somebody, unless it is over. */
+    synchronized boolean add(
+        byte[] slip, BiConsumer<@Nullable Supplier<PlaceInLine>, @Nullable Throwable> then) {
+      if (over) {
+        return false;
+      }
+      if (slips.isEmpty()) {
+        Thread.ofVirtual().name("slips-" + event).start(this::finish);
+      }
+      slips.add(slip);
+      waiting.add(then);
+      return true;
+    }
+
+    private void finish() {
+      try {
+        time.sleep(Duration.ofMillis(GATHER_MILLIS));
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+      synchronized (this) {
+        over = true;
+      }
+      gatherings.remove(event, this);
+      try {
+        MerkleTree tree = new MerkleTree(new DrawHashes(), slips);
+        Bytes root = Bytes.copyOf(tree.root());
+        SlipsLogged logged =
+            (SlipsLogged) log.send(event, number -> new LogSlips(number, root, slips.size()));
+        answer(tree, logged, signer.sign(event, logged, new JoinBatch(root, slips.size())));
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        waiting.forEach(each -> each.accept(null, e));
+      } catch (RuntimeException e) {
+        waiting.forEach(each -> each.accept(null, e));
+      }
+    }
+
+    private void answer(MerkleTree tree, SlipsLogged logged, PlaceInLine.Receipt receipt) {
+      for (int leaf = 0; leaf < waiting.size(); leaf++) {
+        int own = leaf;
+        waiting
+            .get(leaf)
+            .accept(
+                () ->
+                    new PlaceInLine(
+                        logged.batch(),
+                        own,
+                        Base64Url.of(tree.path(own)),
+                        logged.before(),
+                        logged.late(),
+                        receipt),
+                null);
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+  }
+}

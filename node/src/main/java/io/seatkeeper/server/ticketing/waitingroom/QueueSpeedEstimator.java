@@ -1,0 +1,56 @@
+package io.seatkeeper.server.ticketing.waitingroom;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.jspecify.annotations.Nullable;
+
+/** Estimates how fast a queue has moved lately, as a range. */
+public final class QueueSpeedEstimator {
+  private static final long SHORT_MILLIS = 60_000;
+  private static final long LONG_MILLIS = 300_000;
+  private static final long LEAST_MILLIS = 10_000;
+  private static final double DOUBT = 0.25;
+
+  private final Deque<Seen> seen = new ArrayDeque<>();
+
+  private record Seen(long millis, long called) {}
+
+  /**
+   * Places that are called in a minute.
+   *
+   * @param least rather fewer than more
+   * @param most rather more than fewer
+   */
+  public record Range(long least, long most) {}
+
+  /**
+   * Tells how many are called now, and asks how fast that goes; null while it is not known.
+   *
+   * @param nowMillis by a clock that never goes back
+   */
+  public synchronized @Nullable Range tell(long nowMillis, long called) {
+    if (!seen.isEmpty() && seen.getLast().called() > called) {
+      seen.clear();
+    }
+    seen.addLast(new Seen(nowMillis, called));
+    while (seen.getFirst().millis() < nowMillis - LONG_MILLIS) {
+      seen.removeFirst();
+    }
+    if (nowMillis - seen.getFirst().millis() < LEAST_MILLIS || called == 0) {
+      return null;
+    }
+    double lately = perMinute(nowMillis - SHORT_MILLIS, nowMillis, called);
+    double before = perMinute(nowMillis - LONG_MILLIS, nowMillis, called);
+    long least = (long) (Math.min(lately, before) * (1 - DOUBT));
+    return new Range(least, (long) Math.ceil(Math.max(lately, before) * (1 + DOUBT)));
+  }
+
+  private double perMinute(long fromMillis, long nowMillis, long called) {
+    for (Seen each : seen) {
+      if (each.millis() >= fromMillis && each.millis() < nowMillis) {
+        return (called - each.called()) * 60_000.0 / (nowMillis - each.millis());
+      }
+    }
+    return 0;
+  }
+}

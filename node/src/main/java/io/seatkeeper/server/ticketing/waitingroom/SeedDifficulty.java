@@ -1,0 +1,58 @@
+package io.seatkeeper.server.ticketing.waitingroom;
+
+import io.seatkeeper.core.engine.Limits;
+import io.seatkeeper.core.waitingroom.DrawHashes;
+import io.seatkeeper.core.waitingroom.DrawSeedChain;
+import io.seatkeeper.replication.time.TimeSource;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+
+/**
+ * The number of hash steps that lead to a draw's seed: by the processor's time, so that a busy
+ * machine asks no less.
+ */
+public final class SeedDifficulty {
+
+  /** Whoever cheats has a quick machine, however slow this one is. */
+  static final long LEAST_STEPS_A_SECOND = 4_000_000;
+
+  private static final long STEPS_A_RUN = 250_000;
+
+  /** The first runs are slow: their code is not compiled yet. */
+  private static final long MEASURED_NANOS = 500_000_000;
+
+  private SeedDifficulty() {}
+
+  /** Measured once, when it is first needed. Only a platform thread has a time of its own. */
+  private static final class Measured {
+    static final CompletableFuture<Long> STEPS_A_SECOND =
+        CompletableFuture.supplyAsync(
+            SeedDifficulty::best,
+            work -> Thread.ofPlatform().name("seed-work").daemon().start(work));
+  }
+
+  /** How many steps take so long on one core of this machine at its best. */
+  public static long stepsFor(long millis) {
+    long steps = Math.max(LEAST_STEPS_A_SECOND, Measured.STEPS_A_SECOND.join()) / 1000 * millis;
+    return Math.min(Limits.CHAIN_STEPS, steps);
+  }
+
+  private static long best() {
+    ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+    LongSupplier nanos =
+        threads.isCurrentThreadCpuTimeSupported()
+            ? threads::getCurrentThreadCpuTime
+            : TimeSource.SYSTEM::nanos;
+    long bestNanos = Long.MAX_VALUE;
+    for (long spent = 0; spent < MEASURED_NANOS; ) {
+      long began = nanos.getAsLong();
+      DrawSeedChain.milestones(new byte[DrawHashes.BYTES], STEPS_A_RUN, () -> true);
+      long took = Math.max(1_000_000, nanos.getAsLong() - began);
+      bestNanos = Math.min(bestNanos, took);
+      spent += took;
+    }
+    return STEPS_A_RUN * 1_000_000_000 / bestNanos;
+  }
+}

@@ -1,0 +1,144 @@
+package io.seatkeeper.server.ticketing.waitingroom;
+
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.RoomCommand;
+import io.seatkeeper.core.command.RoomCommand.AddTime;
+import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.QueueDraw;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.WaitingRoomView;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.scheduling.PeriodicTask;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the waiting rooms of a node's shards each second: tells the seeds of draws, and where this
+ * node leads it moves the doors and stops the clocks of paused sales. Whoever leads next goes on
+ * from what the log says; without a leader the doors stand still.
+ */
+public final class WaitingRoomTask implements AutoCloseable {
+
+  private static final String NAME = "room-keeper";
+  private static final long EVERY_MILLIS = 1000;
+
+  private final TimeSource time;
+  private final List<Shard> shards;
+  private final BooleanSupplier quick;
+  private final DrawSeedComputer seeds;
+  private final Map<Shard, Led> led = new HashMap<>();
+  private final Map<Shard, Set<Bytes>> undrawn = new HashMap<>();
+  private @Nullable ScheduledTask upkeep;
+
+  /** What only the leader of a shard does. */
+  private record Led(WaitingRoomAdmitter doors, PausedSaleExtender clocks) {}
+
+  /**
+   * A keeper of the rooms on these shards.
+   *
+   * @param quick whether this node has answered holds in time lately
+   */
+  public WaitingRoomTask(
+      List<Shard> shards, BooleanSupplier quick, DrandClient beacons, TimeSource time) {
+    this.time = time;
+    this.shards = List.copyOf(shards);
+    this.quick = quick;
+    this.seeds = new DrawSeedComputer(beacons);
+  }
+
+  public void start(Scheduler scheduler) {
+    upkeep = PeriodicTask.every(scheduler, EVERY_MILLIS, NAME, this::look);
+  }
+
+  private void look() throws InterruptedException {
+    boolean isQuick = quick.getAsBoolean();
+    for (Shard shard : shards) {
+      PeriodicTask.attempt(NAME, () -> lookAfter(shard, isQuick));
+    }
+    seeds.keep(undrawn.values().stream().flatMap(Set::stream).collect(Collectors.toSet()));
+  }
+
+  private void lookAfter(Shard shard, boolean isQuick) throws InterruptedException {
+    for (RoomCommand seed : shard.read(view -> seeds(shard, view))) {
+      var _ = shard.submit(Request.unkeyed(seed));
+    }
+    if (!shard.status().leader()) {
+      led.remove(shard);
+      return;
+    }
+    Led ours =
+        led.computeIfAbsent(
+            shard, _ -> new Led(new WaitingRoomAdmitter(), new PausedSaleExtender()));
+    long logMillis = shard.logMillis();
+    for (RoomCommand command : shard.read(view -> commands(view, ours, isQuick, logMillis))) {
+      CompletableFuture<Reply> reply = shard.submit(Request.unkeyed(command));
+      if (command instanceof AddTime added && isDone(reply)) {
+        ours.clocks().given(added);
+      }
+    }
+  }
+
+  /** In doubt the time is given once more. */
+  private static boolean isDone(CompletableFuture<Reply> reply) throws InterruptedException {
+    try {
+      return reply.get(PausedSaleExtender.AHEAD_MILLIS, TimeUnit.MILLISECONDS).outcome()
+          instanceof Outcome.Done;
+    } catch (ExecutionException | TimeoutException _) {
+      return false;
+    }
+  }
+
+  private List<RoomCommand> seeds(Shard shard, ShardView view) {
+    List<RoomCommand> known = new ArrayList<>();
+    Set<Bytes> lines = new HashSet<>();
+    for (EventView event : view.eventsWithRooms()) {
+      WaitingRoomView room = Objects.requireNonNull(event.room());
+      for (QueueDraw draw : room.draws()) {
+        if (draw.closed() && !draw.isDrawn()) {
+          lines.add(draw.line());
+          Optional.ofNullable(seeds.seed(event.event(), draw, room.plan())).ifPresent(known::add);
+        }
+      }
+    }
+    undrawn.put(shard, lines);
+    return known;
+  }
+
+  private List<RoomCommand> commands(ShardView view, Led ours, boolean isQuick, long logMillis) {
+    List<RoomCommand> commands = new ArrayList<>();
+    long nowMillis = TimeUnit.NANOSECONDS.toMillis(time.nanos());
+    for (EventView event : view.eventsWithRooms()) {
+      Optional.ofNullable(ours.doors().move(view, event, nowMillis, isQuick))
+          .ifPresent(commands::add);
+      Optional.ofNullable(ours.clocks().due(view, event, logMillis)).ifPresent(commands::add);
+    }
+    return commands;
+  }
+
+  @Override
+  public void close() {
+    if (upkeep != null) {
+      upkeep.close();
+    }
+    seeds.close();
+  }
+}

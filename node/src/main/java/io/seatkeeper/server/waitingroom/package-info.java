@@ -1,5 +1,0 @@
-/** Waiting rooms: who joins, the draw's seed, the door, and what everybody may know of the line. */
-@NullMarked
-package io.seatkeeper.server.waitingroom;
-
-import org.jspecify.annotations.NullMarked;

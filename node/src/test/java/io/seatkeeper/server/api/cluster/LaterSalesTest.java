@@ -1,0 +1,74 @@
+package io.seatkeeper.server.api.cluster;
+
+import io.seatkeeper.server.http.TestShop;
+import io.seatkeeper.server.http.TestServer;
+import static io.seatkeeper.server.http.TestShop.sound;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.backup.BackupSettings;
+import io.seatkeeper.replication.backup.RestorePoint;
+import io.seatkeeper.server.api.salesrules.LaterSalesTable;
+import io.seatkeeper.server.http.TestShop.Opened;
+import io.seatkeeper.server.payment.TestProvider.TestCard;
+import io.seatkeeper.testsupport.Until;
+import java.io.ByteArrayOutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Who is to be asked after a cluster has gone back to a moment. */
+class LaterSalesTest {
+  @TempDir private Path directory;
+
+  @Test
+  void shouldNameWhoPaidAfterTheMomentWhateverBecameOfTheEvent() throws Exception {
+    Path copies = Files.createDirectory(directory.resolve("copies"));
+    Opened later;
+    Opened deleted;
+    long moment;
+    try (TestServer server = TestServer.start(directory.resolve("data"))) {
+      server.server().backUp(new BackupSettings(copies, 50, BackupSettings.KEEP_MILLIS), "n1");
+      TestShop gala = TestShop.open(server, "gala");
+      TestShop over = TestShop.open(server, "over");
+      buy(gala, "Ada", "Stalls-A-1");
+      moment = server.server().shard().read(ShardView::wallMillis);
+      Until.holds(
+          "time goes on", () -> server.server().shard().read(ShardView::wallMillis) > moment);
+
+      later = buy(gala, "=Zoë, \\\"Z\\\"", "Stalls-A-2", "Stalls-A-3");
+      deleted = buy(over, "Bob", "Stalls-A-1");
+      over.delete();
+    }
+
+    ByteArrayOutputStream table = new ByteArrayOutputStream();
+    LaterSalesTable.write(RestorePoint.find(copies, moment), table);
+
+    assertThat(table.toString(UTF_8).lines())
+        .hasSize(3)
+        .first()
+        .isEqualTo("event,order,places,total,currency,payment,opened,name,mail");
+    assertThat(table.toString(UTF_8).lines().skip(1))
+        .satisfiesExactly(
+            row ->
+                assertThat(row)
+                    .startsWith("gala," + later.order() + ",Stalls-A-2; Stalls-A-3,134.00,EUR,")
+                    .endsWith("Z,\"'=Zoë, \"\"Z\"\"\",buyer@example.org"),
+            row ->
+                assertThat(row)
+                    .startsWith("over," + deleted.order() + ",Stalls-A-1,67.50,EUR,")
+                    .endsWith("Z,Bob,buyer@example.org"));
+  }
+
+  private static Opened buy(TestShop shop, String name, String... seats) {
+    Opened order = shop.order(seats);
+    String buyer = "{\"name\":\"%s\",\"mail\":\"buyer@example.org\"}".formatted(name);
+    String path = shop.path("/orders/" + order.order() + "/buyer");
+    sound(shop.server().send("PUT", path, shop.server().secretKey(), buyer, Map.of()));
+    sound(shop.pay(order, TestCard.SUCCEEDS));
+    return order;
+  }
+}

@@ -1,0 +1,152 @@
+package io.seatkeeper.server.api.seatsio;
+
+import io.seatkeeper.server.http.TestServer;
+import io.seatkeeper.server.http.TestShop;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.server.http.TestServer.Response;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.NullSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * The requests of Seats.io's clients as they differ from each other; SeatsioClientTest runs one.
+ */
+@Tag("integration")
+class SeatsioWireTest {
+  private static final String BOOK = "/events/gala/actions/change-object-status?expand=objects";
+  private static final String THREE =
+      "{\"status\":\"booked\",\"objects\":[{\"objectId\":\"Floor\",\"quantity\":3}],\"new\":1}";
+
+  @TempDir private Path directory;
+  private TestServer server;
+
+  @BeforeEach
+  void start() {
+    server = TestServer.start(directory);
+    server.createEvent("gala");
+  }
+
+  @AfterEach
+  void stop() {
+    server.close();
+  }
+
+  private Response ask(String method, String path, @Nullable String body, String... headers) {
+    Map<String, String> all = new HashMap<>(Map.of("Authorization", basic(server.secretKey())));
+    for (int at = 0; at < headers.length; at += 2) {
+      all.put(headers[at], headers[at + 1]);
+    }
+    return server.send(method, "/seatsio" + path, null, body, all);
+  }
+
+  private static String basic(String login) {
+    return "Basic " + Base64.getEncoder().encodeToString(login.getBytes(UTF_8));
+  }
+
+  private long booked() {
+    return ask("GET", "/events/gala/objects/Floor", null).number("numBooked");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    ":null, text/plain; charset=UTF-8",
+    ":, application/json",
+    "'', application/x-www-form-urlencoded"
+  })
+  void shouldTakeEachClientsLoginAndContentType(String password, String type) {
+    String login = basic(server.secretKey() + password);
+
+    Response answer = ask("POST", BOOK, THREE, "Authorization", login, "Content-Type", type);
+
+    assertThat(answer.status()).as(answer.body()).isEqualTo(200);
+    assertThat(answer.header("content-type")).startsWith("application/json");
+    assertThat(answer.body()).doesNotContain("null");
+    assertThat(booked()).isEqualTo(3);
+  }
+
+  @ParameterizedTest
+  @NullSource
+  @ValueSource(strings = {"", "null", "{}"})
+  void shouldTakeEachFormOfAnEmptyBody(@Nullable String body) {
+    assertThat(ask("POST", "/hold-tokens", body).number("expiresInSeconds")).isBetween(890L, 900L);
+    assertThat(ask("DELETE", "/events/gala", body).status()).isEqualTo(204);
+  }
+
+  @Test
+  void shouldBookOnceUnderOneIdempotencyKey() {
+    Response first = ask("POST", BOOK, THREE, "Idempotency-Key", "abc");
+    Response again = ask("POST", BOOK, THREE, "Idempotency-Key", "ABC");
+    Response other = ask("POST", BOOK, THREE.replace('3', '2'), "Idempotency-Key", "abc");
+
+    assertThat(first.header("idempotency-key-status")).isEqualTo("executed");
+    assertThat(again.header("idempotency-key-status")).isEqualTo("replayed");
+    assertThat(other.status()).isEqualTo(422);
+    assertThat(booked()).isEqualTo(3);
+  }
+
+  @Test
+  void shouldBookTwiceWithoutOne() {
+    ask("POST", BOOK, THREE);
+    ask("POST", BOOK, THREE);
+
+    assertThat(booked()).isEqualTo(6);
+  }
+
+  @Test
+  void shouldTakeNoPublicKey() {
+    Response refused = ask("POST", BOOK, THREE, "Authorization", basic(server.publicKey()));
+
+    assertThat(refused.status()).isEqualTo(403);
+    assertThat(booked()).isZero();
+  }
+
+  @Test
+  void shouldLeaveASeatThatIsInAnOrder() {
+    TestShop show = TestShop.open(server, "shop");
+    show.order("Stalls-B-1");
+
+    Response refused =
+        ask("POST", "/events/shop/actions/release", "{\"objects\":[\"Stalls-B-1\"]}");
+
+    assertThat(refused.status()).isEqualTo(400);
+    assertThat(show.status("Stalls-B-1")).isEqualTo("held");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{",
+        "[]",
+        "{\"status\":true,\"objects\":[\"Floor\"]}",
+        "{\"status\":\"booked\"}",
+        "{\"status\":\"booked\",\"objects\":[null]}",
+        "{\"status\":\"booked\",\"objects\":[{\"objectId\":\"Floor\",\"quantity\":-1}]}",
+        "{\"status\":\"booked\",\"objects\":[{\"objectId\":\"Floor\",\"quantity\":1e30}]}",
+        "{\"status\":\"booked\",\"objects\":[\"Floor\"],\"holdToken\":\"x\"}",
+        "{\"status\":\"booked\",\"objects\":[\"Floor\"],\"orderId\":\"\\ud800\"}",
+        "{\"status\":\"booked\",\"objects\":[{\"objectId\":\"Floor\",\"extraData\":{\"\\udc00\":1}}]}",
+        "{\"status\":\"reservedByToken\",\"objects\":[\"Floor\"]}",
+        "{\"status\":\"booked\",\"bestAvailable\":{\"number\":0}}"
+      })
+  void shouldRefuseAWrongBodyInTheirForm(String body) {
+    Response refused = ask("POST", BOOK, body);
+
+    assertThat(refused.status()).as(refused.body()).isEqualTo(400);
+    assertThat(refused.json()).containsKeys("messages", "requestId");
+    assertThat(refused.list("errors")).hasSize(1);
+    assertThat(booked()).isZero();
+  }
+}

@@ -1,0 +1,173 @@
+package io.seatkeeper.server.exchange;
+
+import io.seatkeeper.server.http.TestShop;
+import io.seatkeeper.server.http.TestServer;
+import static io.seatkeeper.server.http.TestShop.sound;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.core.state.StoredDocument;
+import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.payment.TestProvider.TestCard;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * What the idempotency cache replays, to whom, and for how long. ApiModelTest replays each route.
+ */
+class IdempotencyCacheTest {
+  private static final String SELLER = "/v1/seller";
+
+  @TempDir static Path directory;
+  @AutoClose private static TestServer server;
+
+  private final Map<String, String> once = TestServer.freshKey();
+
+  @BeforeAll
+  static void start() {
+    server = TestServer.start(TestServer.adjustableConfig(directory));
+  }
+
+  private static Response name(String name, Map<String, String> headers) {
+    return sound(
+        server.send("PUT", SELLER, server.secretKey(), "{\"name\":\"" + name + "\"}", headers));
+  }
+
+  private static List<StoredDocument> cached() {
+    return server.shard().read(view -> view.papers("main", "response/"));
+  }
+
+  @Test
+  void shouldNotUndoALaterChange() {
+    name("First", once);
+    name("Second", Map.of());
+
+    Response again = name("First", once);
+
+    assertThat(again.header("seatkeeper-repeated")).isEqualTo("true");
+    assertThat(again.json("name")).isEqualTo("First");
+    assertThat(server.get(SELLER).json("name")).isEqualTo("Second");
+  }
+
+  @Test
+  void shouldTakeAnotherBodyUnderTheSameKeyForANewRequest() {
+    name("First", once);
+
+    name("Second", once);
+
+    assertThat(server.get(SELLER).json("name")).isEqualTo("Second");
+  }
+
+  @Test
+  void shouldNotRememberARefusal() {
+    String path = "/v1/events/later/sale/state";
+    String paused = "{\"state\":\"paused\"}";
+    assertThat(server.send("PUT", path, server.secretKey(), paused, once).status()).isEqualTo(404);
+    server.createEvent("later");
+
+    assertThat(server.send("PUT", path, server.secretKey(), paused, once).json("state"))
+        .isEqualTo("paused");
+  }
+
+  @Test
+  void shouldForgetResponsesAfterTheRetryWindow() {
+    name("First", once);
+    name("Second", Map.of());
+
+    server.advance(Duration.ofHours(25));
+
+    assertThat(cached()).isEmpty();
+    name("First", once);
+    assertThat(server.get(SELLER).json("name")).isEqualTo("First");
+  }
+
+  @Test
+  void shouldNeitherRestoreNorShowABuyerWhoWasErased() {
+    TestShop shop = TestShop.open(server, "erased");
+    String path = shop.path("/orders/" + shop.order("Stalls-A-1").order() + "/buyer");
+    String buyer = "{\"name\":\"Ada\",\"mail\":\"ada@example.org\"}";
+    sound(server.send("PUT", path, server.secretKey(), buyer, once));
+    sound(server.post("/v1/people/removal", "{\"mail\":\"ada@example.org\"}"));
+
+    Response again = sound(server.send("PUT", path, server.secretKey(), buyer, once));
+
+    assertThat(again.body()).doesNotContain("Ada");
+    assertThat(server.get(path).body()).doesNotContain("Ada");
+  }
+
+  @Test
+  void shouldRecordABasketsRefundOnceUnderItsReference() {
+    TestShop one = TestShop.open(server, "one");
+    TestShop other = TestShop.open(server, "other");
+    String token = one.holding("Stalls-A-1");
+    sound(other.hold(token, "Stalls-A-1"));
+    String basket =
+        "/v1/baskets/"
+            + sound(server.post("/v1/baskets", "{\"holdToken\":\"" + token + "\"}")).json("basket");
+    sound(server.post(basket + "/payments", "{\"payment\":\"p\"}"));
+
+    for (TestShop shop : List.of(one, other)) {
+      sound(
+          server.post(shop.path("/orders/" + shop.orderOf("Stalls-A-1") + "/cancellation"), "{}"));
+      sound(server.post(basket + "/refunds", "{\"refund\":\"back\"}"));
+    }
+
+    assertThat(server.get(basket).number("refundDue")).isEqualTo(6750);
+  }
+
+  @Test
+  void shouldTellASeatsioClientThatItsRequestWasReplayed() {
+    server.createEvent("imported");
+    String path = "/seatsio/events/imported/actions/book";
+    String seat = "{\"objects\":[\"Stalls-A-1\"]}";
+
+    assertThat(List.of(1, 2))
+        .extracting(
+            _ ->
+                server
+                    .send("POST", path, server.secretKey(), seat, once)
+                    .headers()
+                    .get("idempotency-key-status"))
+        .containsExactly(List.of("executed"), List.of("replayed"));
+  }
+
+  @Test
+  void shouldNotPayALaterDifferenceWithARetriedCardPayment() {
+    TestShop shop = TestShop.open(server, "exchanged");
+    TestShop.Opened order = shop.order("Stalls-A-1");
+    String path = shop.path("/orders/" + order.order() + "/payment");
+    String card =
+        "{\"key\":\"%s\",\"card\":{\"number\":\"%s\"}}"
+            .formatted(order.key(), TestCard.SUCCEEDS.number());
+    Map<String, String> difference = TestServer.freshKey();
+    sound(server.send("POST", path, server.publicKey(), card, once));
+    sound(shop.step(order, "corrections", "{\"taken\":[{\"label\":\"Stalls-A-2\"}]}"));
+    sound(server.send("POST", path, server.publicKey(), card, difference));
+    sound(shop.step(order, "corrections", "{\"taken\":[{\"label\":\"Stalls-A-3\"}]}"));
+    Object owing = shop.known(order).json("corrected");
+
+    sound(server.send("POST", path, server.publicKey(), card, once));
+    sound(server.send("POST", path, server.publicKey(), card, difference));
+
+    assertThat(shop.known(order).json("corrected")).isEqualTo(owing);
+    assertThat(server.get(shop.path("/figures")).body()).contains("\"owed\":6650");
+  }
+
+  @Test
+  void shouldReplayABookingOfAnEventThatWasDeletedSince() {
+    TestShop shop = TestShop.open(server, "deleted");
+    String seat = "{\"objects\":[\"Stalls-A-1\"]}";
+    Response first =
+        sound(server.send("POST", shop.path("/bookings"), server.secretKey(), seat, once));
+    sound(server.delete(shop.path("?over=true")));
+
+    assertThat(server.send("POST", shop.path("/bookings"), server.secretKey(), seat, once).body())
+        .isEqualTo(first.body());
+    assertThat(server.post(shop.path("/bookings"), seat).code()).isEqualTo("EVENT_UNKNOWN");
+  }
+}

@@ -1,0 +1,68 @@
+package io.seatkeeper.server.ticketing.receipt;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.server.ticketing.page.PageTexts;
+import io.seatkeeper.server.ticketing.page.ReceiptTexts;
+import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.Receipt;
+import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.ReceiptLine;
+import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.ReceiptSeller;
+import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.Receipts;
+import io.seatkeeper.server.ticketing.ticket.ReadPaper;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Prints receipts and reads the paper. */
+@Tag("integration")
+class ReceiptPdfTest {
+  private static ReceiptLine line(String place) {
+    return new ReceiptLine(
+        "ticket", "gala", "Gala", null, "UTC", place, null, "", 1, 100, 100, null);
+  }
+
+  private static ReadPaper print(ReceiptLine... lines) throws IOException {
+    long total = 100L * lines.length;
+    Receipt receipt =
+        new Receipt("GALA-000001", null, "2027-01-16", List.of(lines), null, total, 0, total);
+    Receipts order =
+        new Receipts(
+            "K7Q2-9XFD",
+            "gala",
+            "paid",
+            0,
+            "JPY",
+            0,
+            false,
+            new ReceiptSeller("Theatre\u0007 Ltd", "", "", ""),
+            null,
+            null,
+            null,
+            "cash",
+            List.of(receipt),
+            "/o/gala",
+            "http://localhost/o/gala");
+    ReceiptTexts texts = new ReceiptTexts(new PageTexts(), "en");
+    return ReadPaper.of(new ReceiptPdf(texts).print(order, receipt));
+  }
+
+  @Test
+  void shouldGoOnOnTheNextSheet() throws IOException {
+    ReceiptLine[] lines =
+        IntStream.range(0, 100).mapToObj(seat -> line("A-" + seat)).toArray(ReceiptLine[]::new);
+
+    ReadPaper paper = print(lines);
+
+    assertThat(paper.sheets()).hasSize(3);
+    assertThat(paper.text()).contains("1 × A-0", "1 × A-50", "1 × A-99", "10,000 JPY");
+  }
+
+  @Test
+  void shouldNameNoTaxWhereNoneIsTold() throws IOException {
+    ReadPaper paper = print(line("A-1"));
+
+    assertThat(paper.text()).contains("Total", "Paid in cash.").doesNotContain("VAT", "Net");
+  }
+}

@@ -1,0 +1,150 @@
+package io.seatkeeper.server.ticketing.ticket;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.server.auth.HoldTokenSigner;
+import io.seatkeeper.server.auth.SigningKey;
+import io.seatkeeper.server.ticketing.page.PageTexts;
+import io.seatkeeper.server.ticketing.page.TicketTexts;
+import io.seatkeeper.server.text.Letterhead;
+import io.seatkeeper.server.ticketing.ticket.TicketBodies.Ticket;
+import io.seatkeeper.server.ticketing.ticket.TicketBodies.TicketShow;
+import java.awt.Font;
+import java.awt.image.BufferedImage;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Prints tickets and reads the paper. */
+@Tag("integration")
+class TicketPdfTest {
+  private static final SigningKey KEY =
+      SigningKey.ofTickets(new HoldTokenSigner("main", "a secret".getBytes(UTF_8)));
+  private static final TicketShow SHOW =
+      new TicketShow(
+          "A tragedy",
+          "2027-01-16T18:30:00Z",
+          "2027-01-16T17:45:00Z",
+          "Europe/Berlin",
+          "Theatre",
+          "Main Street 1",
+          "Riverton");
+
+  private static String code(int object) {
+    return new TicketCode(1, object, 0, 2, 0, 3).signed(KEY);
+  }
+
+  private static Ticket ticket(int object, String event, String section, String row, String seat) {
+    return new Ticket(
+        object + "-0",
+        "K7Q2-9XFD-" + object,
+        "gala",
+        event,
+        SHOW,
+        "label",
+        "seat",
+        "",
+        section,
+        row,
+        seat,
+        "Front",
+        "adult",
+        "Adult",
+        false,
+        code(object),
+        "",
+        "/o/gala",
+        "http://localhost/o/gala");
+  }
+
+  private static ReadPaper print(String language, Ticket... tickets) throws IOException {
+    TicketTexts texts = new TicketTexts(new PageTexts(), language);
+    return ReadPaper.of(new TicketPdf(texts, Letterhead.NONE).print(List.of(tickets)));
+  }
+
+  @Test
+  void shouldSayWhereAndWhen() throws IOException {
+    ReadPaper paper = print("de", ticket(1, "Hamlet", "Parkett", "C", "14"));
+
+    assertThat(paper.text().lines())
+        .contains("Hamlet", "A tragedy", "Samstag, 16. Januar 2027, 19:30", "Einlass ab 18:45")
+        .contains("Theatre, Main Street 1, Riverton", "Parkett", "C", "14", "Adult")
+        .contains("K7Q2-9XFD-1");
+  }
+
+  @Test
+  void shouldHaveACodeThatScannersRead() throws IOException {
+    Ticket[] tickets =
+        IntStream.range(0, 7)
+            .mapToObj(object -> ticket(object, "Hamlet", "", "C", "" + object))
+            .toArray(Ticket[]::new);
+
+    ReadPaper paper = print("en", tickets);
+
+    assertThat(paper.sheets()).hasSize(3);
+    assertThat(paper.codes())
+        .containsExactlyElementsOf(IntStream.range(0, 7).mapToObj(TicketPdfTest::code).toList());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Líneas\nen\tdos \u0000 partes",
+        "🎭 Gala 🎉 night 👨‍👩‍👧",
+        "<b>Bold</b> & \\(brackets) %s",
+        "\ud800 half a letter",
+        "",
+        "   ",
+        "🎭"
+      })
+  void shouldPrintWhateverAnEventIsCalled(String name) throws IOException {
+    ReadPaper paper = print("en", ticket(5, name, "Stalls", "A", "1"));
+
+    assertThat(paper.text()).contains("Stalls").doesNotContain("\ufffd");
+    assertThat(paper.codes()).containsExactly(code(5));
+  }
+
+  @Test
+  void shouldLeaveOutPicturesInWords() throws IOException {
+    ReadPaper paper = print("en", ticket(5, "🎭 Gala 🎉 night", "", "A", "1"));
+
+    assertThat(paper.text().lines()).contains("Gala night");
+  }
+
+  @Test
+  void shouldKeepLongNamesOffTheCode() throws IOException {
+    String name = "Donaudampfschifffahrtsgesellschaftskapitänsmütze ".repeat(5);
+
+    ReadPaper paper = print("en", ticket(5, name, name, "Row " + name, name));
+
+    assertThat(paper.text()).contains("Donaudampfschifffahrtsgesellschaft").contains("…");
+    assertThat(paper.codes()).containsExactly(code(5));
+  }
+
+  @Test
+  void shouldDrawSeatsInOtherScriptsWhereTheMachineHasThem() throws IOException {
+    String row = "صف";
+    boolean known = new Font(Font.SANS_SERIF, Font.PLAIN, 1).canDisplayUpTo(row) < 0;
+    int named = ink(print("en", ticket(5, "Gala", "", row, "1")));
+    int plain = ink(print("en", ticket(5, "Gala", "", "", "1")));
+
+    assertThat(named > plain).isEqualTo(known);
+  }
+
+  /** How much is printed on the place's part of the first ticket. */
+  private static int ink(ReadPaper paper) {
+    BufferedImage sheet = paper.sheets().getFirst();
+    int dark = 0;
+    for (int y = sheet.getHeight() / 6; y < sheet.getHeight() / 3 - 10; y++) {
+      for (int x = 0; x < sheet.getWidth() / 2; x++) {
+        dark += (sheet.getRGB(x, y) & 0xFF) < 128 ? 1 : 0;
+      }
+    }
+    return dark;
+  }
+}

@@ -1,0 +1,116 @@
+package io.seatkeeper.server.ticketing.ticket;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.core.state.OrderLine;
+import io.seatkeeper.server.ticketing.ticket.TicketPlaces.Areas;
+import io.seatkeeper.server.ticketing.ticket.TicketPlaces.Exchange;
+import io.seatkeeper.server.ticketing.ticket.TicketPlaces.Former;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class TicketPlacesTest {
+  private static final int GALA = 1;
+  private static final int FLOOR = 100;
+  private static final Areas AREAS = (_, object) -> object == FLOOR;
+
+  private static OrderLine line(int object, int quantity, String type) {
+    return new OrderLine(GALA, object, quantity, type, 1000, 0);
+  }
+
+  private static TicketPlaces after(
+      List<OrderLine> first, List<OrderLine> now, Exchange... exchanges) {
+    return TicketPlaces.of(first, List.of(exchanges), now, AREAS);
+  }
+
+  private static TicketPlace place(int object, int ordinal, String type) {
+    return new TicketPlace(GALA, object, ordinal, type);
+  }
+
+  @Test
+  void shouldLeaveTheOthersTicketsAsTheyAreWhenOneIsGivenBack() {
+    OrderLine adult = line(FLOOR, 1, "adult");
+    OrderLine child = line(FLOOR, 2, "child");
+
+    TicketPlaces places =
+        after(List.of(adult, child), List.of(child), new Exchange(5000, List.of(adult), List.of()));
+
+    assertThat(places.places()).containsExactly(place(FLOOR, 1, "child"), place(FLOOR, 2, "child"));
+  }
+
+  @Test
+  void shouldSayWhatAnEarlierReleaseCalledATicket() {
+    OrderLine adult = line(FLOOR, 1, "adult");
+    OrderLine child = line(FLOOR, 1, "child");
+
+    TicketPlaces places =
+        after(List.of(adult, child), List.of(child), new Exchange(5000, List.of(adult), List.of()));
+
+    assertThat(places.former())
+        .containsExactly(new Former(place(FLOOR, 0, "child"), place(FLOOR, 1, "child"), 5000));
+  }
+
+  @Test
+  void shouldFollowAGuestFromSeatToSeat() {
+    OrderLine first = line(1, 1, "");
+    OrderLine second = line(2, 1, "");
+    OrderLine third = line(3, 1, "");
+
+    TicketPlaces places =
+        after(
+            List.of(first),
+            List.of(third),
+            new Exchange(5000, List.of(first), List.of(second)),
+            new Exchange(6000, List.of(second), List.of(third)));
+
+    assertThat(places.places()).containsExactly(place(3, 0, ""));
+    assertThat(places.former())
+        .containsExactly(
+            new Former(place(1, 0, ""), place(3, 0, ""), 0),
+            new Former(place(2, 0, ""), place(3, 0, ""), 0));
+  }
+
+  @Test
+  void shouldForgetTheMoveOfWhoCameBack() {
+    OrderLine first = line(1, 1, "");
+    OrderLine second = line(2, 1, "");
+
+    TicketPlaces places =
+        after(
+            List.of(first),
+            List.of(first),
+            new Exchange(5000, List.of(first), List.of(second)),
+            new Exchange(6000, List.of(second), List.of(first)));
+
+    assertThat(places.places()).containsExactly(place(1, 0, ""));
+    assertThat(places.former()).containsExactly(new Former(place(2, 0, ""), place(1, 0, ""), 0));
+  }
+
+  @Test
+  void shouldKeepATicketWhosePriceChanges() {
+    OrderLine adult = line(FLOOR, 1, "adult");
+    OrderLine student = line(FLOOR, 1, "student");
+
+    TicketPlaces places =
+        after(
+            List.of(adult), List.of(student), new Exchange(5000, List.of(adult), List.of(student)));
+
+    assertThat(places.places()).containsExactly(place(FLOOR, 0, "student"));
+    assertThat(places.former()).isEmpty();
+  }
+
+  @Test
+  void shouldNotGiveATicketsNameToAnotherOne() {
+    OrderLine two = line(FLOOR, 2, "");
+    OrderLine one = line(FLOOR, 1, "");
+
+    TicketPlaces places =
+        after(
+            List.of(two),
+            List.of(two),
+            new Exchange(5000, List.of(one), List.of()),
+            new Exchange(6000, List.of(), List.of(one)));
+
+    assertThat(places.places()).containsExactly(place(FLOOR, 0, ""), place(FLOOR, 2, ""));
+  }
+}

@@ -1,0 +1,109 @@
+package io.seatkeeper.server.ticketing.waitingroom;
+
+import io.seatkeeper.server.metrics.WaitingRoomFigures;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.core.command.AdmissionPolicy;
+import org.junit.jupiter.api.Test;
+
+/** How many people are called, and let in. */
+class AdmissionRateControllerTest {
+  private static final long PEOPLE = 1_000_000;
+
+  private final AdmissionRateController controller = new AdmissionRateController(0, 0);
+  private long nowMillis;
+  private long called;
+  private long came;
+  private int inside;
+
+  /** How many of those inside hold places, or have looked for long. */
+  private int served;
+
+  private long free = 50_000;
+
+  /** A second in which this share of those who were called just now comes. */
+  private void second(double share, boolean quick, AdmissionPolicy policy) {
+    nowMillis += 1000;
+    WaitingRoomFigures figures =
+        new WaitingRoomFigures(PEOPLE, called, came, 0, inside, inside - served, free);
+    long before = came;
+    AdmissionRateController.Step step =
+        controller.next(
+            nowMillis, figures, policy, quick, (from, until) -> Math.round((until - from) * share));
+    long coming = Math.min(Math.round((step.called() - called) * share), step.admitted() - before);
+    called = step.called();
+    came += coming;
+    inside += (int) coming;
+  }
+
+  @Test
+  void shouldLetInNoMoreThanThereArePlacesFor() {
+    free = 30;
+
+    for (int second = 0; second < 60; second++) {
+      second(1, true, AdmissionPolicy.MEASURED);
+    }
+
+    assertThat(inside).isEqualTo(30);
+    assertThat(called).isEqualTo(30);
+  }
+
+  @Test
+  void shouldLetOthersTryWhereThoseInsideTakeNothingMore() {
+    free = 30;
+    second(1, true, AdmissionPolicy.MEASURED);
+    served = inside;
+
+    second(1, true, AdmissionPolicy.MEASURED);
+
+    assertThat(inside).isEqualTo(60);
+  }
+
+  @Test
+  void shouldCallMorePeopleWhereSomeStayAway() {
+    for (int second = 0; second < 120; second++) {
+      inside = 0;
+      second(0.5, true, AdmissionPolicy.MEASURED);
+    }
+
+    assertThat((double) came / called).isBetween(0.45, 0.55);
+    assertThat(came).isGreaterThan(20_000);
+  }
+
+  @Test
+  void shouldLetMoreInWhileHoldsAreQuickAndFewerWhenNot() {
+    for (int second = 0; second < 60; second++) {
+      second(1, true, AdmissionPolicy.MEASURED);
+    }
+    int quick = inside;
+    assertThat(quick).isGreaterThan(5000);
+    long calledBefore = called;
+
+    for (int second = 0; second < 10; second++) {
+      second(1, false, AdmissionPolicy.MEASURED);
+    }
+
+    assertThat(called).isEqualTo(calledBefore);
+    assertThat(controller.most()).isLessThan(quick);
+  }
+
+  @Test
+  void shouldLetMoreInWhereEverybodyIsQuicklyDone() {
+    for (int second = 0; second < 60; second++) {
+      inside = 0;
+      second(1, true, AdmissionPolicy.MEASURED);
+    }
+
+    assertThat(controller.most()).isGreaterThan(5000);
+  }
+
+  @Test
+  void shouldKeepTheOrganisersRate() {
+    for (int second = 0; second < 60; second++) {
+      inside = 0;
+      second(1, true, new AdmissionPolicy(false, 600));
+    }
+
+    assertThat(called).isBetween(590L, 620L);
+  }
+}
