@@ -1,5 +1,6 @@
 package io.seatkeeper.server.charts;
 
+import io.seatkeeper.server.network.UploadLimits;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DrawingImporter {
   /** How many bytes a drawing may have: what 200,000 seats need with all that editors write. */
-  public static final int MOST_BYTES = 256 << 20;
+  public static final int MOST_BYTES = UploadLimits.MAX_DRAWING_BYTES;
 
   /** How many objects a drawing may have. */
   public static final int MOST_OBJECTS = 200_000;

@@ -59,7 +59,7 @@ record ListHeaderRow(int header, ListColumns columns, boolean isChosen) {
         new ListAmbiguities(lines.get(found), lines.subList(found + 1, lines.size()));
     ListAmbiguities.Doubt doubt = ambiguities.in(columns);
     if (doubt != null) {
-      ListQuestion question = doubt.question(ListSample.of(lines, found, doubt.proposal()));
+      ListQuestion question = doubt.question(ListSampler.sample(lines, found, doubt.proposal()));
       errors.ask(question);
       if (options.asks()) {
         errors.add(
@@ -117,7 +117,7 @@ record ListHeaderRow(int header, ListColumns columns, boolean isChosen) {
     ListColumns named =
         header < 0 ? ListColumns.chosen(List.of()) : ListColumns.named(lines.get(header));
     ListColumns guess = ColumnGuesser.of(lines.subList(header + 1, lines.size()), named);
-    ListSample sample = ListSample.of(lines, header, guess);
+    ListSample sample = ListSampler.sample(lines, header, guess);
     return new ListQuestion(
         Code.NO_HEADERS,
         OPTION,

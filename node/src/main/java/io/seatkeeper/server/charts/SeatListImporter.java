@@ -98,7 +98,7 @@ public final class SeatListImporter {
               .orElseGet(CellFills::new);
       return new Drawn(
           new VenueAssembler(PlanReader.read(all, fills, categories, errors), errors, kept),
-          ListSample.of(all, 0, ListColumns.chosen(List.of())),
+          ListSampler.sample(all, 0, ListColumns.chosen(List.of())),
           categories.prices());
     }
     List<SheetRow> lines = errors.isEmpty() ? VenueSelector.lines(all, options, errors) : all;
@@ -106,7 +106,7 @@ public final class SeatListImporter {
     if (row == null) {
       return null;
     }
-    ListSample sample = ListSample.of(lines, row.header(), row.columns());
+    ListSample sample = ListSampler.sample(lines, row.header(), row.columns());
     Drawing drawing = new SeatListReader(lines, row, categories, errors).read(options, sample);
     return new Drawn(new VenueAssembler(drawing, errors, kept), sample, categories.prices());
   }
@@ -138,7 +138,7 @@ public final class SeatListImporter {
               choices.getFirst().value(),
               List.of(),
               choices,
-              ListSample.of(lines, 0, ListColumns.chosen(List.of()))));
+              ListSampler.sample(lines, 0, ListColumns.chosen(List.of()))));
     } else if (note != null) {
       errors.note(note);
     }

@@ -69,7 +69,7 @@ final class SheetSelector {
         plans.getFirst().name(),
         List.of(),
         plans.stream().map(sheet -> new Choice(sheet.name(), "")).toList(),
-        ListSample.of(plans.getFirst().lines(), 0, ListColumns.chosen(List.of())));
+        ListSampler.sample(plans.getFirst().lines(), 0, ListColumns.chosen(List.of())));
   }
 
   private static ListQuestion question(List<NamedSheet> lists)
@@ -85,7 +85,7 @@ final class SheetSelector {
         ListOptions.ALL_SHEETS,
         List.of(),
         choices,
-        ListSample.of(all, header, ListColumns.named(all.get(header))));
+        ListSampler.sample(all, header, ListColumns.named(all.get(header))));
   }
 
   /**

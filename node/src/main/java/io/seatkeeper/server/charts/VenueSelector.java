@@ -113,7 +113,7 @@ final class VenueSelector {
             first,
             List.of(),
             choices,
-            ListSample.of(lines, header, columns)));
+            ListSampler.sample(lines, header, columns)));
   }
 
   private static boolean shareSeats(Collection<List<SheetRow>> venues, ListColumns columns) {

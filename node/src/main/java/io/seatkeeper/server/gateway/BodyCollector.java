@@ -1,6 +1,6 @@
 package io.seatkeeper.server.gateway;
 
-import io.seatkeeper.server.charts.DrawingImporter;
+import io.seatkeeper.server.network.UploadLimits;
 import io.seatkeeper.server.exchange.BodyBudget;
 import io.seatkeeper.server.exchange.BodyBuffer;
 import io.seatkeeper.server.exchange.BodyHeaders;
@@ -35,7 +35,7 @@ final class BodyCollector {
 
   BodyCollector(HttpServerRequest request, BodyBudget budget) {
     this.request = request;
-    int mostBytes = isDrawing(request) ? DrawingImporter.MOST_BYTES : Route.BODY_BYTES;
+    int mostBytes = isDrawing(request) ? UploadLimits.MAX_DRAWING_BYTES : Route.BODY_BYTES;
     this.bodyBuffer =
         packs(request) || BodyBuffer.isPacked(request)
             ? BodyBuffer.packed(request, mostBytes, budget)

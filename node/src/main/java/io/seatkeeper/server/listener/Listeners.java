@@ -111,7 +111,7 @@ public final class Listeners implements AutoCloseable {
 
   /** A port that was opened while the node runs. */
   @FunctionalInterface
-  interface Opened {
+  public interface Opened {
     void close();
   }
 
@@ -120,7 +120,7 @@ public final class Listeners implements AutoCloseable {
    *
    * @throws IOException when it cannot be listened on
    */
-  Opened openTls(TlsPort other) throws IOException {
+  public Opened openTls(TlsPort other) throws IOException {
     SocketAddress address = SocketAddress.inetSocketAddress(other.port(), other.host());
     List<HttpServer> its = new CopyOnWriteArrayList<>();
     int loops = Runtime.getRuntime().availableProcessors();
@@ -138,7 +138,7 @@ public final class Listeners implements AutoCloseable {
    *
    * @throws IOException when it cannot be listened on
    */
-  Opened openPlain(String host, int port, Handler<HttpServerRequest> handler) throws IOException {
+  public Opened openPlain(String host, int port, Handler<HttpServerRequest> handler) throws IOException {
     SocketAddress address = SocketAddress.inetSocketAddress(port, host);
     HttpServer server =
         started(

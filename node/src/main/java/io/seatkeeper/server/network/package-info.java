@@ -1,4 +1,4 @@
-/** Internet addresses and networks of them, as the configuration names them. */
+/** IP address ranges and upload limits. */
 @NullMarked
 package io.seatkeeper.server.network;
 

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.imports;
 
+import io.seatkeeper.server.charts.ListSampler;
 import io.seatkeeper.server.cells.ExampleCollector;
 import io.seatkeeper.server.cells.ListColumns;
 import io.seatkeeper.server.cells.SheetRow;
@@ -83,6 +84,6 @@ final class ListImportReport {
             offered.getFirst(),
             List.of(),
             offered.stream().map(name -> new ListQuestion.Choice(name, "")).toList(),
-            ListSample.of(lines, 0, ListColumns.chosen(List.of()))));
+            ListSampler.sample(lines, 0, ListColumns.chosen(List.of()))));
   }
 }

@@ -1,0 +1,42 @@
+package io.seatkeeper.server.charts;
+
+import io.seatkeeper.server.cells.DateCorruptedRange;
+import io.seatkeeper.server.cells.ListColumns;
+import io.seatkeeper.server.cells.SheetRow;
+import io.seatkeeper.server.question.ListSample;
+import io.seatkeeper.server.question.ListSample.Line;
+import java.util.List;
+
+/** Builds the preview of a spreadsheet's first rows. */
+public final class ListSampler {
+  private static final int MOST_LINES = 6;
+  private static final int MOST_COLUMNS = 40;
+  private static final int LONGEST_CELL = 80;
+
+  private ListSampler() {}
+
+  /** The lines from one on, headers included. */
+  public static ListSample sample(List<SheetRow> lines, int from, ListColumns columns) {
+    List<SheetRow> first =
+        lines.stream()
+            .skip(Math.max(0, from))
+            .filter(line -> !line.isEmpty())
+            .limit(MOST_LINES)
+            .toList();
+    int width = Math.min(MOST_COLUMNS, first.stream().mapToInt(SheetRow::width).max().orElse(0));
+    return new ListSample(
+        columns.words(width),
+        first.stream()
+            .map(
+                line ->
+                    new Line(
+                        line.number(),
+                        line.cells().stream().limit(width).map(ListSampler::shown).toList()))
+            .toList());
+  }
+
+  private static String shown(String cell) {
+    String text = DateCorruptedRange.shown(cell);
+    return text.length() > LONGEST_CELL ? text.substring(0, LONGEST_CELL) + "…" : text;
+  }
+}
