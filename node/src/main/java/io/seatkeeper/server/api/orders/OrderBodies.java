@@ -3,7 +3,7 @@ package io.seatkeeper.server.api.orders;
 import io.avaje.jsonb.Json;
 import io.seatkeeper.core.engine.Limits;
 import io.seatkeeper.server.api.context.Requests;
-import io.seatkeeper.server.api.orders.CorrectionBodies.Corrected;
+
 import io.seatkeeper.server.api.salesrules.SaleRequests;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
@@ -348,4 +348,17 @@ public final class OrderBodies {
                   + " not said.")
           @FieldLimits(least = 1)
           @Nullable Long amount) {}
+
+  /** What became of parts of an order. */
+  @Json
+  @ResponseSchema("What became of parts of an order; absent when it is as it was paid.")
+  public record Corrected(
+      @ApiDoc("How often it was changed: the next change names it as corrections.") int times,
+      @ApiDoc("Tickets that it gave back, with what they had cost.") List<Line> returned,
+      @ApiDoc("Kept of their price, in minor units.") long kept,
+      @ApiDoc("Given back without places, in minor units.") long allowance,
+      @ApiDoc("All that was taken for the order, in minor units.") long paid,
+      @ApiDoc("What its buyer still has to pay, in minor units.") long owed) {}
+
+
 }

@@ -14,7 +14,7 @@ import io.seatkeeper.core.state.OrderLine;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.context.EventArchive;
-import io.seatkeeper.server.api.orders.CorrectionBodies.Corrected;
+import io.seatkeeper.server.api.orders.OrderBodies.Corrected;
 import io.seatkeeper.server.api.orders.OrderBodies.AwaitedPayment;
 import io.seatkeeper.server.api.orders.OrderBodies.DuePayment;
 import io.seatkeeper.server.api.orders.OrderBodies.Line;

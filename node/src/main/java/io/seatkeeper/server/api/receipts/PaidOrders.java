@@ -51,8 +51,7 @@ public final class PaidOrders {
             context.trail(), EnumSet.of(OrderState.CONFIRMED, OrderState.CAPTURED));
   }
 
-  /** What people call an evening. */
-  public record ShowFacts(String key, String name, @Nullable String startsAt, ZoneId zone) {}
+  
 
   /**
    * An order with all that it ever cost.

@@ -9,7 +9,7 @@ import io.seatkeeper.server.api.context.EventArchive;
 import io.seatkeeper.server.api.orders.OrderMapper;
 import io.seatkeeper.server.api.orders.OrderService.Shown;
 import io.seatkeeper.server.api.orders.PaymentMethodName;
-import io.seatkeeper.server.api.receipts.PaidOrders.ShowFacts;
+import io.seatkeeper.server.api.receipts.ShowFacts;
 import io.seatkeeper.server.api.salesrules.PriceBodies;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.personaldata.ReceiptRecipientStore;

@@ -4,7 +4,7 @@ import io.seatkeeper.core.state.OrderLine;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.api.orders.OrderBodies.Line;
 import io.seatkeeper.server.api.receipts.PaidOrders.Account;
-import io.seatkeeper.server.api.receipts.PaidOrders.ShowFacts;
+import io.seatkeeper.server.api.receipts.ShowFacts;
 import io.seatkeeper.server.api.salesrules.PriceBodies;
 import io.seatkeeper.server.api.settlements.OrderCashFlow.Move;
 import io.seatkeeper.server.api.settlements.SettlementBodies.BooksEvening;
