@@ -12,7 +12,7 @@ import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.state.ReplicatedState;
 import io.seatkeeper.replication.state.SeatState;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.testsupport.UnusedPort;
+import io.seatkeeper.replication.peer.FreePort;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -87,7 +87,7 @@ public final class Cluster implements AutoCloseable {
     this.states = states;
     this.upkeep = upkeep;
     for (int node = 0; node < nodes; node++) {
-      addresses.add("127.0.0.1:" + UnusedPort.any());
+      addresses.add("127.0.0.1:" + FreePort.any());
     }
   }
 
@@ -340,7 +340,7 @@ public final class Cluster implements AutoCloseable {
 
   /** Has a node stand at another address from its next start on. */
   void move(int node) {
-    addresses.set(node, "127.0.0.1:" + UnusedPort.any());
+    addresses.set(node, "127.0.0.1:" + FreePort.any());
   }
 
   /** Has two nodes stand where the other one stood, from their next start on. */

@@ -21,7 +21,7 @@ import io.seatkeeper.replication.snapshot.FrameWriter;
 import io.seatkeeper.replication.state.ReplicatedState;
 import io.seatkeeper.replication.state.SeatState;
 import io.seatkeeper.replication.storage.DataDirectory;
-import io.seatkeeper.testsupport.UnusedPort;
+import io.seatkeeper.replication.peer.FreePort;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -108,7 +108,7 @@ class ReleaseTest {
   }
 
   private Node open(Path data) throws IOException {
-    String address = "127.0.0.1:" + UnusedPort.any();
+    String address = "127.0.0.1:" + FreePort.any();
     return Node.open(
         NodeConfig.in(data).inCluster(ClusterConfig.of("n1", address, List.of(address))),
         (stop, _) -> broken.add(stop.line()),

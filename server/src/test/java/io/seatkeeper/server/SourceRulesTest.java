@@ -214,7 +214,7 @@ class SourceRulesTest {
         .allSatisfy(
             source ->
                 assertThat(read(source))
-                    .as("%s: UnusedPort has others", source)
+                    .as("%s: FreePort has others", source)
                     .doesNotContainPattern(GIVEN_BACK));
   }
 

@@ -67,8 +67,8 @@ public record LocalNode(String name, Path folder, String host, int port, int clu
     int nextPort = port;
     int nextClusterPort = FIRST_CLUSTER_PORT;
     for (int number = 1; number <= nodes; number++) {
-      nextPort = FreePort.from(nextPort + 1);
-      int clusterPort = FreePort.from(nextClusterPort);
+      nextPort = freePortFrom(nextPort + 1);
+      int clusterPort = freePortFrom(nextClusterPort);
       nextClusterPort = clusterPort + 1;
       String name = "n" + number;
       planned.add(
@@ -199,5 +199,9 @@ public record LocalNode(String name, Path folder, String host, int port, int clu
             name,
             address(),
             all.stream().map(LocalNode::address).collect(Collectors.joining(", ")));
+  }
+
+  private static int freePortFrom(int port) {
+    return FreePort.from(port).orElseThrow(() -> new CommandException(ExitCode.USAGE, "There is no free port from " + port + " on. Begin with a lower one."));
   }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.server.api.setup.OutsideSettings;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.payment.PaymentSettings;
-import io.seatkeeper.testsupport.UnusedPort;
+import io.seatkeeper.replication.peer.FreePort;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -59,7 +59,7 @@ class FirstStartTest {
 
   @Test
   void shouldDeliverTheKeysBeforeListening() throws IOException {
-    int port = UnusedPort.any();
+    int port = FreePort.any();
     ServerConfig config = TestServer.config(directory).onPort(port);
     List<Boolean> listening = new ArrayList<>();
 

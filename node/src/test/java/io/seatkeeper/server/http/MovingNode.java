@@ -15,7 +15,7 @@ import io.seatkeeper.replication.time.AdjustableTime;
 import io.seatkeeper.server.payment.PaymentSettings;
 import io.seatkeeper.server.rebalance.MoveStep;
 import io.seatkeeper.testsupport.Until;
-import io.seatkeeper.testsupport.UnusedPort;
+import io.seatkeeper.replication.peer.FreePort;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -74,7 +74,7 @@ public final class MovingNode implements AutoCloseable {
       BiFunction<Path, ClusterConfig, NodeConfig> members)
       throws IOException {
     this.members = members;
-    address = "127.0.0.1:" + UnusedPort.any();
+    address = "127.0.0.1:" + FreePort.any();
     node = member(directory, "n1", address);
     try (ClusterSetup setup = new ClusterSetup(node)) {
       setup.init(2);
@@ -162,7 +162,7 @@ public final class MovingNode implements AutoCloseable {
 
   /** A second node of the cluster, with a memory of its own. */
   public TestServer join(Path directory, RetryMemory retries) throws IOException {
-    NodeConfig second = member(directory, "n2", "127.0.0.1:" + UnusedPort.any());
+    NodeConfig second = member(directory, "n2", "127.0.0.1:" + FreePort.any());
     try (ClusterSetup setup = new ClusterSetup(second)) {
       setup.join();
     }

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.live;
 
-import io.seatkeeper.testsupport.UnusedPort;
+import io.seatkeeper.replication.peer.FreePort;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -19,7 +19,7 @@ final class LiveServer {
   /** Starts, and returns the port. */
   static int start(Vertx vertx, LiveFeed feed) throws Exception {
     // All instances listen on one port, which must have a number for that.
-    int port = UnusedPort.any();
+    int port = FreePort.any();
     HttpServerOptions options =
         new HttpServerOptions().setHost("localhost").setPort(port).setSendBufferSize(16 * 1024);
     vertx

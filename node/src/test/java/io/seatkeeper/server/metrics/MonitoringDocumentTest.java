@@ -15,7 +15,6 @@ import io.seatkeeper.replication.tls.TlsFiles;
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.telemetry.Telemetry;
 import io.seatkeeper.testsupport.Until;
-import io.seatkeeper.testsupport.UnusedPort;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -236,6 +235,6 @@ class MonitoringDocumentTest {
   }
 
   private static String freeAddress() {
-    return "localhost:" + UnusedPort.any();
+    return "localhost:" + FreePort.any();
   }
 }

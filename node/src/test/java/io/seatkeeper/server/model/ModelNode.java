@@ -19,7 +19,7 @@ import io.seatkeeper.server.http.TestPost;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.payment.PaymentSettings;
-import io.seatkeeper.testsupport.UnusedPort;
+import io.seatkeeper.replication.peer.FreePort;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -60,7 +60,7 @@ final class ModelNode implements AutoCloseable {
     shop = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     shop.createContext("/", this::receive);
     shop.start();
-    String address = "127.0.0.1:" + UnusedPort.any();
+    String address = "127.0.0.1:" + FreePort.any();
     NodeConfig member =
         TestServer.stableMember(directory, ClusterConfig.of("n1", address, List.of(address)))
             .withTime(new AdjustableTime());

@@ -22,7 +22,7 @@ import io.seatkeeper.replication.ShardUnavailableException;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.testsupport.UnusedPort;
+import io.seatkeeper.replication.peer.FreePort;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -118,7 +118,7 @@ final class GroupMoveTest {
   }
 
   private Node twoShards() throws IOException {
-    String address = "127.0.0.1:" + UnusedPort.any();
+    String address = "127.0.0.1:" + FreePort.any();
     NodeConfig config =
         NodeConfig.in(directory).inCluster(ClusterConfig.of("n1", address, List.of(address)));
     try (ClusterSetup setup = new ClusterSetup(config)) {

@@ -12,7 +12,7 @@ import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.telemetry.Collector.Told;
 import io.seatkeeper.testsupport.Until;
-import io.seatkeeper.testsupport.UnusedPort;
+import io.seatkeeper.replication.peer.FreePort;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -145,7 +145,7 @@ class TracesTest {
 
   @Test
   void shouldSellOnWhileTheCollectorIsAway() throws IOException {
-    String nobody = "http://127.0.0.1:" + UnusedPort.any() + "/v1/traces";
+    String nobody = "http://127.0.0.1:" + FreePort.any() + "/v1/traces";
     try (CapturedLog log = new CapturedLog();
         TestServer node = TestServer.start(traced(directory, "alone", nobody, 1))) {
       node.createEvent("show");
@@ -216,7 +216,7 @@ class TracesTest {
     private final Map<String, TestServer> byName;
 
     ThreeNodes(Path directory, String endpoint) throws IOException {
-      String address = "127.0.0.1:" + UnusedPort.any();
+      String address = "127.0.0.1:" + FreePort.any();
       NodeConfig first = node(directory, "n1", address, address);
       try (ClusterSetup setup = new ClusterSetup(first)) {
         setup.init(1);
@@ -228,7 +228,7 @@ class TracesTest {
 
     private TestServer join(Path directory, String name, String seed, String endpoint)
         throws IOException {
-      NodeConfig node = node(directory, name, "127.0.0.1:" + UnusedPort.any(), seed);
+      NodeConfig node = node(directory, name, "127.0.0.1:" + FreePort.any(), seed);
       try (ClusterSetup setup = new ClusterSetup(node)) {
         setup.join();
       }

@@ -1,42 +1,46 @@
 package io.seatkeeper.replication.peer;
 
-import io.seatkeeper.server.cli.CommandException;
-import io.seatkeeper.server.cli.ExitCode;
 import java.io.IOException;
 import java.net.ServerSocket;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.IntStream;
 
-/** Ports nobody listens on at the moment of asking. */
+/** Finds unused TCP ports for servers that start later: local clusters, benchmarks and tests. */
 public final class FreePort {
-  private static final int LAST = 65_535;
+  private static final int MAX_PORT = 65_535;
 
-  /** Linux lends from 32768 on, others from 49152. */
-  private static final int FIRST_QUIET = 15_000;
+  /** Below the ephemeral range, which starts at 32768 on Linux and at 49152 elsewhere. */
+  private static final int FIRST_RANDOM = 10_000;
 
-  private static final int LAST_QUIET = 32_000;
-  private static final int ATTEMPTS = 100;
+  private static final int LAST_RANDOM = 32_000;
 
-  /** Nobody listens there yet: given again, a port would be two programs'. */
-  private static final Set<Integer> GIVEN = ConcurrentHashMap.newKeySet();
+  /** A port is handed out once, because its server may not listen yet. */
+  private static final Set<Integer> HANDED_OUT = ConcurrentHashMap.newKeySet();
 
   private FreePort() {}
 
-  /** The preferred port when it is free, otherwise any. */
+  /** The preferred port if it is free, otherwise any. */
   public static int preferring(int port) {
     return isFree(port) ? port : any();
   }
 
   /** The first free port from this one on. */
-  static int from(int port) {
-    for (int candidate = port; candidate <= LAST; candidate++) {
-      if (isFree(candidate)) {
+  public static OptionalInt from(int port) {
+    return IntStream.rangeClosed(port, MAX_PORT).filter(FreePort::isFree).findFirst();
+  }
+
+  /** Never an ephemeral port: an outgoing connection could take that before the server binds it. */
+  public static int any() {
+    while (HANDED_OUT.size() <= LAST_RANDOM - FIRST_RANDOM) {
+      int candidate = ThreadLocalRandom.current().nextInt(FIRST_RANDOM, LAST_RANDOM + 1);
+      if (HANDED_OUT.add(candidate) && isFree(candidate)) {
         return candidate;
       }
     }
-    throw new CommandException(
-        ExitCode.USAGE, "There is no free port from " + port + " on. Begin with a lower one.");
+    throw new IllegalStateException("No free port from " + FIRST_RANDOM + " to " + LAST_RANDOM);
   }
 
   private static boolean isFree(int port) {
@@ -45,19 +49,5 @@ public final class FreePort {
     } catch (IOException _) {
       return false;
     }
-  }
-
-  /**
-   * Any port below those that the system lends to outgoing connections: one of these could be taken
-   * between this look and its use.
-   */
-  public static int any() {
-    for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-      int candidate = ThreadLocalRandom.current().nextInt(FIRST_QUIET, LAST_QUIET + 1);
-      if (GIVEN.add(candidate) && isFree(candidate)) {
-        return candidate;
-      }
-    }
-    return from(FIRST_QUIET);
   }
 }

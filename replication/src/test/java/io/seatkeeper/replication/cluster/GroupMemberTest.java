@@ -10,7 +10,7 @@ import io.seatkeeper.replication.raft.MemberNetwork;
 import io.seatkeeper.replication.raft.RaftNode;
 import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
-import io.seatkeeper.testsupport.UnusedPort;
+import io.seatkeeper.replication.peer.FreePort;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -56,7 +56,7 @@ final class GroupMemberTest {
           RaftNode.create(
               directory,
               new MemberNetwork(
-                  ClusterConfig.of("n1", "127.0.0.1:" + UnusedPort.any(), List.of()),
+                  ClusterConfig.of("n1", "127.0.0.1:" + FreePort.any(), List.of()),
                   peers,
                   new PeerService(),
                   null),

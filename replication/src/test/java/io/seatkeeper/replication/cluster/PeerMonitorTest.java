@@ -4,7 +4,7 @@ import io.seatkeeper.replication.Nodes;
 import io.seatkeeper.replication.peer.PeerChannels;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.testsupport.UnusedPort;
+import io.seatkeeper.replication.peer.FreePort;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
 final class PeerMonitorTest {
   @Test
   void shouldTellABusyNeighbourFromOneThatIsGone() throws IOException {
-    String gone = "127.0.0.1:" + UnusedPort.any();
+    String gone = "127.0.0.1:" + FreePort.any();
     try (ServerSocket busy = listen();
         PeerChannels peers = new PeerChannels(null)) {
       List<String> addresses = List.of(address(busy), gone);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.seatkeeper.testsupport.Until;
-import io.seatkeeper.testsupport.UnusedPort;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -234,7 +233,7 @@ final class PeerPortTest {
   }
 
   private PeerPort listen(int number) throws IOException {
-    int free = number == 0 ? UnusedPort.any() : number;
+    int free = number == 0 ? FreePort.any() : number;
     return new PeerPort(
         new InetSocketAddress(InetAddress.getLoopbackAddress(), free), null, service);
   }

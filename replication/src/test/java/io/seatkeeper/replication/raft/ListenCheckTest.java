@@ -11,7 +11,7 @@ import io.seatkeeper.replication.NodeStartException;
 import io.seatkeeper.replication.Nodes;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.node.Node;
-import io.seatkeeper.testsupport.UnusedPort;
+import io.seatkeeper.replication.peer.FreePort;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -79,7 +79,7 @@ final class ListenCheckTest {
 
   @Test
   void shouldSayThatTwoSettingsHaveOnePort() throws Exception {
-    int port = UnusedPort.any();
+    int port = FreePort.any();
     check.take(HERE, port, "'port'");
 
     assertThatThrownBy(() -> check.take(HERE, port, "'cluster.address'"))
@@ -124,7 +124,7 @@ final class ListenCheckTest {
 
   @Test
   void shouldLeaveThePortFree() throws Exception {
-    int port = UnusedPort.any();
+    int port = FreePort.any();
     check.take(HERE, port, "'port'");
     check.close();
 

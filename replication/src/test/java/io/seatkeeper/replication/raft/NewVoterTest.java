@@ -14,7 +14,7 @@ import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.testsupport.UnusedPort;
+import io.seatkeeper.replication.peer.FreePort;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -61,7 +61,7 @@ final class NewVoterTest {
 
   @BeforeEach
   void join() throws Exception {
-    cluster = ClusterConfig.of("n1", "127.0.0.1:" + UnusedPort.any(), List.of());
+    cluster = ClusterConfig.of("n1", "127.0.0.1:" + FreePort.any(), List.of());
     DataDirectory.found(root, NodeIdentity.joining(UUID.randomUUID(), 1, 1));
     start();
     peer =

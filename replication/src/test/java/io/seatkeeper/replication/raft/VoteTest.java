@@ -11,7 +11,7 @@ import io.seatkeeper.replication.peer.PeerChannels;
 import io.seatkeeper.replication.peer.PeerService;
 import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
-import io.seatkeeper.testsupport.UnusedPort;
+import io.seatkeeper.replication.peer.FreePort;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -184,7 +184,7 @@ final class VoteTest {
     Path root = disk.resolve("data");
     DataDirectory.found(root, NodeIdentity.founder(1));
     DataDirectory directory = DataDirectory.openMember(root);
-    ClusterConfig cluster = ClusterConfig.of("n1", "127.0.0.1:" + UnusedPort.any(), List.of());
+    ClusterConfig cluster = ClusterConfig.of("n1", "127.0.0.1:" + FreePort.any(), List.of());
     ClientId client = ClientId.randomId();
     RaftNode node =
         RaftNode.create(

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.seatkeeper.testsupport.Until;
-import io.seatkeeper.testsupport.UnusedPort;
+import io.seatkeeper.replication.peer.FreePort;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -93,7 +93,7 @@ class HttpConnectionTest {
   @Test
   void shouldTellWhenNothingWasSent() throws IOException {
     InetSocketAddress address =
-        new InetSocketAddress(InetAddress.getLoopbackAddress(), UnusedPort.any());
+        new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePort.any());
 
     assertThatExceptionOfType(NotSentException.class)
         .isThrownBy(() -> HttpConnection.open(address, 1_000, 1_000));

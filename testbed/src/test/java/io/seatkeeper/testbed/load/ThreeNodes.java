@@ -8,7 +8,7 @@ import io.seatkeeper.server.http.SeatkeeperServer;
 import io.seatkeeper.server.http.ServerConfig;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.testsupport.Until;
-import io.seatkeeper.testsupport.UnusedPort;
+import io.seatkeeper.replication.peer.FreePort;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -30,7 +30,7 @@ final class ThreeNodes implements AutoCloseable {
   static ThreeNodes start(Path directory, int shards) throws IOException {
     List<String> addresses = new ArrayList<>();
     for (int node = 0; node < NODES; node++) {
-      addresses.add("127.0.0.1:" + UnusedPort.any());
+      addresses.add("127.0.0.1:" + FreePort.any());
     }
     ThreeNodes cluster = new ThreeNodes();
     try {
