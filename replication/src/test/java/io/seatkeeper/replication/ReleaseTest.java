@@ -1,5 +1,6 @@
 package io.seatkeeper.replication;
 
+import io.seatkeeper.core.log.LogView;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.ChannelAccess;
@@ -143,7 +144,7 @@ class ReleaseTest {
     }
 
     @Override
-    public ShardView view() {
+    public LogView view() {
       return real.view();
     }
 

@@ -1,5 +1,6 @@
 package io.seatkeeper.core.state;
 
+import io.seatkeeper.core.log.LogView;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.Outcome;
 import java.util.List;
@@ -9,42 +10,7 @@ import org.jspecify.annotations.Nullable;
  * A shard's state, for reading. Not safe for concurrent use: whoever owns the engine decides who
  * may look when, and no view may be kept past that.
  */
-public interface ShardView {
-  /** The log index applied last; 0 before the first. */
-  long index();
-
-  /** Commands applied since the shard began. */
-  long position();
-
-  /** Log time of the command applied last. */
-  long logMillis();
-
-  /** Wall time of the command applied last, for display. */
-  long wallMillis();
-
-  int behaviourVersion();
-
-  /** The state hash, kept incrementally. */
-  long stateHash();
-
-  /**
-   * The state hash without the log's index, position and times, which every command moves: a
-   * refused or repeated command leaves it as it was.
-   */
-  long contentHash();
-
-  /**
-   * When the next hold token or open order ends, in log time; {@link Long#MAX_VALUE} when none is
-   * known.
-   */
-  long nextDeadlineLogMillis();
-
-  /**
-   * When time next opens a sale or closes the draw of a waiting room; {@link Long#MAX_VALUE} when
-   * it does neither.
-   */
-  long nextOpeningWallMillis();
-
+public interface ShardView extends LogView {
   /** All workspaces, by name. */
   List<WorkspaceView> workspaces();
 

@@ -155,7 +155,7 @@ public final class LostSalesReport {
             offlineState.apply(entry.place(), entry.bytes());
             return true;
           });
-      return offlineState.read(view -> ((PersonalDataView) view).records(workspace, kind, ""));
+      return offlineState.readLog(view -> ((PersonalDataView) view).records(workspace, kind, ""));
     }
   }
 }

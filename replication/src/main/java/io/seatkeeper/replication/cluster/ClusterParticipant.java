@@ -1,5 +1,6 @@
 package io.seatkeeper.replication.cluster;
 
+import io.seatkeeper.core.log.LogView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Build;
 import io.seatkeeper.replication.ClusterConfig;
@@ -160,7 +161,7 @@ public final class ClusterParticipant implements AutoCloseable {
                 replica.shard().logMillis(),
                 info.getLeaderId() == null ? "" : info.getLeaderId().toString(),
                 replica.member().peers(),
-                replica.applied().read(ShardView::behaviourVersion)));
+                replica.applied().readLog(LogView::behaviourVersion)));
       } catch (IOException e) {
         LOGGER.debug("{} is not open yet", replica.group(), e);
       }

@@ -1,5 +1,6 @@
 package io.seatkeeper.replication.cluster;
 
+import io.seatkeeper.core.log.LogView;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Outcome.Refused;
@@ -179,10 +180,20 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
 
   @Override
   public <T> T read(Function<? super ShardView, ? extends T> reader) {
+    requireOpen();
+    return applied.read(reader);
+  }
+
+  /** Reads any kind of state machine, also the personal data log's. */
+  public <T> T readLog(Function<? super LogView, ? extends T> reader) {
+    requireOpen();
+    return applied.readLog(reader);
+  }
+
+  private void requireOpen() {
     if (closed || health.isBroken()) {
       throw closedNow();
     }
-    return applied.read(reader);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.seatkeeper.replication.cluster;
 
+import io.seatkeeper.core.log.LogView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.batch.ForwardMessage;
 import io.seatkeeper.replication.peer.PeerMethod;
@@ -50,7 +51,7 @@ record LogRpcHandler(
     int knows = request.hasMore() ? (int) request.number() : Integer.MAX_VALUE;
     membership.alone(
         () -> {
-          int needed = replica(group).applied().read(ShardView::behaviourVersion);
+          int needed = replica(group).applied().readLog(LogView::behaviourVersion);
           if (knows < needed) {
             throw new PeerRefusedException(
                 "%s is at behaviour version %d, and the node's build knows none above %d: start the"

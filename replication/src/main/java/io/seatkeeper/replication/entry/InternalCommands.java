@@ -1,5 +1,6 @@
 package io.seatkeeper.replication.entry;
 
+import io.seatkeeper.core.log.LogView;
 import io.seatkeeper.core.command.Command.Checkpoint;
 import io.seatkeeper.core.command.Command.Tick;
 import io.seatkeeper.core.command.Request;
@@ -44,7 +45,7 @@ public final class InternalCommands {
     /** Commands applied so far. */
     long position();
 
-    <T> T read(Function<? super ShardView, ? extends T> reader);
+    <T> T readLog(Function<? super LogView, ? extends T> reader);
   }
 
   public InternalCommands(
@@ -85,7 +86,7 @@ public final class InternalCommands {
     if (!due) {
       return null;
     }
-    Checkpoint checkpoint = applied.read(view -> new Checkpoint(view.position(), view.stateHash()));
+    Checkpoint checkpoint = applied.readLog(view -> new Checkpoint(view.position(), view.stateHash()));
     checkpointPosition = checkpoint.position();
     checkpointLogMillis = logMillis;
     return encoder.apply(Request.unkeyed(checkpoint));

@@ -119,7 +119,7 @@ public final class PersonalDataLog implements AutoCloseable {
     if (!isOpen()) {
       throw notOpen();
     }
-    return replica.shard().read(view -> reader.apply(PersonalDataView.of(view)));
+    return replica.shard().readLog(view -> reader.apply(PersonalDataView.of(view)));
   }
 
   /** Waits until {@link #read} shows what a reply told of. */
@@ -164,7 +164,7 @@ public final class PersonalDataLog implements AutoCloseable {
       fillWhenDue();
     }
     long now = time.nanos();
-    long cleanFrom = replica.shard().read(view -> PersonalDataView.of(view).cleanFrom());
+    long cleanFrom = replica.shard().readLog(view -> PersonalDataView.of(view).cleanFrom());
     if (!trusted || now - cleanNanos > LOOK_AGAIN_NANOS || !replica.isCleanFrom(cleanFrom)) {
       Lease sinceAsked = Lease.startingNow(TRUSTED);
       replica.shard().awaitLatest(LATEST).get();
@@ -175,7 +175,7 @@ public final class PersonalDataLog implements AutoCloseable {
   /** Takes a step towards a disk without what is to be forgotten, if there is one to take. */
   private void clean(long askedNanos, Lease sinceAsked)
       throws InterruptedException, ExecutionException, IOException {
-    long cleanFrom = replica.shard().read(view -> PersonalDataView.of(view).cleanFrom());
+    long cleanFrom = replica.shard().readLog(view -> PersonalDataView.of(view).cleanFrom());
     cleaning = !replica.isCleanFrom(cleanFrom);
     if (!cleaning) {
       if (!replica.dropUnfinishedSnapshot()) {
@@ -193,7 +193,7 @@ public final class PersonalDataLog implements AutoCloseable {
   }
 
   private void fillWhenDue() throws InterruptedException, ExecutionException {
-    long usedSince = replica.shard().read(view -> PersonalDataView.of(view).usedSinceWallMillis());
+    long usedSince = replica.shard().readLog(view -> PersonalDataView.of(view).usedSinceWallMillis());
     boolean due =
         usedSince != 0 && replica.shard().status().wallMillis() - usedSince >= forgetMillis;
     if (!due && steps <= MOST_STEPS) {

@@ -1,5 +1,6 @@
 package io.seatkeeper.replication.personaldata;
 
+import io.seatkeeper.core.log.LogView;
 import io.seatkeeper.core.codec.CommandCodec;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.Checkpoint;
@@ -233,7 +234,7 @@ public final class PersonalDataState implements ReplicatedState {
   }
 
   @Override
-  public ShardView view() {
+  public LogView view() {
     return new PersonalDataView(this);
   }
 

@@ -1,18 +1,19 @@
 package io.seatkeeper.replication.personaldata;
 
+import io.seatkeeper.core.log.LogView;
 import io.seatkeeper.core.state.ShardView;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Personal data, for reading between two entries of the log. */
-public final class PersonalDataView extends NothingForSale {
+public final class PersonalDataView implements LogView {
   private final PersonalDataState state;
 
   PersonalDataView(PersonalDataState state) {
     this.state = state;
   }
 
-  static PersonalDataView of(ShardView view) {
+  static PersonalDataView of(LogView view) {
     return (PersonalDataView) view;
   }
 

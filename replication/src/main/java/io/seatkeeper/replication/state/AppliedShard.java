@@ -1,5 +1,6 @@
 package io.seatkeeper.replication.state;
 
+import io.seatkeeper.core.log.LogView;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.ApplyResult;
@@ -221,8 +222,13 @@ public final class AppliedShard implements InternalCommands.AppliedState {
     }
   }
 
-  @Override
+  /** Reads a shard of events. The personal data log has only {@link #readLog}. */
   public <T> T read(Function<? super ShardView, ? extends T> reader) {
+    return readLog(view -> reader.apply((ShardView) view));
+  }
+
+  @Override
+  public <T> T readLog(Function<? super LogView, ? extends T> reader) {
     lock.lock();
     try {
       return reader.apply(state.view());
@@ -232,13 +238,13 @@ public final class AppliedShard implements InternalCommands.AppliedState {
   }
 
   private void publish() {
-    ShardView view = state.view();
+    LogView view = state.view();
     logMillis = view.logMillis();
     wallMillis = view.wallMillis();
     position = view.position();
     nextDeadlineLogMillis = view.nextDeadlineLogMillis();
     nextOpeningWallMillis = view.nextOpeningWallMillis();
-    retryMemoryUse = (double) view.firmRequestCount() / view.requestCapacity();
+    retryMemoryUse = view instanceof ShardView shard ? (double) shard.firmRequestCount() / shard.requestCapacity() : 0;
     index = appliedEntry.index();
   }
 

@@ -1,5 +1,6 @@
 package io.seatkeeper.replication.state;
 
+import io.seatkeeper.core.log.LogView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.entry.EntryFormat;
 import io.seatkeeper.replication.snapshot.DamagedSnapshotException;
@@ -74,7 +75,7 @@ public final class LogReplay {
     if (!snapshots.isEmpty() && snapshots.getLast().index() > reached.last.index()) {
       try (OfflineState newest = begin(null)) {
         reached.last = newest.last();
-        reached.wallMillis = newest.read(ShardView::wallMillis);
+        reached.wallMillis = newest.readLog(LogView::wallMillis);
       }
     }
     return new Extent(

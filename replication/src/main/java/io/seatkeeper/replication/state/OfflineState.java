@@ -1,5 +1,6 @@
 package io.seatkeeper.replication.state;
 
+import io.seatkeeper.core.log.LogView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.audit.ShardAuditLogs;
 import io.seatkeeper.replication.snapshot.SnapshotId;
@@ -84,7 +85,12 @@ public final class OfflineState implements AutoCloseable {
     return last;
   }
 
-  /** Reads the state. */
+  /** Reads any kind of state machine, also the personal data log's. */
+  public <T> T readLog(Function<? super LogView, ? extends T> reader) {
+    return applied.readLog(reader);
+  }
+
+  /** Reads a shard of events. */
   public <T> T read(Function<? super ShardView, ? extends T> reader) {
     return applied.read(reader);
   }

@@ -1,5 +1,6 @@
 package io.seatkeeper.replication.state;
 
+import io.seatkeeper.core.log.LogView;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.ApplyResult;
@@ -33,7 +34,7 @@ public interface ReplicatedState {
   }
 
   /** The state, for reading. */
-  ShardView view();
+  LogView view();
 
   /** An image of the state as it is now, cheap to take, written later by another thread. */
   FrameWriter capture();

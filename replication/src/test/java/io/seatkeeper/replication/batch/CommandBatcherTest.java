@@ -1,5 +1,6 @@
 package io.seatkeeper.replication.batch;
 
+import io.seatkeeper.core.log.LogView;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.codec.CommandCodec;
@@ -239,7 +240,7 @@ class CommandBatcherTest {
     }
 
     @Override
-    public <T> T read(Function<? super ShardView, ? extends T> reader) {
+    public <T> T readLog(Function<? super LogView, ? extends T> reader) {
       return reader.apply(state.view());
     }
   }

@@ -1,5 +1,6 @@
 package io.seatkeeper.replication.entry;
 
+import io.seatkeeper.core.log.LogView;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.codec.CommandCodec;
@@ -54,7 +55,7 @@ class InternalCommandsTest {
     }
 
     @Override
-    public <T> T read(Function<? super ShardView, ? extends T> reader) {
+    public <T> T readLog(Function<? super LogView, ? extends T> reader) {
       return reader.apply(state.view());
     }
   }
