@@ -18,21 +18,27 @@
   </licenses>
 
   <modules>
-    <module>test-support</module>
-    <module>core</module>
-    <module>replication</module>
-    <module>simulation</module>
-    <module>ticket-reader</module>
-    <module>page-bundles</module>
+    <module>verification/test-support</module>
+    <module>engine/core</module>
+    <module>engine/replication</module>
+    <module>verification/simulation</module>
+    <module>web/ticket-reader</module>
+    <module>web/pages</module>
     <module>checks</module>
-    <module>node</module>
-    <module>testbed</module>
+    <module>node/base</module>
+    <module>node/import</module>
+    <module>node/platform</module>
+    <module>node/gateway</module>
+    <module>node/ticketing</module>
+    <module>node/api</module>
+    <module>node/runtime</module>
+    <module>verification/testbed</module>
     <module>server</module>
     <module>distribution</module>
     <module>clients</module>
-    <module>system-tests</module>
+    <module>verification/system-tests</module>
     <module>benchmarks</module>
-    <module>deployment-tests</module>
+    <module>verification/deployment-tests</module>
   </modules>
 
   <properties>
@@ -120,7 +126,7 @@
     <!-- How many test classes run at a time. Most tests wait, so modules may say more; those that measure or need the whole machine are @Isolated. -->
     <seatkeeper.tests.at-once>2</seatkeeper.tests.at-once>
 
-    <!-- The tiers, by JUnit tag (docs/CONTRIBUTING.md). mvn test runs the tests without a tag, mvn verify adds "integration",
+    <!-- The tiers, by JUnit tag (docs/internals/contributing.md). mvn test runs the tests without a tag, mvn verify adds "integration",
          -Pslow adds "slow", and -Plong adds "long" too. -Dtest=Name runs a test whatever its tags are. -->
     <seatkeeper.tests.not-unit>integration,slow,long</seatkeeper.tests.not-unit>
     <seatkeeper.tests.integration>integration,slow,long</seatkeeper.tests.integration>
@@ -158,7 +164,7 @@
     <!-- -Dformat.skip leaves the format check out; -Pformat rewrites the sources instead of checking them. The script
          ./format names those that have changed. -->
     <format.skip>false</format.skip>
-    <format.files>*/src/**/*.java</format.files>
+    <format.files>*/src/**/*.java,*/*/src/**/*.java</format.files>
     <format.mode>--dry-run</format.mode>
     <format.exit>--set-exit-if-changed</format.exit>
   </properties>
@@ -190,7 +196,55 @@
       </dependency>
       <dependency>
         <groupId>io.seatkeeper</groupId>
-        <artifactId>seatkeeper-page-bundles</artifactId>
+        <artifactId>seatkeeper-pages</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.seatkeeper</groupId>
+        <artifactId>seatkeeper-base</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.seatkeeper</groupId>
+        <artifactId>seatkeeper-import</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.seatkeeper</groupId>
+        <artifactId>seatkeeper-platform</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.seatkeeper</groupId>
+        <artifactId>seatkeeper-platform</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.seatkeeper</groupId>
+        <artifactId>seatkeeper-gateway</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.seatkeeper</groupId>
+        <artifactId>seatkeeper-gateway</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.seatkeeper</groupId>
+        <artifactId>seatkeeper-ticketing</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.seatkeeper</groupId>
+        <artifactId>seatkeeper-ticketing</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.seatkeeper</groupId>
+        <artifactId>seatkeeper-api</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

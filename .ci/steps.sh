@@ -37,7 +37,7 @@ install_programs() {
 maven_log=target/ci.log
 
 forget_reports() {
-  rm -rf ./*/target/{surefire,failsafe}-reports "$maven_log"
+  rm -rf ./{*,*/*}/target/{surefire,failsafe}-reports "$maven_log"
   mkdir -p target
 }
 
@@ -61,7 +61,7 @@ maven() {
 # Prints the slowest test classes and the totals. Fails if a test failed, its JVM crashed or timed out, or no test ran.
 report_tests() {
   local reports
-  mapfile -t reports < <(find ./*/target -maxdepth 2 -path '*-reports/TEST-*.xml')
+  mapfile -t reports < <(find ./*/target ./*/*/target -maxdepth 2 -path '*-reports/TEST-*.xml')
   ((${#reports[@]} > 0)) || { echo "No test ran." >&2; return 1; }
 
   echo "The slowest test classes, in seconds:"
@@ -72,7 +72,7 @@ report_tests() {
        END { printf "%d passed, %d failed, %d skipped\n", tests - failed - skipped, failed, skipped; exit failed > 0 }' \
     "${reports[@]}" && ! grep -q '^\[ERROR\]' "$maven_log" && return
 
-  echo "Failures of all modules. Logs and thread dumps are in */target/surefire-reports and */target/failsafe-reports." >&2
+  echo "Failures of all modules. Logs and thread dumps are in each module's target/surefire-reports and target/failsafe-reports." >&2
   grep -E '^\[ERROR\] (  [A-Za-z]|.*(fork|[Tt]imeout))' "$maven_log" | cut -c 1-300 >&2
   return 1
 }

@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 process.chdir(dirname(dirname(fileURLToPath(import.meta.url))));
 
 const older = new Set(readFileSync('checks/older-modules.txt', 'utf8').split('\n').filter(Boolean));
-const modules = find('node/src/main/resources');
+const modules = [...find('web/pages/src/main/resources'), ...find('node/api/src/main/resources')];
 const complaints = [...older].filter((file) => !modules.includes(file))
   .map((file) => `${file} is gone: take it out of checks/older-modules.txt.`);
 const fresh = modules.filter((file) => !older.has(file));
@@ -19,7 +19,7 @@ for (const file of fresh) {
 }
 complaints.forEach((complaint) => console.error(complaint));
 
-const read = [...fresh, ...find('examples'), ...find('checks'), ...find('node/src/test'), ...find('system-tests/src/test')];
+const read = [...fresh, ...find('examples'), ...find('checks'), ...find('verification/system-tests/src/test')];
 // A name that nothing has is a fault in older modules, too: only somebody who opens that very page would meet it.
 const named = run('eslint', '--no-config-lookup', '--config', 'checks/names.config.js', ...older);
 const well = [named, run('eslint', '--config', 'checks/eslint.config.js', ...read), run('tsc', '--project', 'checks')];

@@ -11,7 +11,7 @@ import java.net.URI;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Sells the best seat of an event. Takes the event's key, then the nodes. See docs/SHOPS.md. */
+/** Sells the best seat of an event. Takes the event's key, then the nodes. See docs/developers/shop-integration.md. */
 public class SellASeat {
   public static void main(String[] args) throws Exception {
     String event = args[0];

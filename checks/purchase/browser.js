@@ -6,7 +6,7 @@ import { CHART, EVENT } from './pretended-node.js';
 
 register('./one-folder.js', import.meta.url);
 
-const english = JSON.parse(readFileSync(new URL('../../node/src/main/resources/page/text/languages/en.json', import.meta.url), 'utf8'));
+const english = JSON.parse(readFileSync(new URL('../../web/pages/src/main/resources/page/text/languages/en.json', import.meta.url), 'utf8'));
 const parts = {};
 for (const [name, text] of Object.entries(english)) {
   const part = name.slice(0, name.indexOf('.'));

@@ -2,7 +2,7 @@
 import { readdirSync } from 'node:fs';
 import { basename } from 'node:path';
 
-const PAGE = new URL('../../node/src/main/resources/page/', import.meta.url);
+const PAGE = new URL('../../web/pages/src/main/resources/page/', import.meta.url);
 const files = new Map(readdirSync(PAGE, { recursive: true }).map((file) => [basename(file), new URL(file, PAGE).href]));
 
 export function resolve(name, context, next) {

@@ -29,7 +29,7 @@ async function askOnce(url, options, signal) {
 export function connect({ key, nodes, patienceMillis = 60_000 }) {
   let current = 0;
 
-  /** Asks again as docs/API.md says: with the same idempotency key, at the next node. */
+  /** Asks again as docs/developers/api.md says: with the same idempotency key, at the next node. */
   async function ask(request) {
     const { method, headers, signal } = request;
     const { pathname, search } = new URL(request.url);

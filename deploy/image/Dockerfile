@@ -2,7 +2,7 @@
 #   docker build -f deploy/image/Dockerfile -t seatkeeper .
 # Nothing is written but the data (/var/lib/seatkeeper) and what the libraries unpack (/tmp, from which code is loaded:
 # not noexec). Run it with --read-only and volumes for both.
-# Java 25.0.5 by its digest, so that builds repeat. docs/INSTALL.md says how to take a newer one.
+# Java 25.0.5 by its digest, so that builds repeat. docs/operators/install.md says how to take a newer one.
 ARG JAVA=docker.io/library/eclipse-temurin:25.0.5.1_2-jre@sha256:4ed132f6832e9804b123e89a849a7b4502756ae64a4ee08ebab939d9d5d0a9fa
 FROM ${JAVA}
 

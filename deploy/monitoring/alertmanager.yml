@@ -1,6 +1,6 @@
 # Alertmanager (0.25 or newer) for a Seatkeeper cluster: pages go out at once, tickets wait for company.
 #
-# Alertmanager reads no environment: two URLs are put in before it starts (docs/MONITORING.md):
+# Alertmanager reads no environment: two URLs are put in before it starts (docs/operators/monitoring.md):
 #   SEATKEEPER_PAGE_WEBHOOK     gets what somebody must be woken for
 #   SEATKEEPER_TICKET_WEBHOOK   gets what somebody must look at in working hours
 #

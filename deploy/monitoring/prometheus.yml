@@ -1,4 +1,4 @@
-# Prometheus (2.42 or newer) for a Seatkeeper cluster. docs/MONITORING.md says what it watches and why.
+# Prometheus (2.42 or newer) for a Seatkeeper cluster. docs/operators/monitoring.md says what it watches and why.
 #
 # It is used as it is: what differs between installations is in the two files it names, which it reads again when they change:
 #   targets.yml         every node's HTTP API, with the cluster's and the node's name

@@ -1,5 +1,5 @@
 # The nodes of a cluster: `nomad job run -var image=... -var 'seeds=["10.0.0.1:7101", ...]' seatkeeper.nomad.hcl`, the
-# first time with -var founder=n0 (docs/INSTALL.md, Nomad).
+# first time with -var founder=n0 (docs/operators/install.md, Nomad).
 #
 # One group, so that an update takes one node at a time: several groups would be updated at the same time. Allocation i is
 # node n<i> and always runs where the client has the host volume seatkeeper[i], which is node n<i>'s disk. Clients need

@@ -6,6 +6,7 @@
     <groupId>io.seatkeeper</groupId>
     <artifactId>seatkeeper-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>seatkeeper-core</artifactId>
@@ -160,7 +161,7 @@
         <seatkeeper.coverage.skip>true</seatkeeper.coverage.skip>
       </properties>
     </profile>
-    <!-- mvn -Pmutation -pl core verify: how many small faults in the engine and its state core's own tests notice (docs/CHECKING.md). -->
+    <!-- mvn -Pmutation -pl engine/core verify: how many small faults in the engine and its state core's own tests notice (docs/internals/testing.md). -->
     <profile>
       <id>mutation</id>
       <build>

@@ -1,4 +1,4 @@
-/** A shop on its own origin, with its own database of all orders: also of those that the box office sells. See docs/SHOPS.md. */
+/** A shop on its own origin, with its own database of all orders: also of those that the box office sells. See docs/developers/shop-integration.md. */
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { connect, Refusal } from '@seatkeeper/client';
 import express from 'express';

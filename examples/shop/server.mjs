@@ -1,4 +1,4 @@
-/** A small shop: it keeps the secret key, opens the buyer's order and takes the money. See docs/FIRST_TICKET.md. */
+/** A small shop: it keeps the secret key, opens the buyer's order and takes the money. See docs/start/first-ticket.md. */
 import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import { setTimeout as pause } from 'node:timers/promises';

@@ -6,11 +6,12 @@
     <groupId>io.seatkeeper</groupId>
     <artifactId>seatkeeper-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>seatkeeper-node</artifactId>
-  <name>Seatkeeper node</name>
-  <description>What runs on the night: HTTP API, live feed, payment, moves, gateway, pages, and the commands of operators.</description>
+  <name>Seatkeeper runtime</name>
+  <description>Wires the modules into a running node, and has the commands of operators.</description>
 
   <properties>
     <seatkeeper.tests.at-once>6</seatkeeper.tests.at-once>
@@ -19,113 +20,11 @@
   <dependencies>
     <dependency>
       <groupId>io.seatkeeper</groupId>
-      <artifactId>seatkeeper-core</artifactId>
+      <artifactId>seatkeeper-api</artifactId>
     </dependency>
     <dependency>
       <groupId>io.seatkeeper</groupId>
-      <artifactId>seatkeeper-replication</artifactId>
-    </dependency>
-    <!-- A module for browsers, which the door's page loads. -->
-    <dependency>
-      <groupId>io.seatkeeper</groupId>
-      <artifactId>seatkeeper-ticket-reader</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <!-- The pages' modules as browsers load them. -->
-    <dependency>
-      <groupId>io.seatkeeper</groupId>
-      <artifactId>seatkeeper-page-bundles</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.vertx</groupId>
-      <artifactId>vertx-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-transport-classes-epoll</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-transport-native-epoll</artifactId>
-      <classifier>linux-x86_64</classifier>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-transport-native-epoll</artifactId>
-      <classifier>linux-aarch_64</classifier>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-transport-classes-io_uring</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-transport-native-io_uring</artifactId>
-      <classifier>linux-x86_64</classifier>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-transport-native-io_uring</artifactId>
-      <classifier>linux-aarch_64</classifier>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.avaje</groupId>
-      <artifactId>avaje-jsonb</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.dhatim</groupId>
-      <artifactId>fastexcel</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.dhatim</groupId>
-      <artifactId>fastexcel-reader</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-compress</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>de.siegmar</groupId>
-      <artifactId>fastcsv</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.vertx</groupId>
-      <artifactId>vertx-mail-client</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.shredzone.acme4j</groupId>
-      <artifactId>acme4j-client</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.bouncycastle</groupId>
-      <artifactId>bcprov-jdk18on</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.pdfbox</groupId>
-      <artifactId>pdfbox</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.google.zxing</groupId>
-      <artifactId>core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.icegreen</groupId>
-      <artifactId>greenmail</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.stripe</groupId>
-      <artifactId>stripe-java</artifactId>
+      <artifactId>seatkeeper-gateway</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
@@ -135,123 +34,11 @@
       <groupId>org.snakeyaml</groupId>
       <artifactId>snakeyaml-engine</artifactId>
     </dependency>
-    <dependency>
-      <groupId>io.micrometer</groupId>
-      <artifactId>micrometer-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.micrometer</groupId>
-      <artifactId>micrometer-registry-prometheus</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.opentelemetry</groupId>
-      <artifactId>opentelemetry-api</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.opentelemetry</groupId>
-      <artifactId>opentelemetry-sdk-common</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.opentelemetry</groupId>
-      <artifactId>opentelemetry-sdk-trace</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.opentelemetry</groupId>
-      <artifactId>opentelemetry-exporter-otlp</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.opentelemetry</groupId>
-      <artifactId>opentelemetry-exporter-sender-jdk</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>ch.qos.logback</groupId>
-      <artifactId>logback-classic</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.webjars.npm</groupId>
-      <artifactId>lit</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.webjars.npm</groupId>
-      <artifactId>lit-html</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.webjars.npm</groupId>
-      <artifactId>lit-element</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.webjars.npm</groupId>
-      <artifactId>lit__reactive-element</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.webjars.npm</groupId>
-      <artifactId>lit-labs__ssr-dom-shim</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.webjars.npm</groupId>
-      <artifactId>types__trusted-types</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.webjars.npm</groupId>
-      <artifactId>uplot</artifactId>
-    </dependency>
-    <!-- Ten megabytes, of which the drawing table needs two: these are copied below. -->
-    <dependency>
-      <groupId>org.webjars.npm</groupId>
-      <artifactId>pdfjs-dist</artifactId>
-      <scope>provided</scope>
-    </dependency>
   </dependencies>
 
   <build>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-      </resource>
-      <!-- What people find in examples/ is what the API answers. -->
-      <resource>
-        <directory>../examples</directory>
-        <includes>
-          <include>drawing.schema.json</include>
-        </includes>
-        <targetPath>io/seatkeeper/server/api</targetPath>
-      </resource>
-      <!-- The sample halls, which the box office offers. -->
-      <resource>
-        <directory>../examples</directory>
-        <includes>
-          <include>theatre.json</include>
-          <include>club.json</include>
-          <include>arena.json</include>
-        </includes>
-        <targetPath>page/samples</targetPath>
-      </resource>
-    </resources>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>copy-pdf-reader</id>
-            <phase>process-resources</phase>
-            <goals>
-              <goal>unpack-dependencies</goal>
-            </goals>
-            <configuration>
-              <includeArtifactIds>pdfjs-dist</includeArtifactIds>
-              <includes>META-INF/maven/**,**/${webjars.pdfjs-dist.version}/LICENSE,**/legacy/build/pdf.min.mjs,**/legacy/build/pdf.worker.min.mjs</includes>
-              <outputDirectory>${project.build.outputDirectory}</outputDirectory>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <!-- What other modules' tests need a node for. -->
+      <!-- Fixtures for the tests of other modules. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
@@ -263,19 +50,6 @@
             </goals>
           </execution>
         </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <annotationProcessorPaths combine.children="append">
-            <path>
-              <groupId>io.avaje</groupId>
-              <artifactId>avaje-jsonb-generator</artifactId>
-              <version>${avaje-jsonb.version}</version>
-            </path>
-          </annotationProcessorPaths>
-        </configuration>
       </plugin>
     </plugins>
   </build>
@@ -290,6 +64,34 @@
       </activation>
       <dependencies>
         <dependency>
+          <groupId>io.seatkeeper</groupId>
+          <artifactId>seatkeeper-test-support</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.seatkeeper</groupId>
+          <artifactId>seatkeeper-platform</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.seatkeeper</groupId>
+          <artifactId>seatkeeper-gateway</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.seatkeeper</groupId>
+          <artifactId>seatkeeper-ticketing</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>com.icegreen</groupId>
+          <artifactId>greenmail</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
           <groupId>io.opentelemetry.proto</groupId>
           <artifactId>opentelemetry-proto</artifactId>
           <scope>test</scope>
@@ -303,23 +105,6 @@
           <groupId>com.code-intelligence</groupId>
           <artifactId>jazzer</artifactId>
           <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>io.seatkeeper</groupId>
-          <artifactId>seatkeeper-test-support</artifactId>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
-    </profile>
-    <!-- ./try compiles without the compiler's plugin, which has its annotation processors apart. -->
-    <profile>
-      <id>try</id>
-      <dependencies>
-        <dependency>
-          <groupId>io.avaje</groupId>
-          <artifactId>avaje-jsonb-generator</artifactId>
-          <version>${avaje-jsonb.version}</version>
-          <scope>provided</scope>
         </dependency>
       </dependencies>
     </profile>

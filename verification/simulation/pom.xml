@@ -6,6 +6,7 @@
     <groupId>io.seatkeeper</groupId>
     <artifactId>seatkeeper-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>seatkeeper-simulation</artifactId>

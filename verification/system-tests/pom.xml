@@ -6,6 +6,7 @@
     <groupId>io.seatkeeper</groupId>
     <artifactId>seatkeeper-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>seatkeeper-system-tests</artifactId>
@@ -42,6 +43,12 @@
     <dependency>
       <groupId>io.seatkeeper</groupId>
       <artifactId>seatkeeper-node</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.seatkeeper</groupId>
+      <artifactId>seatkeeper-ticketing</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

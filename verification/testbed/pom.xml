@@ -6,6 +6,7 @@
     <groupId>io.seatkeeper</groupId>
     <artifactId>seatkeeper-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>seatkeeper-testbed</artifactId>
@@ -54,7 +55,7 @@
       </resource>
       <!-- What the command cluster starts Prometheus and Alertmanager with: the operators' own files. -->
       <resource>
-        <directory>${project.basedir}/../deploy/monitoring</directory>
+        <directory>${project.basedir}/../../deploy/monitoring</directory>
         <targetPath>monitoring</targetPath>
         <includes>
           <include>prometheus.yml</include>
@@ -64,7 +65,7 @@
       </resource>
       <!-- What its alerts link to. -->
       <resource>
-        <directory>${project.basedir}/../docs</directory>
+        <directory>${project.basedir}/../../docs</directory>
         <targetPath>monitoring/pages</targetPath>
         <includes>
           <include>OPERATIONS.md</include>
@@ -85,6 +86,12 @@
         <dependency>
           <groupId>io.seatkeeper</groupId>
           <artifactId>seatkeeper-node</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.seatkeeper</groupId>
+          <artifactId>seatkeeper-ticketing</artifactId>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>

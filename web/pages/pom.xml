@@ -6,14 +6,15 @@
     <groupId>io.seatkeeper</groupId>
     <artifactId>seatkeeper-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>seatkeeper-page-bundles</artifactId>
-  <name>Seatkeeper page-bundles</name>
-  <description>The pages' modules in few files: a phone asks for each one, and waits.</description>
+  <artifactId>seatkeeper-pages</artifactId>
+  <name>Seatkeeper pages</name>
+  <description>The web pages of buyers and staff, their libraries, and the bundler that joins their modules.</description>
 
   <dependencies>
-    <!-- All of these are there for the build, or are in the files that it makes: nothing of them is needed where a node runs. -->
+    <!-- Only the bundler needs it. -->
     <dependency>
       <groupId>com.google.javascript</groupId>
       <artifactId>closure-compiler</artifactId>
@@ -23,32 +24,74 @@
     <dependency>
       <groupId>org.webjars.npm</groupId>
       <artifactId>lit</artifactId>
-      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.webjars.npm</groupId>
       <artifactId>lit-html</artifactId>
-      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.webjars.npm</groupId>
       <artifactId>lit-element</artifactId>
-      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.webjars.npm</groupId>
       <artifactId>lit__reactive-element</artifactId>
-      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>lit-labs__ssr-dom-shim</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>types__trusted-types</artifactId>
     </dependency>
     <dependency>
       <groupId>org.webjars.npm</groupId>
       <artifactId>uplot</artifactId>
+    </dependency>
+    <!-- Ten megabytes, of which the drawing table needs two: these are copied below. -->
+    <dependency>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>pdfjs-dist</artifactId>
       <scope>provided</scope>
     </dependency>
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <!-- The sample venues that the box office offers. -->
+      <resource>
+        <directory>../../examples</directory>
+        <includes>
+          <include>theatre.json</include>
+          <include>club.json</include>
+          <include>arena.json</include>
+        </includes>
+        <targetPath>page/samples</targetPath>
+      </resource>
+    </resources>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>copy-pdf-reader</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>unpack-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeArtifactIds>pdfjs-dist</includeArtifactIds>
+              <includes>META-INF/maven/**,**/${webjars.pdfjs-dist.version}/LICENSE,**/legacy/build/pdf.min.mjs,**/legacy/build/pdf.worker.min.mjs</includes>
+              <outputDirectory>${project.build.outputDirectory}</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
@@ -69,7 +112,7 @@
                 <argument>-classpath</argument>
                 <classpath />
                 <argument>io.seatkeeper.bundles.PageBundler</argument>
-                <argument>${project.basedir}/../node/src/main/resources/page</argument>
+                <argument>${project.basedir}/src/main/resources/page</argument>
                 <argument>${project.build.outputDirectory}/page/bundled</argument>
               </arguments>
             </configuration>
@@ -82,6 +125,7 @@
         <configuration>
           <includes>
             <include>page/**</include>
+            <include>META-INF/**</include>
           </includes>
         </configuration>
       </plugin>

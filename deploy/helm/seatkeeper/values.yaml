@@ -1,5 +1,5 @@
 # What differs from these defaults goes into a file of your own: helm install sk deploy/helm/seatkeeper -f FILE.
-# values.schema.json refuses what does not exist or has the wrong type. docs/INSTALL.md says how to install.
+# values.schema.json refuses what does not exist or has the wrong type. docs/operators/install.md says how to install.
 
 image:
   # Build it with deploy/image/Dockerfile and push it where the cluster finds it.
@@ -43,10 +43,10 @@ nodes:
     # The cluster's default class where nothing is said. Local SSDs are best: every sale waits for their fsync.
     className: ""
   backup:
-    # A claim of yours, to whose volume all nodes copy their logs every few seconds (docs/BACKUPS.md). It is ReadWriteMany, and
+    # A claim of yours, to whose volume all nodes copy their logs every few seconds (docs/operators/backups.md). It is ReadWriteMany, and
     # user 10001 may write to it. Other settings of these copies go into config, such as backup: {keep-days: 30}.
     existingClaim: ""
-  # More settings of docs/CONFIGURATION.md, by their names there, such as log: {queue-commands: 32768}. A live workspace behind
+  # More settings of docs/operators/configuration.md, by their names there, such as log: {queue-commands: 32768}. A live workspace behind
   # an ingress controller needs http: {trusted-proxies: [its pods' network]}, here or, with gateways, in theirs.
   config:
     # The installation founds the workspace, and what it is stays for good: test is for trials.
@@ -111,7 +111,7 @@ tls:
     duration: 2160h
     renewBefore: 720h
 
-# Copies the cluster while it sells, onto a volume of its own (docs/BACKUPS.md). Have nodes.backup, too.
+# Copies the cluster while it sells, onto a volume of its own (docs/operators/backups.md). Have nodes.backup, too.
 backup:
   enabled: false
   # As CronJobs have it, in the Kubernetes cluster's time.

@@ -1,5 +1,5 @@
 # Alerts about nodes and what they keep together. Each has a test in ../tests and a runbook in docs/OPERATIONS.md;
-# docs/MONITORING.md says where its address comes from.
+# docs/operators/monitoring.md says where its address comes from.
 groups:
   - name: seatkeeper-cluster
     rules:

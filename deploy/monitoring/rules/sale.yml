@@ -1,5 +1,5 @@
 # What buyers notice. Each alert has a test in ../tests and a runbook in docs/OPERATIONS.md;
-# docs/MONITORING.md says where its address comes from.
+# docs/operators/monitoring.md says where its address comes from.
 groups:
   # The objective: 99 of 100 requests for a hold are answered within a second. Requests that are refused for overload are
   # quick and would flatter it, so they are left out here and have an alert of their own.

@@ -1,5 +1,5 @@
 # What becomes a fault when nobody looks after it. Each alert has a test in ../tests and a runbook in docs/OPERATIONS.md;
-# docs/MONITORING.md says where its address comes from.
+# docs/operators/monitoring.md says where its address comes from.
 groups:
   - name: seatkeeper-upkeep
     rules:

@@ -1,4 +1,4 @@
-# The node that `systemctl enable --now seatkeeper@n1` runs. /usr/share/doc/seatkeeper/docs/CONFIGURATION.md has every setting.
+# The node that `systemctl enable --now seatkeeper@n1` runs. /usr/share/doc/seatkeeper/docs/operators/configuration.md has every setting.
 
 data: /var/lib/seatkeeper/n1/data
 
@@ -19,7 +19,7 @@ workspace:
 #   drain-millis: 5000
 #   trusted-proxies: ["10.0.0.100"]
 
-# One of several nodes: see /usr/share/doc/seatkeeper/docs/CLUSTER.md before the first start.
+# One of several nodes: see /usr/share/doc/seatkeeper/docs/operators/cluster.md before the first start.
 # node:
 #   name: n1
 # cluster:

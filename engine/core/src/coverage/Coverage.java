@@ -41,7 +41,7 @@ final class Coverage {
     if (lines.isBelow(leastLines) || branches.isBelow(leastBranches)) {
       System.out.printf(
           "That is less than the %s %% of lines and %s %% of branches that it has to be: test what"
-              + " is new (core/target/site/jacoco shows what no test reaches).%n",
+              + " is new (engine/core/target/site/jacoco shows what no test reaches).%n",
           arguments[2], arguments[3]);
       System.exit(1);
     }

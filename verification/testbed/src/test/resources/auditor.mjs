@@ -1,4 +1,4 @@
-// Checks a saved draw. It was written from docs/DRAW.md alone, to show that the manual is enough: keep it free of the product's code.
+// Checks a saved draw. It was written from docs/developers/draw-verification.md alone, to show that the manual is enough: keep it free of the product's code.
 // Use: node auditor.mjs SAVED.json [PLACE.json]. Exit code 0: fine, 1: something is WRONG or WEAK, 2: not readable, or not yet checkable.
 import { createHash, createPublicKey, verify } from 'node:crypto';
 import { readFileSync } from 'node:fs';

@@ -1,5 +1,6 @@
 package io.seatkeeper.server;
 
+import io.seatkeeper.testsupport.Repository;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -23,7 +24,7 @@ import picocli.CommandLine.ParameterException;
 
 /** The manual leads where it says, and its commands are ones that the program takes. */
 class DocumentsTest {
-  private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+  private static final Path ROOT = Repository.root();
   private static final Pattern BLOCK = Pattern.compile("(?ms)^ *```[^\\n]*\\n(.*?)^ *```");
   private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s]+)\\)");
   private static final Pattern HEADING = Pattern.compile("(?m)^#{1,6} (.+)$");
@@ -97,7 +98,7 @@ class DocumentsTest {
     }
 
     assertThat(left).hasSizeGreaterThan(30);
-    assertThat(Files.readString(ROOT.resolve("docs/CONTRIBUTING.md"), UTF_8)).contains(left);
+    assertThat(Files.readString(ROOT.resolve("docs/internals/contributing.md"), UTF_8)).contains(left);
   }
 
   private static boolean leadsSomewhere(Path document, String link) throws IOException {

@@ -1,5 +1,6 @@
 package io.seatkeeper.server;
 
+import io.seatkeeper.testsupport.Repository;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.Command;
@@ -31,7 +32,7 @@ import picocli.CommandLine.Model.CommandSpec;
  * src/test/resources/public-names}. A list only grows.
  */
 class PublicNamesTest {
-  private static final Path ROOT = Path.of("..");
+  private static final Path ROOT = Repository.root();
   private static final Pattern SETTING = Pattern.compile("(?:# )?( *)([a-z][a-z0-9-]*):(?: .*)?");
 
   @Test
@@ -88,7 +89,7 @@ class PublicNamesTest {
   @Test
   void shouldKeepMetricsAndTheirLabelValues() throws IOException {
     List<String> names =
-        new ArrayList<>(found(ROOT.resolve("docs/MONITORING.md"), "(?m)^\\| `(seatkeeper_\\w+)`"));
+        new ArrayList<>(found(ROOT.resolve("docs/operators/monitoring.md"), "(?m)^\\| `(seatkeeper_\\w+)`"));
     leaves(Command.class).forEach(name -> names.add("command=" + name));
     leaves(ShardException.class).forEach(name -> names.add("outcome=" + name));
 
@@ -123,7 +124,7 @@ class PublicNamesTest {
   @Test
   void shouldKeepSettings() throws IOException {
     String example =
-        found(ROOT.resolve("docs/CONFIGURATION.md"), "(?s)```yaml\n(.*?)```").getFirst();
+        found(ROOT.resolve("docs/operators/configuration.md"), "(?s)```yaml\n(.*?)```").getFirst();
     List<String> names = new ArrayList<>();
     List<String> sections = new ArrayList<>();
     for (Matcher line : example.lines().map(SETTING::matcher).filter(Matcher::matches).toList()) {
@@ -144,7 +145,7 @@ class PublicNamesTest {
   @Test
   void shouldKeepTheFoldersOfStoredDocuments() throws IOException {
     List<String> names = new ArrayList<>();
-    for (Path source : files(ROOT.resolve("node/src/main/java"))) {
+    for (Path source : Repository.mainSources("node")) {
       names.addAll(
           found(source, "\"(?!(?:alone|application|image|n|openapi|server|xl)/)([a-z]+/)[a-z]*\""));
     }
@@ -156,7 +157,7 @@ class PublicNamesTest {
   void shouldKeepArtifactsAndShippedFiles() throws IOException {
     List<String> names = new ArrayList<>();
     for (String module :
-        List.of("core", "replication", "node", "server", "clients", "distribution")) {
+        List.of("engine/core", "engine/replication", "node/runtime", "server", "clients", "distribution", "benchmarks")) {
       Path pom = ROOT.resolve(module).resolve("pom.xml");
       names.add("io.seatkeeper:" + found(pom, "(?m)^  <artifactId>(.+?)<").getFirst());
       found(pom, "<finalName>(.+?)<").forEach(name -> names.add(module + "/target/" + name));

@@ -1,5 +1,6 @@
 package io.seatkeeper.server;
 
+import io.seatkeeper.testsupport.Repository;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -23,11 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Holds every module's sources to the rules that no compiler checks. */
 class SourceRulesTest {
   private static final List<String> MODULES =
-      Pattern.compile("<module>(.+?)</module>")
-          .matcher(read(Path.of("..", "pom.xml")))
-          .results()
-          .map(module -> module.group(1))
-          .toList();
+      Repository.modules();
   private static final Set<String> MEANINGLESS_PACKAGES =
       Set.of("util", "utils", "common", "impl", "manager", "helper", "helpers", "misc");
   private static final int MOST_LINES = 500;
@@ -41,8 +38,8 @@ class SourceRulesTest {
           Map.entry("core.state", 86),
           Map.entry("replication", 29),
           Map.entry("replication.cluster", 39),
-          Map.entry("server.charts", 57),
-          Map.entry("server.cli", 47),
+          Map.entry("server.charts", 56),
+          Map.entry("server.cli", 46),
           Map.entry("server.exchange", 41),
           Map.entry("server.payment", 43),
           Map.entry("simulation.model", 32),
@@ -247,7 +244,7 @@ class SourceRulesTest {
   private static List<Path> sources(String folder, String ending) {
     List<Path> found = new ArrayList<>();
     for (String module : MODULES) {
-      Path root = Path.of("..", module, folder);
+      Path root = Repository.path(module + "/" + folder);
       if (!Files.isDirectory(root)) {
         continue;
       }

@@ -1,5 +1,6 @@
 package io.seatkeeper.server;
 
+import io.seatkeeper.testsupport.Repository;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -16,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node reads time only from its time source, and schedules work only on its scheduler. */
 class TimeRulesTest {
-  private static final List<String> MODULES = List.of("replication", "node");
+  private static final List<String> MODULES = List.of("engine/replication", "node");
   private static final String TIME_PACKAGE = "replication/time/";
 
   private static final Pattern SYSTEM_CLOCK =
@@ -107,7 +108,7 @@ class TimeRulesTest {
   private static Set<String> classesWith(Pattern pattern) throws IOException {
     Set<String> found = new TreeSet<>();
     for (String module : MODULES) {
-      try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main/java"))) {
+      try (Stream<Path> files = Repository.mainSources(module).stream()) {
         for (Path file : files.filter(Files::isRegularFile).toList()) {
           if (!file.toString().contains(TIME_PACKAGE)
               && pattern.matcher(Files.readString(file)).find()) {

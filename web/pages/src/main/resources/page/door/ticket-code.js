@@ -1,7 +1,7 @@
 // @ts-check
 import { isSigned } from './ticket-curve.js';
 
-/** A ticket's code, as docs/TICKETS.md describes it. */
+/** A ticket's code, as docs/developers/ticket-format.md describes it. */
 
 const FORMAT = '1';
 const DIGITS = 200;

@@ -88,7 +88,7 @@ class KillTest {
       verification.get(LONGEST_ROUND_MILLIS, TimeUnit.MILLISECONDS);
     } catch (Exception | AssertionError e) {
       throw new AssertionError(
-          "seed %1$d; again with: mvn -pl replication -am -Dtest=KillTest -Dseed=%1$d test; see %2$s"
+          "seed %1$d; again with: mvn -pl engine/replication -am -Dtest=KillTest -Dseed=%1$d test; see %2$s"
               .formatted(seed, temporary),
           e);
     }

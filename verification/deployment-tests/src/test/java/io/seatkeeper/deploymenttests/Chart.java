@@ -1,5 +1,6 @@
 package io.seatkeeper.deploymenttests;
 
+import io.seatkeeper.testsupport.Repository;
 import io.seatkeeper.testsupport.RequiredProgram;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,7 +14,7 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /** The Helm chart that operators get, rendered by the real Helm. */
 final class Chart {
-  private static final Path HOME = Path.of("..", "deploy", "helm");
+  private static final Path HOME = Repository.path("deploy/helm");
   private static final String RELEASE = "sk";
 
   /** What no default can know: the ingress controller's namespace, and its pods' network. */

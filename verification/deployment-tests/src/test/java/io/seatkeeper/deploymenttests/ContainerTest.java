@@ -1,5 +1,6 @@
 package io.seatkeeper.deploymenttests;
 
+import io.seatkeeper.testsupport.Repository;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 @Tag("slow")
 class ContainerTest {
-  private static final Path DOCKERFILE = Path.of("..", "deploy", "image", "Dockerfile");
+  private static final Path DOCKERFILE = Repository.path("deploy/image/Dockerfile");
   private static final Path BASE = Path.of("src", "test", "resources", "base-image.sh");
   private static final Duration PATIENCE = Duration.ofSeconds(90);
   private static final String IMAGE = "localhost/seatkeeper";
@@ -55,7 +56,7 @@ class ContainerTest {
         "--build-arg=JAVA=localhost/base",
         "--file=" + withoutTraining(),
         "--tag=" + IMAGE,
-        "..");
+        Repository.root().toString());
   }
 
   @AfterAll

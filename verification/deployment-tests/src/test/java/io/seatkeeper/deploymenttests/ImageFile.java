@@ -1,5 +1,6 @@
 package io.seatkeeper.deploymenttests;
 
+import io.seatkeeper.testsupport.Repository;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
@@ -16,7 +17,7 @@ import java.util.stream.StreamSupport;
 
 /** The Dockerfile, instruction by instruction. */
 record ImageFile(List<Instruction> instructions) {
-  private static final Path FILE = Path.of("..", "deploy", "image", "Dockerfile");
+  private static final Path FILE = Repository.path("deploy/image/Dockerfile");
   private static final Pattern INSTRUCTION = Pattern.compile("^([A-Z]+)\\s+(.*)$");
 
   /** One of them, on one line. */
@@ -51,7 +52,7 @@ record ImageFile(List<Instruction> instructions) {
     Path to = Path.of(names.getLast());
     Map<Path, Path> copied = new LinkedHashMap<>();
     for (String source : names.subList(0, names.size() - 1)) {
-      Path from = Path.of("..");
+      Path from = Repository.root();
       for (Path name : Path.of(source)) {
         try (DirectoryStream<Path> found = Files.newDirectoryStream(from, name.toString())) {
           // The archives beside the folder have the same beginning; the build ignores them.

@@ -1,5 +1,6 @@
 package io.seatkeeper.deploymenttests;
 
+import io.seatkeeper.testsupport.Repository;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -33,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(180)
 class ImageTest {
-  private static final Path TARGET = Path.of("..", "server", "target");
+  private static final Path TARGET = Repository.path("server/target");
   private static final Path HOME = Path.of("/opt/seatkeeper");
   private static final Path PROGRAMS = Path.of("/usr/local/bin");
   private static final Path DATA = Path.of("/var/lib/seatkeeper");

@@ -1,5 +1,6 @@
 package io.seatkeeper.deploymenttests;
 
+import io.seatkeeper.testsupport.Repository;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.testsupport.RequiredProgram;
@@ -16,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What operators install, installed as they do it, sells a house. */
 class InstallationTest {
-  private static final Path MADE = Path.of("..", "distribution", "target").toAbsolutePath();
+  private static final Path MADE = Repository.path("distribution/target").toAbsolutePath();
   private static final String PLAIN_ARCHIVE = "(?<!64)[.]tar[.]gz";
   private static final String PROCESSOR = System.getProperty("os.arch").replace("aarch", "arm");
   private static final String SOLD = "\"doubleSold\":0,\"lostAcks\":0";

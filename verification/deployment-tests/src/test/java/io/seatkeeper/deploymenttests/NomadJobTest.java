@@ -1,5 +1,6 @@
 package io.seatkeeper.deploymenttests;
 
+import io.seatkeeper.testsupport.Repository;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -25,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class NomadJobTest {
-  private static final Path JOBS = Path.of("..", "deploy", "nomad");
+  private static final Path JOBS = Repository.path("deploy/nomad");
   private static final String NODES = "seatkeeper.nomad.hcl";
   private static final String GATEWAYS = "seatkeeper-gateway.nomad.hcl";
 

@@ -1,5 +1,6 @@
 package io.seatkeeper.deploymenttests;
 
+import io.seatkeeper.testsupport.Repository;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.testsupport.RequiredProgram;
@@ -21,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The units as systemd itself reads them, in a root with nothing but them, the program and a shell.
  */
 class SystemdUnitsTest {
-  private static final Path UNITS = Path.of("..", "deploy", "systemd");
+  private static final Path UNITS = Repository.path("deploy/systemd");
   private static final String NODE = "seatkeeper@.service";
   private static final String GATEWAY = "seatkeeper-gateway@.service";
   private static final String BACKUP = "seatkeeper-backup@.service";

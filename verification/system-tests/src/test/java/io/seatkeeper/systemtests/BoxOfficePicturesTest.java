@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The box office, view by view: each held to axe-core and to the width of the screen. With {@code
- * -Dseatkeeper.pictures=../docs} each is written there as a picture.
+ * -Dseatkeeper.pictures=../../docs/images} each is written there as a picture.
  */
 @Tag("long")
 class BoxOfficePicturesTest {

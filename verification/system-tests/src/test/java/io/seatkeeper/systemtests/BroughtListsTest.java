@@ -1,5 +1,6 @@
 package io.seatkeeper.systemtests;
 
+import io.seatkeeper.testsupport.Repository;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -49,7 +50,7 @@ class BroughtListsTest {
   }
 
   private void enter(Look look, String event, String tab) throws IOException {
-    house.putOnSale(event, "Hamlet", Files.readAllBytes(Path.of("../examples/playhouse.json")), "");
+    house.putOnSale(event, "Hamlet", Files.readAllBytes(Repository.path("examples/playhouse.json")), "");
     clerk.close();
     clerk = new BoxOfficeClerk(browser, look, house).logIn().go("event/" + event + "/" + tab);
   }
@@ -95,7 +96,7 @@ class BroughtListsTest {
   @Test
   void shouldTakeTheCodesOfMembersAndLaterOthers() throws IOException {
     house.putOnSale(
-        "members", "Hamlet", Files.readAllBytes(Path.of("../examples/playhouse.json")), "");
+        "members", "Hamlet", Files.readAllBytes(Repository.path("examples/playhouse.json")), "");
     house.put(
         "/v1/events/members/prices",
         "{\"currency\":\"EUR\",\"feePerTicket\":0,\"feePerOrder\":0,\"ticketTypes\":[{\"key\":\"adult\",\"name\":\"Adult\"}],\"prices\":[{\"category\":\"stalls\",\"ticketType\":\"adult\",\"amount\":4000}]}");

@@ -1,5 +1,6 @@
 package io.seatkeeper.systemtests;
 
+import io.seatkeeper.testsupport.Repository;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -78,7 +79,7 @@ class ClientLibrariesTest {
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-cp",
             library + File.pathSeparator + library.resolveSibling("lib/*"),
-            "../examples/SellASeat.java",
+            Repository.path("examples/SellASeat.java").toString(),
             "gala");
 
     try (Program example = Program.run(command, folder, nodes().split(" "))) {

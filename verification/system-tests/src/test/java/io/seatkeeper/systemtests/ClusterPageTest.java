@@ -29,7 +29,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * The operator's page on a cluster of three behind HAProxy, with a real Alertmanager. With {@code
- * -Dseatkeeper.pictures=../docs} its states are written there as pictures.
+ * -Dseatkeeper.pictures=../../docs/images} its states are written there as pictures.
  */
 @Isolated
 @Timeout(240)

@@ -1,5 +1,6 @@
 package io.seatkeeper.systemtests;
 
+import io.seatkeeper.testsupport.Repository;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.peer.FreePort;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 class CrowdSaleTest {
   private static final TestHouse HOUSE = new TestHouse(89, 100, 0, 0, 0);
   private static final List<String> ONSALE =
-      List.of("../seatkeeper onsale --fans 8000 --connections 8000 --seconds 40".split(" "));
+      List.of(Repository.path("seatkeeper").toString(), "onsale", "--fans", "8000", "--connections", "8000", "--seconds", "40");
   private static final int SALES = 5;
 
   @TempDir private Path folder;

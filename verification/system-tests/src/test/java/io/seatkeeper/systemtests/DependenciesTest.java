@@ -1,5 +1,6 @@
 package io.seatkeeper.systemtests;
 
+import io.seatkeeper.testsupport.Repository;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -18,7 +19,7 @@ import org.w3c.dom.NodeList;
 
 /** Nobody adds a library without a decision: each one is in a list that people read. */
 class DependenciesTest {
-  private static final Path ROOT = Path.of("..");
+  private static final Path ROOT = Repository.root();
   private static final Path LIST = Path.of("src/test/resources/direct-dependencies.txt");
 
   @Test

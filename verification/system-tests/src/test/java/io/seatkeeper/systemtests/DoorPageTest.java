@@ -1,5 +1,6 @@
 package io.seatkeeper.systemtests;
 
+import io.seatkeeper.testsupport.Repository;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
@@ -254,7 +255,7 @@ class DoorPageTest {
 
   @Test
   void shouldSayWhereAndWhenATicketIsGood() throws IOException {
-    byte[] theatre = Files.readAllBytes(Path.of("..", "examples", "theatre.json"));
+    byte[] theatre = Files.readAllBytes(Repository.path("examples/theatre.json"));
     house.putOnSale("tonight", "Tonight", theatre, "'purchaseLimit':20");
     putOnSale("tomorrow");
     try (DoorPhone phone = phoneAt("tonight", "Upper foyer")) {

@@ -1,5 +1,6 @@
 package io.seatkeeper.systemtests;
 
+import io.seatkeeper.testsupport.Repository;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -22,11 +23,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Somebody new does what docs/FIRST_TICKET.md says, up to the paid ticket. */
+/** Somebody new does what docs/start/first-ticket.md says, up to the paid ticket. */
 @Timeout(240)
 class FirstTicketTest {
-  private static final Path PAGE = Path.of("..", "docs", "FIRST_TICKET.md");
-  private static final Path SHOP = Path.of("..", "examples", "shop");
+  private static final Path PAGE = Repository.path("docs/start/first-ticket.md");
+  private static final Path SHOP = Repository.path("examples/shop");
   private static final Pattern MONEY_LINE = Pattern.compile("`provider`, at line (\\d+) of");
   private static final String OPEN = "The shop is open: ";
   private static final String MAP = "document.querySelector('seatkeeper-map')";

@@ -1,5 +1,6 @@
 package io.seatkeeper.systemtests;
 
+import io.seatkeeper.testsupport.Repository;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -34,7 +35,7 @@ class FormatScriptTest {
     Files.createDirectories(maven.resolveSibling("."));
     Files.writeString(maven, PRETENDED_MAVEN);
     assertThat(maven.toFile().setExecutable(true)).isTrue();
-    Files.copy(Path.of("..", "format"), project.resolve("format"));
+    Files.copy(Repository.path("format"), project.resolve("format"));
     run("git", "init", "--quiet");
     run("git", "add", "core");
     run("git", "-c", "user.name=a", "-c", "user.email=a@b.example", "commit", "--quiet", "-m", "a");
@@ -45,7 +46,7 @@ class FormatScriptTest {
     Files.writeString(project.resolve("core/src/main/java/Edited.java"), "class Edited { int a; }");
     write("core/src/main/java/Staged.java");
     run("git", "add", "core");
-    write("node/src/test/java/New.java");
+    write("node/api/src/test/java/New.java");
     Files.delete(project.resolve("core/src/main/java/Gone.java"));
 
     run("sh", "format");
@@ -55,7 +56,7 @@ class FormatScriptTest {
         .asString()
         .contains(
             "-Dformat.files=core/src/main/java/Edited.java,core/src/main/java/Staged.java,"
-                + "node/src/test/java/New.java ");
+                + "node/api/src/test/java/New.java ");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.seatkeeper.systemtests;
 
+import io.seatkeeper.testsupport.Repository;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -50,17 +51,9 @@ class LauncherTest {
   private static final String SHARED = ".mvn/build.sh";
 
   private static final List<String> MODULES =
-      List.of(
-          "core",
-          "replication",
-          "simulation",
-          "ticket-reader",
-          "page-bundles",
-          "node",
-          "testbed",
-          "server");
+      List.of("engine/core", "engine/replication", "verification/simulation", "web/pages", "node/runtime", "verification/testbed", "server");
 
-  @TempDir private Path folder;
+@TempDir private Path folder;
   private Path project;
 
   private record Run(int exitCode, String out, String err) {}
@@ -74,9 +67,9 @@ class LauncherTest {
     }
     Files.createFile(project.resolve("pom.xml"));
     Files.createDirectories(project.resolve("deploy/monitoring"));
-    Files.copy(Path.of("..", "seatkeeper"), project.resolve("seatkeeper"));
+    Files.copy(Repository.path("seatkeeper"), project.resolve("seatkeeper"));
     Files.createDirectories(project.resolve(SHARED).resolveSibling("."));
-    Files.copy(Path.of("..").resolve(SHARED), project.resolve(SHARED));
+    Files.copy(Repository.root().resolve(SHARED), project.resolve(SHARED));
     script("bin/mvn", PRETENDED_MAVEN);
     jdk("jdk", "25.0.1");
   }
@@ -134,7 +127,7 @@ class LauncherTest {
   @Test
   void shouldLeaveItsClassesToTheLintOfTheNextBuild() throws Exception {
     Path status =
-        project.resolve("node/target/maven-status/maven-compiler-plugin/compile/default-compile");
+        project.resolve("node/runtime/target/maven-status/maven-compiler-plugin/compile/default-compile");
     Path compiled = Files.createFile(Files.createDirectories(status).resolve("inputFiles.lst"));
 
     launch("jdk", "demo");
@@ -145,7 +138,7 @@ class LauncherTest {
   @Test
   void shouldHaveTheJdkKeepTheClassesOfEachBuild() throws Exception {
     launch("jdk", "serve");
-    Path source = Files.createFile(project.resolve("node/src/main/java/Changed.java"));
+    Path source = Files.createFile(project.resolve("node/runtime/src/main/java/Changed.java"));
     Files.setLastModifiedTime(source, FileTime.from(Instant.now().plusSeconds(5)));
 
     Run again = launch("jdk", "serve");
@@ -169,7 +162,7 @@ class LauncherTest {
   @Test
   void shouldBuildAgainWhenASourceIsNewerThanTheBuild() throws Exception {
     launch("jdk");
-    Path source = Files.createFile(project.resolve("replication/src/main/java/Changed.java"));
+    Path source = Files.createFile(project.resolve("engine/replication/src/main/java/Changed.java"));
     Files.setLastModifiedTime(source, FileTime.from(Instant.now().plusSeconds(5)));
 
     Run again = launch("jdk");

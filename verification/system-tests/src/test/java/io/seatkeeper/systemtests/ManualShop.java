@@ -1,5 +1,6 @@
 package io.seatkeeper.systemtests;
 
+import io.seatkeeper.testsupport.Repository;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.peer.FreePort;
@@ -19,7 +20,7 @@ final class ManualShop implements AutoCloseable {
   /** Where the manual has its shop. */
   static final String SHOP = "https://shop.example";
 
-  private static final Path MANUAL = Path.of("..", "docs", "WAITING_ROOM.md");
+  private static final Path MANUAL = Repository.path("docs/organisers/waiting-room.md");
 
   private final int port;
   private final Process process;

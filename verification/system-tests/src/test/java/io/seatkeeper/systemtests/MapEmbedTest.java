@@ -1,5 +1,6 @@
 package io.seatkeeper.systemtests;
 
+import io.seatkeeper.testsupport.Repository;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A shop's page, the example as it is, with the map of a node on another origin. */
 @Tag("slow")
 class MapEmbedTest {
-  private static final Path EXAMPLE = Path.of("..", "examples", "embed.html");
+  private static final Path EXAMPLE = Repository.path("examples/embed.html");
   private static final String MAP = "document.getElementById('map')";
 
   @TempDir private static Path folder;

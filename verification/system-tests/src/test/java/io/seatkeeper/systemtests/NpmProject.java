@@ -1,5 +1,6 @@
 package io.seatkeeper.systemtests;
 
+import io.seatkeeper.testsupport.Repository;
 import io.seatkeeper.testsupport.RequiredProgram;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,7 +13,7 @@ import java.util.stream.Stream;
 
 /** A project of the examples or the tests, copied out of the sources and installed by npm. */
 record NpmProject(Path folder) {
-  private static final Path ROOT = Path.of("..");
+  private static final Path ROOT = Repository.root();
 
   /**
    * Apart from the projects, because {@code npm install} there would add the checksums of our own

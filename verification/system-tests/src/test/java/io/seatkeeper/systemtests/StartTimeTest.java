@@ -1,5 +1,6 @@
 package io.seatkeeper.systemtests;
 
+import io.seatkeeper.testsupport.Repository;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.peer.FreePort;
@@ -35,8 +36,8 @@ import org.opentest4j.TestAbortedException;
 @Timeout(240)
 @Tag("slow")
 class StartTimeTest {
-  private static final Path SCRIPT = Path.of("..", "seatkeeper");
-  private static final Path JAR = Path.of("..", "server", "target", "seatkeeper-server.jar");
+  private static final Path SCRIPT = Repository.path("seatkeeper");
+  private static final Path JAR = Repository.path("server/target/seatkeeper-server.jar");
   private static final int STARTS = 3;
   private static final int LARGE_EVENTS = 20;
   private static final TestHouse SMALL = new TestHouse(1, 20, 0, 0, 0);

@@ -132,7 +132,7 @@ class GoldenBytesTest {
     assertThat(missing)
         .withFailMessage(
             () ->
-                "%s has nothing of %s. Add to core/src/test/resources/golden/behaviour-1/%s:%n%s"
+                "%s has nothing of %s. Add to engine/core/src/test/resources/golden/behaviour-1/%s:%n%s"
                     .formatted(file, missing, file, String.join("\n", lines.values())))
         .isEmpty();
   }

@@ -25,7 +25,7 @@ public final class Seeds {
         throw new AssertionError(
             "seed "
                 + seed
-                + " breaks it; replay with: mvn -pl core -am test -Dtest="
+                + " breaks it; replay with: mvn -pl engine/core -am test -Dtest="
                 + test.getSimpleName()
                 + " -D"
                 + PROPERTY

@@ -41,7 +41,7 @@ public record GatewayConfig(
   /** How long a data node may take where nothing else is said: more than its log may take. */
   public static final long ANSWER_MILLIS = 20_000;
 
-  /** What somebody who watches takes of the heap, with some room: docs/PERFORMANCE.md. */
+  /** What somebody who watches takes of the heap, with some room: docs/operators/performance.md. */
   private static final long WATCHER_BYTES = 16 * 1024;
 
   /** The most live feeds that can be asked for. */

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.charts;
 
+import io.seatkeeper.testsupport.Repository;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -19,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The schema under {@code examples/}, held to what is written and read. */
 class DrawingSchemaTest {
-  private static final Path EXAMPLES = Path.of("..", "examples");
+  private static final Path EXAMPLES = Repository.path("examples");
   private static final int SEEDS = 100;
 
   private static List<Error> faults(String drawing) throws IOException {

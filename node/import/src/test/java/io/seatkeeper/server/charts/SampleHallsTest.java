@@ -1,5 +1,6 @@
 package io.seatkeeper.server.charts;
 
+import io.seatkeeper.testsupport.Repository;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.chart.ObjectKind;
@@ -17,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The halls under {@code examples/}, which the manual sells from. */
 class SampleHallsTest {
-  private static final Path EXAMPLES = Path.of("..", "examples");
+  private static final Path EXAMPLES = Repository.path("examples");
 
   @ParameterizedTest
   @CsvSource({"theatre.json,632", "club.json,424", "arena.json,4036", "playhouse.json,161"})

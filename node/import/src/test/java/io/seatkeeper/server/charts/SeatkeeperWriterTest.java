@@ -1,5 +1,6 @@
 package io.seatkeeper.server.charts;
 
+import io.seatkeeper.testsupport.Repository;
 import static io.seatkeeper.server.charts.Drawings.imported;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -23,7 +24,7 @@ class SeatkeeperWriterTest {
   @ParameterizedTest
   @ValueSource(strings = {"theatre.json", "club.json", "arena.json", "playhouse.json"})
   void shouldKeepEachSampleHall(String file) throws IOException {
-    assertKept(imported(Files.readAllBytes(Path.of("..", "examples", file))).venue(), file);
+    assertKept(imported(Files.readAllBytes(Repository.path("examples/" + file))).venue(), file);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.exchange;
 
+import io.seatkeeper.testsupport.Repository;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -16,8 +17,8 @@ final class RequestAborterTest {
       Pattern.compile("connection\\(\\)\\s*\\.close\\(|HttpHeaders\\.CONNECTION\\b");
 
   @Test
-  void shouldBeTheOnlyPlaceThatClosesConnectionsForRequests() throws IOException {
-    try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
+  void shouldBeTheOnlyPlaceThatClosesConnectionsForRequests() {
+    try (Stream<Path> files = Repository.mainSources("node").stream()) {
       List<Path> closing =
           files.filter(file -> file.toString().endsWith(".java")).filter(this::closes).toList();
 

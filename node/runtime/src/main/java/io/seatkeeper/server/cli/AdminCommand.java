@@ -78,7 +78,7 @@ public final class AdminCommand implements Runnable {
         throw new CommandException(
             ExitCode.USAGE,
             config
-                + " has no section 'cluster': this node is alone. docs/CLUSTER.md says how it"
+                + " has no section 'cluster': this node is alone. docs/operators/cluster.md says how it"
                 + " becomes the first of several.");
       }
       try (ClusterSetup setup = new ClusterSetup(node)) {

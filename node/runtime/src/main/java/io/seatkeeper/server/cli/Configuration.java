@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A node's settings, from its configuration file and the command line; {@code
- * docs/CONFIGURATION.md} describes the file.
+ * docs/operators/configuration.md} describes the file.
  *
  * @param node the data directory and what bounds the log
  * @param host the address to listen on

@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
       "Runs a node. The first start on a data directory founds a workspace and tells its keys,"
           + " once.",
       "SIGTERM and Ctrl-C stop it in order: it answers what it has begun and closes its log.",
-      "Options override the configuration file, which docs/CONFIGURATION.md describes."
+      "Options override the configuration file, which docs/operators/configuration.md describes."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
@@ -105,7 +105,7 @@ public final class ServeCommand implements Callable<Integer> {
       throw new CommandException(
           ExitCode.USAGE,
           "--pages is for a node with data, and names the folder of the pages' sources:"
-              + " node/src/main/resources/page.");
+              + " web/pages/src/main/resources/page.");
     }
     configuration.logFormat().use(configuration.telemetry().node());
     requirePorts(configuration);

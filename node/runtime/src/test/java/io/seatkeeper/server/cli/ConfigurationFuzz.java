@@ -1,5 +1,6 @@
 package io.seatkeeper.server.cli;
 
+import io.seatkeeper.testsupport.Repository;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -10,7 +11,7 @@ import java.util.List;
 
 /** Configuration files: settings, or one line that says what is wrong. */
 public final class ConfigurationFuzz {
-  private static final Path DOCUMENT = Path.of("..", "docs", "CONFIGURATION.md");
+  private static final Path DOCUMENT = Repository.path("docs/operators/configuration.md");
   private static final Path FILE = temporary();
 
   private ConfigurationFuzz() {}

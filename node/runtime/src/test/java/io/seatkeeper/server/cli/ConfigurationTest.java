@@ -1,5 +1,6 @@
 package io.seatkeeper.server.cli;
 
+import io.seatkeeper.testsupport.Repository;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -24,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ConfigurationTest {
-  private static final Path DOCUMENT = Path.of("..", "docs", "CONFIGURATION.md");
+  private static final Path DOCUMENT = Repository.path("docs/operators/configuration.md");
 
   @TempDir private Path folder;
 

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.cli;
 
+import io.seatkeeper.testsupport.Repository;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -17,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** How a configuration file says that buyers get mail. */
 class MailSectionTest {
-  private static final Path DOCUMENT = Path.of("..", "docs", "CONFIGURATION.md");
+  private static final Path DOCUMENT = Repository.path("docs/operators/configuration.md");
 
   @TempDir private Path folder;
 

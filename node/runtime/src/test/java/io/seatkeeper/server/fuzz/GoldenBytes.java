@@ -1,5 +1,6 @@
 package io.seatkeeper.server.fuzz;
 
+import io.seatkeeper.testsupport.Repository;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -10,7 +11,7 @@ import java.util.List;
 
 /** What earlier builds wrote, from core's golden files: the bytes that fuzzing begins with. */
 public final class GoldenBytes {
-  private static final Path FOLDER = Path.of("..", "core", "src", "test", "resources", "golden");
+  private static final Path FOLDER = Repository.path("engine/core/src/test/resources/golden");
 
   private GoldenBytes() {}
 

@@ -113,7 +113,7 @@ final class JazzerRun {
         String input = Base64.getEncoder().encodeToString(Files.readAllBytes(file));
         text.append("The input is ").append(file).append(", in base64 ").append(input);
         text.append(
-            "\nReplay it: mvn -pl node -am verify -Dtest=FuzzTest -Dseatkeeper.fuzz.target=");
+            "\nReplay it: mvn -pl node/runtime -am verify -Dtest=FuzzTest -Dseatkeeper.fuzz.target=");
         text.append(target.name()).append(" -Dseatkeeper.fuzz.input=").append(input);
       }
     }

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.metrics;
 
+import io.seatkeeper.testsupport.Repository;
 import io.seatkeeper.server.http.TestCertificates;
 import io.seatkeeper.server.http.HttpsSettings;
 import io.seatkeeper.server.http.TestServer;
@@ -31,11 +32,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code docs/MONITORING.md} lists exactly the meters that nodes show. */
+/** {@code docs/operators/monitoring.md} lists exactly the meters that nodes show. */
 @Timeout(180)
 @Tag("integration")
 class MonitoringDocumentTest {
-  private static final Path DOCUMENT = Path.of("..", "docs", "MONITORING.md");
+  private static final Path DOCUMENT = Repository.path("docs/operators/monitoring.md");
   private static final Pattern ROW =
       Pattern.compile("^\\| `(seatkeeper_[a-z_0-9]+)` \\| ([a-z]+)", Pattern.MULTILINE);
   private static final Pattern TYPE =

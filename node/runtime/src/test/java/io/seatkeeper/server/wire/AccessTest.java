@@ -1,5 +1,6 @@
 package io.seatkeeper.server.wire;
 
+import io.seatkeeper.testsupport.Repository;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.TestPost;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Who may do what: as a running node answers, so say the API's description and the manual. */
 @Tag("integration")
 class AccessTest {
-  private static final Path DOCUMENT = Path.of("..", "docs", "ACCESS.md");
+  private static final Path DOCUMENT = Repository.path("docs/developers/permissions.md");
   private static final String HEAD =
       "| request | buyers | reader | door | box-office |\n|---|---|---|---|---|\n";
 

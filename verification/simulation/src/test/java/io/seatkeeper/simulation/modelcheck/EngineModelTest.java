@@ -41,7 +41,7 @@ class EngineModelTest {
 
     if (failed != null) {
       String replay =
-          "mvn test -pl simulation -am -Dtest=EngineModelTest -Dseatkeeper.seed=%d -Dseatkeeper.commands=%d"
+          "mvn test -pl verification/simulation -am -Dtest=EngineModelTest -Dseatkeeper.seed=%d -Dseatkeeper.commands=%d"
               .formatted(failed.seed(), failed.commands());
       fail(parallelSeedRunner.explain(failed, replay));
     }

@@ -1,5 +1,6 @@
 package io.seatkeeper.systemtests.lab;
 
+import io.seatkeeper.testsupport.Repository;
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.testsupport.RequiredProgram;
 import io.seatkeeper.testsupport.Until;
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
 
 /** The real HAProxy in front of three nodes, with the configuration that operators get. */
 public final class Haproxy implements AutoCloseable {
-  private static final Path CONFIGURATION = Path.of("..", "deploy", "haproxy", "haproxy.cfg");
+  private static final Path CONFIGURATION = Repository.path("deploy/haproxy/haproxy.cfg");
   private static final String HOST = "127.0.0.1";
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 

@@ -1,5 +1,6 @@
 package io.seatkeeper.systemtests.monitoring;
 
+import io.seatkeeper.testsupport.Repository;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -94,7 +95,7 @@ class AlertDocumentTest {
   }
 
   private static List<String> runbooks() throws IOException {
-    String page = Files.readString(Path.of("..", "docs", "OPERATIONS.md"), UTF_8);
+    String page = Files.readString(Repository.path("docs/OPERATIONS.md"), UTF_8);
     int begin = page.indexOf(SECTION);
     int end = page.indexOf("\n## ", begin + 1);
     return page.substring(begin, end)

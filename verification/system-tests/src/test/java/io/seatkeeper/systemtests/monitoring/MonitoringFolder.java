@@ -1,5 +1,6 @@
 package io.seatkeeper.systemtests.monitoring;
 
+import io.seatkeeper.testsupport.Repository;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,7 +14,7 @@ import java.util.stream.Stream;
 
 /** The operators' folder {@code deploy/monitoring}, or a copy of it that a test changes. */
 public final class MonitoringFolder {
-  private static final Path ORIGINAL = Path.of("..", "deploy", "monitoring");
+  private static final Path ORIGINAL = Repository.path("deploy/monitoring");
 
   private final Path path;
 

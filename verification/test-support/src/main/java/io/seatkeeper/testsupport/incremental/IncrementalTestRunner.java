@@ -221,7 +221,7 @@ final class IncrementalTestRunner {
 
   /** What starts tests: not every module has it. */
   private Stream<Path> launcher() throws IOException {
-    IncrementalModule own = new IncrementalModule("test-support", root.resolve("test-support"));
+    IncrementalModule own = new IncrementalModule("test-support", root.resolve("verification/test-support"));
     return Stream.concat(
         Stream.of(work.resolve("program")),
         own.libraries().stream().filter(jar -> jar.toString().contains("junit-platform-launcher")));

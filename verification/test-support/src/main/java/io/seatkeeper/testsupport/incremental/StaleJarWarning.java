@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  */
 record StaleJarWarning(Path root, List<Path> modules) {
   private static final Pattern STARTED =
-      Pattern.compile("\"(?:server|distribution)\", \"target\"|\"seatkeeper-server\\.jar\"");
+      Pattern.compile("\"(?:server|distribution)/target");
 
   /** What is to be said before a test that starts it. */
   Optional<String> warning(Path test) throws IOException {

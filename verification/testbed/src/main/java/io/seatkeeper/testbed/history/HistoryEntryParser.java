@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Makes an entry of a line's fields; {@code docs/CHECKING.md} describes them. */
+/** Makes an entry of a line's fields; {@code docs/internals/testing.md} describes them. */
 final class HistoryEntryParser {
   private HistoryEntryParser() {}
 

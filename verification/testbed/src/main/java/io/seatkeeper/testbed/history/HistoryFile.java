@@ -116,7 +116,7 @@ record HistoryFile(
                 + number
                 + ": "
                 + e.getMessage()
-                + ". docs/CHECKING.md has the format.",
+                + ". docs/internals/testing.md has the format.",
             e);
       }
     }

@@ -8,7 +8,7 @@ import java.util.List;
 
 /**
  * Decides whether histories could have come from a house in which each change happened at one
- * moment, one after the other; {@code docs/CHECKING.md} says what is decided and what is not.
+ * moment, one after the other; {@code docs/internals/testing.md} says what is decided and what is not.
  */
 public final class LinearizabilityChecker {
   private static final int MOST_CLASHES = 100;

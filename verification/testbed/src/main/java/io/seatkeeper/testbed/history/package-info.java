@@ -3,7 +3,7 @@
  * object by object, and whether every client saw its own changes and nothing older than it had
  * seen.
  *
- * <p>It knows nothing of the server but what {@code docs/CHECKING.md} says: the lines that clients
+ * <p>It knows nothing of the server but what {@code docs/internals/testing.md} says: the lines that clients
  * write, and what holding, booking and giving back mean.
  */
 @NullMarked

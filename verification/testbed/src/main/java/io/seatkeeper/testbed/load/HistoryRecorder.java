@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What each fan asked and saw, written to a file as JSON lines; {@code docs/CHECKING.md} describes
+ * What each fan asked and saw, written to a file as JSON lines; {@code docs/internals/testing.md} describes
  * them.
  *
  * <p>A history without a file swallows everything. Fans wait when the disk cannot keep up.

@@ -38,7 +38,7 @@ import picocli.CommandLine.Option;
       "With --faults payment, people also pay by card meanwhile, through a stand-in for Stripe that"
           + " misbehaves; nodes are killed then, too.",
       "Then counts from the outside, compares the nodes' states and checks the history of what"
-          + " every buyer saw. docs/CHECKING.md says how.",
+          + " every buyer saw. docs/internals/testing.md says how.",
       "What this machine or this user cannot do is left out, and said."
     },
     exitCodeListHeading = "%nExit codes:%n",

@@ -1,5 +1,6 @@
 package io.seatkeeper.testbed.cluster;
 
+import io.seatkeeper.testsupport.Repository;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What Prometheus and Alertmanager are started with; that they start is the system tests'. */
 class LocalMonitoringTest {
-  private static final Path OPERATORS = Path.of("..", "deploy", "monitoring");
+  private static final Path OPERATORS = Repository.path("deploy/monitoring");
 
   @TempDir private Path folder;
 

@@ -1,5 +1,6 @@
 package io.seatkeeper.testbed.night;
 
+import io.seatkeeper.testsupport.Repository;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -11,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class QueuePollingIntervalTest {
 
   private static final Path LINE =
-      Path.of("..", "node", "src", "main", "resources", "page", "line");
+      Repository.path("web/pages/src/main/resources/page/line");
 
   @Test
   void shouldHaveTheNumbersOfThePage() throws IOException {

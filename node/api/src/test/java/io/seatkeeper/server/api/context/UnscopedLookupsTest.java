@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.context;
 
+import io.seatkeeper.testsupport.Repository;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -46,7 +47,7 @@ class UnscopedLookupsTest {
   private static List<String> classesWith(String regex) throws IOException {
     Pattern pattern = Pattern.compile(regex);
     List<String> found = new ArrayList<>();
-    try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
+    try (Stream<Path> files = Repository.mainSources("node").stream()) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         if (pattern.matcher(Files.readString(file)).find()) {
           found.add(file.getFileName().toString().replace(".java", ""));

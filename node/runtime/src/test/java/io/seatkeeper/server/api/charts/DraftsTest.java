@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.charts;
 
+import io.seatkeeper.testsupport.Repository;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestVenue;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -95,7 +96,7 @@ class DraftsTest {
 
   @Test
   void shouldMakeADrawingOfAChartThatWasImported() throws IOException {
-    String playhouse = Files.readString(Path.of("..", "examples", "playhouse.json"));
+    String playhouse = Files.readString(Repository.path("examples/playhouse.json"));
     assertThat(server.post("/v1/charts/playhouse", playhouse).status()).isEqualTo(201);
 
     Response drawing = server.get("/v1/charts/playhouse/drawing");
@@ -110,7 +111,7 @@ class DraftsTest {
 
   @Test
   void shouldReadAnOlderVersionBesideASavedDrawing() throws IOException {
-    String playhouse = Files.readString(Path.of("..", "examples", "playhouse.json"));
+    String playhouse = Files.readString(Repository.path("examples/playhouse.json"));
     server.post("/v1/charts/older", playhouse);
     save("older", "\"0\"", UNFINISHED.formatted("Newer"));
 

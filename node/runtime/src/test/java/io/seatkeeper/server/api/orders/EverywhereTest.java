@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * All places tell a change of an order or its show at once: each row of the table in
- * docs/CHANGES.md is one test here.
+ * docs/organisers/changing-events.md is one test here.
  */
 class EverywhereTest {
   private static final String TO_ANOTHER_SEAT =

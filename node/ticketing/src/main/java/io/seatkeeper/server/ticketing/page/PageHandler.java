@@ -123,7 +123,7 @@ public final class PageHandler implements Handler<HttpServerRequest> {
   /**
    * Answers with what is in a developer's folder from now on, read anew each time.
    *
-   * @param sources as {@code node/src/main/resources/page}
+   * @param sources as {@code web/pages/src/main/resources/page}
    */
   public void follow(Path sources) {
     edited.follow(sources);

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.ticketing.page;
 
+import io.seatkeeper.testsupport.Repository;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Which of the pages' folders may import which. */
 class PageArrowsTest {
-  private static final Path PAGE = Path.of("src/main/resources/page");
+  private static final Path PAGE = Repository.path("web/pages/src/main/resources/page");
 
   /** Each may import those before it. Folders that are not named may import all of these. */
   private static final List<String> ORDER =

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.ticketing.page;
 
+import io.seatkeeper.testsupport.Repository;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -31,7 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Holds modules, documents and languages to the same texts. */
 @Tag("integration")
 class PageTextsTest {
-  private static final Path PAGE = Path.of("src/main/resources/page");
+  private static final Path PAGE = Repository.path("web/pages/src/main/resources/page");
 
   /** {@code const text = textsOf('map')}, or {@code await texts('map')}. */
   private static final Pattern PART =
@@ -66,7 +67,7 @@ class PageTextsTest {
         SOURCES.put(String.valueOf(file.getFileName()), Files.readString(file, UTF_8));
       }
     }
-    try (Stream<Path> files = Files.list(Path.of("src/main/java/io/seatkeeper/server/page"))) {
+    try (Stream<Path> files = Files.list(Path.of("src/main/java/io/seatkeeper/server/ticketing/page"))) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         IN_JAVA
             .matcher(Files.readString(file, UTF_8))

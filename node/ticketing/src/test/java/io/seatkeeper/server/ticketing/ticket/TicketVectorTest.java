@@ -1,5 +1,7 @@
 package io.seatkeeper.server.ticketing.ticket;
 
+import java.nio.file.Files;
+import io.seatkeeper.testsupport.Repository;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,7 +22,7 @@ class TicketVectorTest {
 
   @BeforeEach
   void readIt() throws IOException {
-    try (InputStream file = getClass().getResourceAsStream("/tickets/code-1.json")) {
+    try (InputStream file = Files.newInputStream(Repository.path("examples/ticket-code-1.json"))) {
       assertThat(file).isNotNull();
       printed = new JsonObject(new String(file.readAllBytes(), UTF_8));
     }
