@@ -20,7 +20,10 @@ import java.util.concurrent.ThreadLocalRandom;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 
-/** Asks again as docs/developers/api.md says. The generated classes take no other hook than a whole client. */
+/**
+ * Asks again as docs/developers/api.md says. The generated classes take no other hook than a whole
+ * client.
+ */
 final class PatientClient extends HttpClient {
   private static final String KEY = "Idempotency-Key";
   private static final long FIRST_PAUSE_MILLIS = 250;

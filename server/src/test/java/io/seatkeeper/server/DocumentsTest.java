@@ -1,9 +1,9 @@
 package io.seatkeeper.server;
 
-import io.seatkeeper.testsupport.Repository;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.testsupport.Repository;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -98,7 +98,8 @@ class DocumentsTest {
     }
 
     assertThat(left).hasSizeGreaterThan(30);
-    assertThat(Files.readString(ROOT.resolve("docs/internals/contributing.md"), UTF_8)).contains(left);
+    assertThat(Files.readString(ROOT.resolve("docs/internals/contributing.md"), UTF_8))
+        .contains(left);
   }
 
   private static boolean leadsSomewhere(Path document, String link) throws IOException {

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.node.Node;
+import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.cli.Configuration;
 import io.seatkeeper.server.cli.ExitCode;
-import io.seatkeeper.replication.peer.FreePort;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

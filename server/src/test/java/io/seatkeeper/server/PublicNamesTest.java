@@ -1,14 +1,14 @@
 package io.seatkeeper.server;
 
-import io.seatkeeper.testsupport.Repository;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.server.http.TestServer;
-import io.seatkeeper.server.ticketing.page.PageTexts;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.ticketing.page.PageTexts;
+import io.seatkeeper.testsupport.Repository;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -89,7 +89,8 @@ class PublicNamesTest {
   @Test
   void shouldKeepMetricsAndTheirLabelValues() throws IOException {
     List<String> names =
-        new ArrayList<>(found(ROOT.resolve("docs/operators/monitoring.md"), "(?m)^\\| `(seatkeeper_\\w+)`"));
+        new ArrayList<>(
+            found(ROOT.resolve("docs/operators/monitoring.md"), "(?m)^\\| `(seatkeeper_\\w+)`"));
     leaves(Command.class).forEach(name -> names.add("command=" + name));
     leaves(ShardException.class).forEach(name -> names.add("outcome=" + name));
 
@@ -157,7 +158,14 @@ class PublicNamesTest {
   void shouldKeepArtifactsAndShippedFiles() throws IOException {
     List<String> names = new ArrayList<>();
     for (String module :
-        List.of("engine/core", "engine/replication", "node/runtime", "server", "clients", "distribution", "benchmarks")) {
+        List.of(
+            "engine/core",
+            "engine/replication",
+            "node/runtime",
+            "server",
+            "clients",
+            "distribution",
+            "benchmarks")) {
       Path pom = ROOT.resolve(module).resolve("pom.xml");
       names.add("io.seatkeeper:" + found(pom, "(?m)^  <artifactId>(.+?)<").getFirst());
       found(pom, "<finalName>(.+?)<").forEach(name -> names.add(module + "/target/" + name));

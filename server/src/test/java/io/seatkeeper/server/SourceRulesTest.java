@@ -1,9 +1,9 @@
 package io.seatkeeper.server;
 
-import io.seatkeeper.testsupport.Repository;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.testsupport.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,12 +23,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Holds every module's sources to the rules that no compiler checks. */
 class SourceRulesTest {
-  private static final List<String> MODULES =
-      Repository.modules();
+  private static final List<String> MODULES = Repository.modules();
   private static final Set<String> MEANINGLESS_PACKAGES =
       Set.of("util", "utils", "common", "impl", "manager", "helper", "helpers", "misc");
-  private static final int MOST_LINES = 500;
-  private static final int MOST_FILES = 25;
+  private static final int MAX_LINES = 500;
+  private static final int MAX_FILES = 25;
 
   /** Packages that have more files, with their number, which only falls. */
   private static final Map<String, Integer> LARGE_PACKAGES =
@@ -116,7 +115,7 @@ class SourceRulesTest {
             source ->
                 assertThat(read(source).lines().count())
                     .as("lines of %s", source)
-                    .isLessThanOrEqualTo(MOST_LINES));
+                    .isLessThanOrEqualTo(MAX_LINES));
   }
 
   @Test
@@ -127,7 +126,7 @@ class SourceRulesTest {
         large.merge(packageOf(source), 1, Integer::sum);
       }
     }
-    large.values().removeIf(files -> files <= MOST_FILES);
+    large.values().removeIf(files -> files <= MAX_FILES);
 
     assertThat(large).isEqualTo(new TreeMap<>(LARGE_PACKAGES));
   }

@@ -2,8 +2,8 @@ package io.seatkeeper.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.server.cli.Backoff;
 import io.seatkeeper.replication.peer.FreePort;
+import io.seatkeeper.server.cli.Backoff;
 import io.seatkeeper.server.cli.NodeProcess;
 import io.seatkeeper.server.cli.NodeReadiness;
 import io.seatkeeper.server.cli.ProcessSupervisor;

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("integration")
 final class FailedFlushTest {
   private static final long ROOM = 96L * 1024 * 1024;
-  private static final int MOST_COMMANDS = 100;
-  private static final int MOST_ATTEMPTS = 5;
+  private static final int MAX_COMMANDS = 100;
+  private static final int MAX_ATTEMPTS = 5;
 
   /** An order that needs pages of its own. */
   private static final String LONG = "x".repeat(60_000);
@@ -36,7 +36,7 @@ final class FailedFlushTest {
   void shouldHaveOnTheDiskWhatItAnswersForAfterAFlushThatFailed() throws Exception {
     int answeredFor = 0;
     // Now and then the kernel shows nothing that it could not write.
-    for (int attempt = 0; attempt < MOST_ATTEMPTS && answeredFor <= 1; attempt++) {
+    for (int attempt = 0; attempt < MAX_ATTEMPTS && answeredFor <= 1; attempt++) {
       answeredFor = ordersAfterAFlushThatFailed(temporary.resolve("attempt" + attempt));
     }
     assertThat(answeredFor).as("orders, with some that could not be written").isGreaterThan(1);
@@ -52,7 +52,7 @@ final class FailedFlushTest {
         submit(node, book("early"));
         disk.giveZerosBack();
         below.leave(0);
-        for (int command = 0; command < MOST_COMMANDS && lines.isEmpty(); command++) {
+        for (int command = 0; command < MAX_COMMANDS && lines.isEmpty(); command++) {
           var reply = node.shard().submit(book(LONG + command));
           Nodes.await("an answer", reply::isDone);
         }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(180)
 @Tag("integration")
 class FailingDiskTest {
-  private static final int MOST_COMMANDS = 400;
+  private static final int MAX_COMMANDS = 400;
   private static final Upkeep SNAPSHOTS = new Upkeep(20, 1L << 40, 1_000_000, 1_000_000, 1000, 100);
 
   @TempDir Path temporary;
@@ -60,7 +60,7 @@ class FailingDiskTest {
       part = directory(name);
       Files.move(part, aside);
       Files.writeString(part, "not a directory");
-      for (int command = 0; command < MOST_COMMANDS && lines.isEmpty(); command++) {
+      for (int command = 0; command < MAX_COMMANDS && lines.isEmpty(); command++) {
         var reply = node.shard().submit(book(order + command));
         Nodes.await("an answer", reply::isDone);
       }

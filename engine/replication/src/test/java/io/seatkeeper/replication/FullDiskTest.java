@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FullDiskTest {
   private static final long DISK = 16L * 1024 * 1024;
   private static final int ENOUGH_FOR_THE_LOG = 259;
-  private static final int MOST_COMMANDS = 2_000;
+  private static final int MAX_COMMANDS = 2_000;
   private static final Upkeep SNAPSHOTS = new Upkeep(50, 1L << 40, 1_000_000, 1_000_000, 1000, 100);
 
   @TempDir Path temporary;
@@ -86,7 +86,7 @@ class FullDiskTest {
     try (Node node = open(writer == Writer.SNAPSHOT ? config.withUpkeep(SNAPSHOTS) : config)) {
       acknowledged.put("early", submit(node, book("early")).index());
       disk.leave((long) pages * TinyDisk.PAGE);
-      for (int command = 0; command < MOST_COMMANDS && lines.isEmpty(); command++) {
+      for (int command = 0; command < MAX_COMMANDS && lines.isEmpty(); command++) {
         String order = "o" + command;
         boolean books = writer == Writer.AUDIT || command % 6 == 1;
         Reply reply = ask(node, books ? book(order) : writer.filling(command));
@@ -160,7 +160,7 @@ class FullDiskTest {
               node
                   .shard()
                   .audit()
-                  .read(AuditQuery.afterIndex(1, 0, MOST_COMMANDS))
+                  .read(AuditQuery.afterIndex(1, 0, MAX_COMMANDS))
                   .records()
                   .stream()
                   .map(item -> ((ObjectChanged) item.change()).order()))

@@ -1,6 +1,5 @@
 package io.seatkeeper.replication;
 
-import io.seatkeeper.core.log.LogView;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.ChannelAccess;
@@ -10,6 +9,7 @@ import io.seatkeeper.core.command.Command.SwitchBehaviour;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.engine.SeatEngine;
+import io.seatkeeper.core.log.LogView;
 import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.BehaviourSwitched;
@@ -18,11 +18,11 @@ import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.snapshot.GroupExport;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.node.Node;
+import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.replication.snapshot.FrameWriter;
 import io.seatkeeper.replication.state.ReplicatedState;
 import io.seatkeeper.replication.state.SeatState;
 import io.seatkeeper.replication.storage.DataDirectory;
-import io.seatkeeper.replication.peer.FreePort;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

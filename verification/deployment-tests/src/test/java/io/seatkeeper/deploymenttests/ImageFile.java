@@ -1,8 +1,8 @@
 package io.seatkeeper.deploymenttests;
 
-import io.seatkeeper.testsupport.Repository;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.seatkeeper.testsupport.Repository;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package io.seatkeeper.deploymenttests;
 
-import io.seatkeeper.testsupport.Repository;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.testsupport.Repository;
 import io.seatkeeper.testsupport.RequiredProgram;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,5 @@
 package io.seatkeeper.deploymenttests;
 
-import io.seatkeeper.testsupport.Repository;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -11,6 +10,7 @@ import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.server.cli.Configuration;
 import io.seatkeeper.server.gateway.GatewayConfig;
+import io.seatkeeper.testsupport.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 
 /** What a program said, and how it ended. */
 record Ran(int exitCode, String output, String errors) {
-  private static final long MOST_SECONDS = 300;
+  private static final long MAX_SECONDS = 300;
 
   /** Runs a program to its end; what it says goes through files of a folder. */
   static Ran of(Path folder, Map<String, String> environment, List<String> command)
@@ -22,9 +22,9 @@ record Ran(int exitCode, String output, String errors) {
         new ProcessBuilder(command).redirectOutput(output.toFile()).redirectError(errors.toFile());
     builder.environment().putAll(environment);
     Process process = builder.start();
-    if (!process.waitFor(MOST_SECONDS, TimeUnit.SECONDS)) {
+    if (!process.waitFor(MAX_SECONDS, TimeUnit.SECONDS)) {
       process.destroyForcibly();
-      throw new AssertionError("not within " + MOST_SECONDS + " s: " + command);
+      throw new AssertionError("not within " + MAX_SECONDS + " s: " + command);
     }
     return new Ran(
         process.exitValue(), Files.readString(output, UTF_8), Files.readString(errors, UTF_8));

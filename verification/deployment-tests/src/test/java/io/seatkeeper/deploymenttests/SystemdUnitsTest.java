@@ -1,8 +1,8 @@
 package io.seatkeeper.deploymenttests;
 
-import io.seatkeeper.testsupport.Repository;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.testsupport.Repository;
 import io.seatkeeper.testsupport.RequiredProgram;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,7 +29,7 @@ class SystemdUnitsTest {
   private static final String BACKUP_TIMER = "seatkeeper-backup@.timer";
 
   /** The exposure that systemd counts, in tenths: 0 for none, 100 for a unit without hardening. */
-  private static final int MOST_EXPOSURE = 20;
+  private static final int MAX_EXPOSURE = 20;
 
   @TempDir private Path folder;
 
@@ -108,7 +108,7 @@ class SystemdUnitsTest {
         analyze(
             "security",
             "--offline=true",
-            "--threshold=" + MOST_EXPOSURE,
+            "--threshold=" + MAX_EXPOSURE,
             UNITS.resolve(unit).toString());
 
     assertThat(ran.exitCode()).as(ran.output()).isZero();
@@ -119,8 +119,7 @@ class SystemdUnitsTest {
     Path bare =
         Files.writeString(folder.resolve("bare.service"), "[Service]\nExecStart=/bin/true\n");
 
-    Ran ran =
-        analyze("security", "--offline=true", "--threshold=" + MOST_EXPOSURE, bare.toString());
+    Ran ran = analyze("security", "--offline=true", "--threshold=" + MAX_EXPOSURE, bare.toString());
 
     assertThat(ran.exitCode()).isNotZero();
   }

@@ -1,8 +1,8 @@
 package io.seatkeeper.simulation;
 
+import io.seatkeeper.simulation.modelcheck.EngineUnderTest;
 import io.seatkeeper.simulation.modelcheck.ParallelSeedRunner;
 import io.seatkeeper.simulation.modelcheck.ParallelSeedRunner.FailedSeed;
-import io.seatkeeper.simulation.modelcheck.EngineUnderTest;
 import java.util.Locale;
 
 /** Runs seeded worlds from the command line: {@code [first seed [seeds [commands]]]}. */

@@ -1,6 +1,5 @@
 package io.seatkeeper.systemtests;
 
-import io.seatkeeper.testsupport.Repository;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,6 +8,7 @@ import com.microsoft.playwright.options.FilePayload;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Chromium;
+import io.seatkeeper.testsupport.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,7 +50,8 @@ class BroughtListsTest {
   }
 
   private void enter(Look look, String event, String tab) throws IOException {
-    house.putOnSale(event, "Hamlet", Files.readAllBytes(Repository.path("examples/playhouse.json")), "");
+    house.putOnSale(
+        event, "Hamlet", Files.readAllBytes(Repository.path("examples/playhouse.json")), "");
     clerk.close();
     clerk = new BoxOfficeClerk(browser, look, house).logIn().go("event/" + event + "/" + tab);
   }

@@ -1,12 +1,12 @@
 package io.seatkeeper.systemtests;
 
-import io.seatkeeper.testsupport.Repository;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.replication.peer.FreePort;
+import io.seatkeeper.testsupport.Repository;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.File;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.NodeConfig;
-import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.replication.peer.FreePort;
+import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.NodeProcess;
 import io.seatkeeper.server.cli.NodeProcess.Surroundings;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 package io.seatkeeper.systemtests;
 
-import io.seatkeeper.testsupport.Repository;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.http.TestHouse;
 import io.seatkeeper.testbed.cluster.KeysFile;
 import io.seatkeeper.testbed.load.EventSetup;
+import io.seatkeeper.testsupport.Repository;
 import io.seatkeeper.testsupport.RequiredProgram;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
@@ -27,7 +27,15 @@ import org.junit.jupiter.api.parallel.Isolated;
 class CrowdSaleTest {
   private static final TestHouse HOUSE = new TestHouse(89, 100, 0, 0, 0);
   private static final List<String> ONSALE =
-      List.of(Repository.path("seatkeeper").toString(), "onsale", "--fans", "8000", "--connections", "8000", "--seconds", "40");
+      List.of(
+          Repository.path("seatkeeper").toString(),
+          "onsale",
+          "--fans",
+          "8000",
+          "--connections",
+          "8000",
+          "--seconds",
+          "40");
   private static final int SALES = 5;
 
   @TempDir private Path folder;

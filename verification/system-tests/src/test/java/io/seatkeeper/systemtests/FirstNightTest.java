@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
 import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.http.TestPost;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
@@ -52,7 +52,8 @@ class FirstNightTest {
                     .withWorkspace("house", Mode.LIVE)
                     .withMail(post.settings(pages)),
                 StripeProvider.settings(
-                    StripeSettings.of(KEYS).at(fakeStripeServer.url(), fakeStripeServer.url() + "/stripe.js"),
+                    StripeSettings.of(KEYS)
+                        .at(fakeStripeServer.url(), fakeStripeServer.url() + "/stripe.js"),
                     new Scheduler(TimeSource.SYSTEM)));
         Chromium chromium = new Chromium();
         Browser browser = chromium.launch()) {

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Tag("slow")
 class FirstRealSaleTest {
   private static final String NAME = "tickets.example";
-  private static final int MOST_CLICKS = 60;
+  private static final int MAX_CLICKS = 60;
 
   @TempDir private Path folder;
 
@@ -78,13 +78,15 @@ class FirstRealSaleTest {
 
         Until.holds(
             "only her money is taken",
-            () -> fakeStripeServer.taken().values().stream().mapToLong(Long::longValue).sum() == 5000);
+            () ->
+                fakeStripeServer.taken().values().stream().mapToLong(Long::longValue).sum()
+                    == 5000);
         Until.holds("her tickets have come", () -> post.letters().size() == 2);
         Received mail = post.letters().stream().filter(this::isForAda).findFirst().orElseThrow();
         assertThat(mail.text("text/plain")).contains(site + "/o/", "Harbour Theatre");
       }
       System.out.println("From the first start to the first real sale: " + clicks + " clicks");
-      assertThat(clicks).isLessThanOrEqualTo(MOST_CLICKS);
+      assertThat(clicks).isLessThanOrEqualTo(MAX_CLICKS);
     }
   }
 
@@ -95,7 +97,10 @@ class FirstRealSaleTest {
   private RunningNode start(Pebble authority, FakeStripeServer fakeStripeServer)
       throws IOException, InterruptedException {
     String standIns =
-        authority.settings("127.0.0.1") + "payments: {stripe-stand-in: '" + fakeStripeServer.url() + "'}\n";
+        authority.settings("127.0.0.1")
+            + "payments: {stripe-stand-in: '"
+            + fakeStripeServer.url()
+            + "'}\n";
     Path config = Files.writeString(folder.resolve("node.yaml"), standIns);
     return RunningNode.start(
         folder.resolve("node"), Surroundings.NONE, "--config", config.toString());

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("slow")
 class FocusTest {
-  private static final int MOST_STOPS = 150;
+  private static final int MAX_STOPS = 150;
 
   /** More than fit into the window. */
   private static final int SHOWS = 30;
@@ -105,7 +105,7 @@ class FocusTest {
   private static List<String> unseen(Page page, String key) {
     Set<String> stops = new LinkedHashSet<>();
     List<String> unseen = new ArrayList<>();
-    for (int stop = 0; stop < MOST_STOPS; stop++) {
+    for (int stop = 0; stop < MAX_STOPS; stop++) {
       page.keyboard().press(key);
       if (page.evaluate(FOCUSED) instanceof List<?> found) {
         stops.add(String.valueOf(found.getFirst()));

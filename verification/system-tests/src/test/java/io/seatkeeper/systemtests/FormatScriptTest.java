@@ -1,9 +1,9 @@
 package io.seatkeeper.systemtests;
 
-import io.seatkeeper.testsupport.Repository;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.testsupport.Repository;
 import io.seatkeeper.testsupport.RequiredProgram;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -48,7 +48,8 @@ class KilledSetupTest {
 
   @Test
   void shouldFinishWhatIsToldAgainAfterAKill() throws Exception {
-    String replay = "mvn verify -pl verification/system-tests -am -Dtest=KilledSetupTest -Dseed=" + seed;
+    String replay =
+        "mvn verify -pl verification/system-tests -am -Dtest=KilledSetupTest -Dseed=" + seed;
     System.out.println(replay);
     List<ClusterNode> nodes = ClusterNode.plan(folder, 3);
     try {

@@ -62,7 +62,8 @@ class LateMoneyTest {
     chromium = new Chromium();
     browser = chromium.launch();
     fakeStripeServer = new FakeStripeServer(KEYS.secret());
-    StripeSettings settings = StripeSettings.of(KEYS).at(fakeStripeServer.url(), fakeStripeServer.url() + "/stripe.js");
+    StripeSettings settings =
+        StripeSettings.of(KEYS).at(fakeStripeServer.url(), fakeStripeServer.url() + "/stripe.js");
     house =
         new RunningHouse(
             folder.resolve("house"),
@@ -80,7 +81,8 @@ class LateMoneyTest {
     JsonObject order =
         new JsonObject(house.post(EVENT + "/orders", "{'holdToken':'%s'}".formatted(token)));
     String path = EVENT + "/orders/" + order.getString("order");
-    house.post(path + "/payment", "{'card':{'number':'%s'}}".formatted(fakeStripeServer.token(card)));
+    house.post(
+        path + "/payment", "{'card':{'number':'%s'}}".formatted(fakeStripeServer.token(card)));
     Until.holds("it is paid", () -> house.get(path).contains("\"captured\""));
     return order.getString("order");
   }

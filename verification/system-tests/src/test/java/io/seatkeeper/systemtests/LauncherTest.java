@@ -1,9 +1,9 @@
 package io.seatkeeper.systemtests;
 
-import io.seatkeeper.testsupport.Repository;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.testsupport.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,9 +51,16 @@ class LauncherTest {
   private static final String SHARED = ".mvn/build.sh";
 
   private static final List<String> MODULES =
-      List.of("engine/core", "engine/replication", "verification/simulation", "web/pages", "node/runtime", "verification/testbed", "server");
+      List.of(
+          "engine/core",
+          "engine/replication",
+          "verification/simulation",
+          "web/pages",
+          "node/runtime",
+          "verification/testbed",
+          "server");
 
-@TempDir private Path folder;
+  @TempDir private Path folder;
   private Path project;
 
   private record Run(int exitCode, String out, String err) {}
@@ -127,7 +134,8 @@ class LauncherTest {
   @Test
   void shouldLeaveItsClassesToTheLintOfTheNextBuild() throws Exception {
     Path status =
-        project.resolve("node/runtime/target/maven-status/maven-compiler-plugin/compile/default-compile");
+        project.resolve(
+            "node/runtime/target/maven-status/maven-compiler-plugin/compile/default-compile");
     Path compiled = Files.createFile(Files.createDirectories(status).resolve("inputFiles.lst"));
 
     launch("jdk", "demo");
@@ -162,7 +170,8 @@ class LauncherTest {
   @Test
   void shouldBuildAgainWhenASourceIsNewerThanTheBuild() throws Exception {
     launch("jdk");
-    Path source = Files.createFile(project.resolve("engine/replication/src/main/java/Changed.java"));
+    Path source =
+        Files.createFile(project.resolve("engine/replication/src/main/java/Changed.java"));
     Files.setLastModifiedTime(source, FileTime.from(Instant.now().plusSeconds(5)));
 
     Run again = launch("jdk");

@@ -41,7 +41,7 @@ class MapFramesTest {
   private static final int CHANGES_A_SECOND = 200;
   private static final int CHANGES_A_REQUEST = 20;
   private static final double FRAME_MILLIS = 32;
-  private static final double MOST_GROWTH_MEGABYTES = 8;
+  private static final double MAX_GROWTH_MEGABYTES = 8;
   private static final int WINDOWS = 3;
   private static final double LEAST_SHARE = 0.95;
   private static final double QUIET_SHARE = 0.97;
@@ -222,7 +222,7 @@ class MapFramesTest {
       // Others may use the processor now and then: the best third of the time counts.
       SpeedTarget.check(
           "frames in time", () -> assertThat(shares).anyMatch(share -> share >= LEAST_SHARE));
-      assertThat(heapAtEnd - heapAtStart).isLessThan(MOST_GROWTH_MEGABYTES);
+      assertThat(heapAtEnd - heapAtStart).isLessThan(MAX_GROWTH_MEGABYTES);
       assertThat(changes[0] / seconds).isGreaterThan(CHANGES_A_SECOND * 0.5);
     }
   }

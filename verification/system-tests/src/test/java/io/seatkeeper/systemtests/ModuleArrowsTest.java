@@ -77,6 +77,7 @@ class ModuleArrowsTest {
   /** The parts of the API, the lower ones first. */
   private static final List<String> PARTS =
       List.of(
+          "cluster",
           "export",
           "context",
           "salesrules",
@@ -140,6 +141,7 @@ class ModuleArrowsTest {
   private static boolean isGenerated(JavaClass type) {
     return type.getPackageName().equals("io.seatkeeper.core.codec.wire")
         || type.getSimpleName().endsWith("JsonAdapter")
+        || type.getSimpleName().endsWith("JsonComponent")
         || type.getSimpleName().equals("package-info");
   }
 

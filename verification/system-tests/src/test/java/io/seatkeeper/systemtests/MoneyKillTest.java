@@ -67,7 +67,8 @@ class MoneyKillTest {
     cluster =
         RunningCluster.start(
             folder,
-            "payments: {stripe-keys: '%s', stripe-stand-in: '%s'}\n".formatted(keys, fakeStripeServer.url()),
+            "payments: {stripe-keys: '%s', stripe-stand-in: '%s'}\n"
+                .formatted(keys, fakeStripeServer.url()),
             places);
     shop = new Buyers(cluster.secretKey());
   }
@@ -101,7 +102,8 @@ class MoneyKillTest {
     try (ExecutorService buyers = Executors.newFixedThreadPool(12)) {
       for (int buyer = 0; buyer < KILLS * 20; buyer++) {
         String id = "rush-" + buyer;
-        FakeStripeCard card = random.nextInt(5) == 0 ? FakeStripeCard.DECLINED : FakeStripeCard.GOOD;
+        FakeStripeCard card =
+            random.nextInt(5) == 0 ? FakeStripeCard.DECLINED : FakeStripeCard.GOOD;
         purchases.add(
             buyers.submit(
                 () -> {
@@ -126,7 +128,9 @@ class MoneyKillTest {
       Until.holds(
           reference + " has what was paid for. Seed " + SEED,
           PATIENCE,
-          () -> fakeStripeServer.taken(reference) == paid && fakeStripeServer.reserved(reference) == 0);
+          () ->
+              fakeStripeServer.taken(reference) == paid
+                  && fakeStripeServer.reserved(reference) == 0);
     }
   }
 
@@ -139,7 +143,8 @@ class MoneyKillTest {
         String id = "ill-" + buyer;
         boolean card = buyer % CARD_EVERY == 0;
         sold.add(
-            buyers.submit(() -> card ? pay("ill", id, FakeStripeCard.GOOD) : payElsewhere("ill", id)));
+            buyers.submit(
+                () -> card ? pay("ill", id, FakeStripeCard.GOOD) : payElsewhere("ill", id)));
       }
     }
     int cards = (ORDERS + CARD_EVERY - 1) / CARD_EVERY;

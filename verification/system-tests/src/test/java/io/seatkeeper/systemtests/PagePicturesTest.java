@@ -14,8 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The bundled arena on the page, state by state. With {@code -Dseatkeeper.pictures=../../docs/images} each is
- * written there as a picture, which is how those in {@code docs/images} were made.
+ * The bundled arena on the page, state by state. With {@code
+ * -Dseatkeeper.pictures=../../docs/images} each is written there as a picture, which is how those
+ * in {@code docs/images} were made.
  */
 @Tag("long")
 class PagePicturesTest {

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
+import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.replication.tls.TlsFiles;
 import io.seatkeeper.server.charts.DemoArena;
-import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.cli.NodeProcess.Surroundings;
 import io.seatkeeper.server.cli.ProgramBuild;
 import io.seatkeeper.server.http.ApiClient;
@@ -42,8 +42,8 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Timeout(1800)
 class PageVisitsTest {
   private static final int PEOPLE = Integer.getInteger("seatkeeper.people", 3);
-  private static final int MOST_REQUESTS = 12;
-  private static final int MOST_BYTES = 80_000;
+  private static final int MAX_REQUESTS = 12;
+  private static final int MAX_BYTES = 80_000;
 
   @TempDir private Path folder;
   @AutoClose private final Chromium chromium = new Chromium();
@@ -62,11 +62,10 @@ class PageVisitsTest {
     Map<String, Visit> first = visitAll("now", ProgramBuild.STARTERS, certificate, browser);
 
     assertThat(first.values())
-        .allSatisfy(visit -> assertThat(visit.requests()).isBetween(1L, (long) MOST_REQUESTS));
+        .allSatisfy(visit -> assertThat(visit.requests()).isBetween(1L, (long) MAX_REQUESTS));
     // An arena's drawing is larger than its page.
     first.remove("arena");
-    assertThat(first.values())
-        .allSatisfy(visit -> assertThat(visit.bytes()).isLessThan(MOST_BYTES));
+    assertThat(first.values()).allSatisfy(visit -> assertThat(visit.bytes()).isLessThan(MAX_BYTES));
   }
 
   private static String keyHash(TlsFiles files) throws Exception {

@@ -2,9 +2,9 @@ package io.seatkeeper.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.auth.BuyerSignatures;
 import io.seatkeeper.server.auth.WorkspaceKeys;
-import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
 import java.net.URI;
@@ -21,7 +21,10 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The examples in docs/organisers/waiting-room.md open a shop's own pages to those only who were let in. */
+/**
+ * The examples in docs/organisers/waiting-room.md open a shop's own pages to those only who were
+ * let in.
+ */
 class PassTest {
   private static final String SECRET_KEY = "sk_test_of_a_shop";
   private static final String LINE = ManualShop.NODE + "/e/gala?shop=" + ManualShop.SHOP + "/gala";

@@ -2,8 +2,8 @@ package io.seatkeeper.systemtests;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.seatkeeper.replication.tls.TlsFiles;
 import io.seatkeeper.replication.peer.FreePort;
+import io.seatkeeper.replication.tls.TlsFiles;
 import io.seatkeeper.server.http.TestCertificates;
 import io.seatkeeper.testsupport.RequiredProgram;
 import io.seatkeeper.testsupport.Until;

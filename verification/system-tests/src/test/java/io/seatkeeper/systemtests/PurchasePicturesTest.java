@@ -13,8 +13,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A purchase in the bundled arena, state by state. With {@code -Dseatkeeper.pictures=../../docs/images} each
- * is written there as a picture, which is how those in {@code docs/images} were made.
+ * A purchase in the bundled arena, state by state. With {@code
+ * -Dseatkeeper.pictures=../../docs/images} each is written there as a picture, which is how those
+ * in {@code docs/images} were made.
  */
 @Tag("long")
 class PurchasePicturesTest {

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class QuietSaleTest {
   private static final int MINUTE_MILLIS = 600;
   private static final int FEWEST_MILLIS = 700;
-  private static final int MOST_MILLIS = 800;
+  private static final int MAX_MILLIS = 800;
   private static final int PURCHASES = 24;
   private static final HttpBounds USUAL = HttpBounds.DEFAULT;
 
@@ -105,7 +105,7 @@ final class QuietSaleTest {
   private List<Integer> buy(Balancer balancer) {
     List<Integer> statuses = new ArrayList<>();
     for (int purchase = 0; purchase < PURCHASES; purchase++) {
-      int quietMillis = FEWEST_MILLIS + (MOST_MILLIS - FEWEST_MILLIS) * purchase / (PURCHASES - 1);
+      int quietMillis = FEWEST_MILLIS + (MAX_MILLIS - FEWEST_MILLIS) * purchase / (PURCHASES - 1);
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(quietMillis));
       statuses.add(status(balancer));
     }

@@ -2,8 +2,8 @@ package io.seatkeeper.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.replication.storage.DurableFiles;
 import io.seatkeeper.replication.peer.FreePort;
+import io.seatkeeper.replication.storage.DurableFiles;
 import io.seatkeeper.server.http.TestHouse;
 import io.seatkeeper.systemtests.ClusterClient.Answer;
 import io.seatkeeper.testsupport.Until;

@@ -11,9 +11,9 @@ import java.util.stream.Collectors;
 
 /** Random places of an event sold, held and withdrawn, each for a while. */
 final class SeatStorm {
-  private static final int MOST_SEATS = 90;
-  private static final int MOST_OF_AREA = 20;
-  private static final int MOST_TAKEN = 40;
+  private static final int MAX_SEATS = 90;
+  private static final int MAX_OF_AREA = 20;
+  private static final int MAX_TAKEN = 40;
 
   private final RunningHouse house;
   private final String event;
@@ -47,11 +47,11 @@ final class SeatStorm {
 
   /** Takes some seats, and gives others back when many are taken. */
   void blow() {
-    if (taken.size() == MOST_TAKEN) {
+    if (taken.size() == MAX_TAKEN) {
       taken.remove().run();
     }
     Collections.shuffle(free, random);
-    List<String> some = free.subList(0, 1 + random.nextInt(MOST_SEATS));
+    List<String> some = free.subList(0, 1 + random.nextInt(MAX_SEATS));
     List<String> seats = List.copyOf(some);
     some.clear();
     Runnable back = take(seats);
@@ -68,7 +68,7 @@ final class SeatStorm {
     String area = areas.get(random.nextInt(areas.size()));
     String objects =
         "'objects':['%s',{'label':'%s','quantity':%d}]"
-            .formatted(String.join("','", seats), area, 1 + random.nextInt(MOST_OF_AREA));
+            .formatted(String.join("','", seats), area, 1 + random.nextInt(MAX_OF_AREA));
     return switch (random.nextInt(3)) {
       case 0 -> {
         String sold = "'order':'storm-" + changes + "'," + objects;

@@ -13,7 +13,8 @@ class SeatsioClientTest {
 
   @Test
   void shouldAnswerAsTheirClientExpects() throws Exception {
-    NpmProject shop = NpmProject.install(folder, "verification/system-tests/src/test/resources/seatsio");
+    NpmProject shop =
+        NpmProject.install(folder, "verification/system-tests/src/test/resources/seatsio");
     try (RunningHouse house = new RunningHouse(folder.resolve("house"), Mode.LIVE)) {
       house.importDrawing("hall", SmallHall.drawing());
       house.importDrawing("growing", SmallHall.drawing());

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(180)
 class ServeOnAFullDiskTest {
   private static final TestHouse HOUSE = new TestHouse(2, 10, 0, 0, 0);
-  private static final int MOST_EVENTS = 2_000;
+  private static final int MAX_EVENTS = 2_000;
   private static final String DISK = "24m";
 
   @TempDir private Path folder;
@@ -84,7 +84,7 @@ class ServeOnAFullDiskTest {
 
   private static void createEventsUntilItEnds(RunningNode node, List<String> acknowledged)
       throws InterruptedException {
-    for (int number = 0; number < MOST_EVENTS && node.process().alive(); number++) {
+    for (int number = 0; number < MAX_EVENTS && node.process().alive(); number++) {
       String event = "night-" + number;
       String body = "{\"key\":\"%s\",\"chart\":\"house\",\"name\":\"Night\"}".formatted(event);
       try {

@@ -1,12 +1,12 @@
 package io.seatkeeper.systemtests;
 
-import io.seatkeeper.testsupport.Repository;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.cli.NodeProcess;
 import io.seatkeeper.server.http.ApiClient;
 import io.seatkeeper.server.http.TestHouse;
+import io.seatkeeper.testsupport.Repository;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

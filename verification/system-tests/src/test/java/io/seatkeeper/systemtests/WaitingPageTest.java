@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Order(1)
 class WaitingPageTest {
-  private static final int MOST_BYTES = 50_000;
+  private static final int MAX_BYTES = 50_000;
   private static final String PLACE =
       "() => JSON.stringify(Object.entries(localStorage).filter(([name]) =>"
           + " name.startsWith('seatkeeper:line:')))";
@@ -99,7 +99,7 @@ class WaitingPageTest {
       List<Response> until = List.copyOf(loaded);
       assertThat(until).noneMatch(each -> each.url().contains("lit"));
       assertThat(until.stream().mapToInt(each -> each.request().sizes().responseBodySize).sum())
-          .isLessThan(MOST_BYTES);
+          .isLessThan(MAX_BYTES);
       Accessibility.assertWell(buyer.page(), "a draw");
 
       pages.advanceTo(opening.minusSeconds(2), buyer);

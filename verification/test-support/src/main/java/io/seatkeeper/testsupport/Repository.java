@@ -32,7 +32,11 @@ public final class Repository {
   /** The folders of all modules, relative to the root. */
   public static List<String> modules() {
     try {
-      return MODULE.matcher(Files.readString(path("pom.xml"))).results().map(found -> found.group(1)).toList();
+      return MODULE
+          .matcher(Files.readString(path("pom.xml")))
+          .results()
+          .map(found -> found.group(1))
+          .toList();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -40,10 +44,11 @@ public final class Repository {
 
   /** The production Java sources of a module, or of a group of modules such as {@code node}. */
   public static List<Path> mainSources(String folder) {
-    List<Path> sources = modules().stream()
-        .filter(module -> module.equals(folder) || module.startsWith(folder + "/"))
-        .flatMap(module -> files(path(module + "/src/main/java")).stream())
-        .toList();
+    List<Path> sources =
+        modules().stream()
+            .filter(module -> module.equals(folder) || module.startsWith(folder + "/"))
+            .flatMap(module -> files(path(module + "/src/main/java")).stream())
+            .toList();
     if (sources.isEmpty()) {
       throw new IllegalArgumentException("No module has sources below " + folder);
     }

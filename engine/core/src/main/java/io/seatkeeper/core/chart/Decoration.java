@@ -19,10 +19,10 @@ public record Decoration(
   /** Keeps its own list and checks the number of corners. */
   public Decoration {
     corners = List.copyOf(corners);
-    if (!corners.isEmpty() && (corners.size() < 3 || corners.size() > Outline.MOST_POINTS)) {
+    if (!corners.isEmpty() && (corners.size() < 3 || corners.size() > Outline.MAX_POINTS)) {
       throw new IllegalArgumentException(
           "a decoration has 3 to "
-              + Outline.MOST_POINTS
+              + Outline.MAX_POINTS
               + " corners or none, not "
               + corners.size());
     }

@@ -4,21 +4,21 @@ import java.util.List;
 
 /**
  * The edge of an object that is more than a point on the map, such as an area or a table: a polygon
- * of 3 to {@value #MOST_POINTS} corners, closed by itself.
+ * of 3 to {@value #MAX_POINTS} corners, closed by itself.
  *
  * @param object the index of the object
  * @param points the corners in order
  */
 public record Outline(int object, List<Point> points) {
   /** How many corners an outline may have. */
-  public static final int MOST_POINTS = 128;
+  public static final int MAX_POINTS = 128;
 
   /** Checks the number of corners. */
   public Outline {
     points = List.copyOf(points);
-    if (points.size() < 3 || points.size() > MOST_POINTS) {
+    if (points.size() < 3 || points.size() > MAX_POINTS) {
       throw new IllegalArgumentException(
-          "an outline has 3 to " + MOST_POINTS + " corners, not " + points.size());
+          "an outline has 3 to " + MAX_POINTS + " corners, not " + points.size());
     }
   }
 

@@ -18,7 +18,7 @@ final class WorkspaceHandler implements Handler<CreateWorkspace> {
   /** SHA-256 of a key. */
   static final Pattern KEY_HASH = Pattern.compile("[0-9a-f]{64}");
 
-  private static final int MOST_SECRET_BYTES = 64;
+  private static final int MAX_SECRET_BYTES = 64;
 
   private final CatalogueState catalogue;
 
@@ -35,7 +35,7 @@ final class WorkspaceHandler implements Handler<CreateWorkspace> {
         || !KEY_HASH.matcher(command.publicKeyHash()).matches()) {
       return new Refused(Rejection.MALFORMED_COMMAND, "key hash");
     }
-    if (command.tokenSecret().length() == 0 || command.tokenSecret().length() > MOST_SECRET_BYTES) {
+    if (command.tokenSecret().length() == 0 || command.tokenSecret().length() > MAX_SECRET_BYTES) {
       return new Refused(Rejection.MALFORMED_COMMAND, "token secret");
     }
     if (catalogue.workspace(command.workspace()) != null) {

@@ -10,10 +10,10 @@ final class RequestIndex {
   private static final int NUMBER = (1 << RequestRows.NUMBER_BITS) - 1;
   private static final int FREE = 0;
   private static final int FEWEST_SLOTS = 16;
-  private static final int MOST_SLOTS = 1024;
+  private static final int MAX_SLOTS = 1024;
 
   /** No bucket is told from others by more bits: it grows instead. */
-  private static final int MOST_BITS = 24;
+  private static final int MAX_BITS = 24;
 
   private final Requests requests;
   private Bucket[] buckets = {new Bucket(0, FEWEST_SLOTS)};
@@ -78,7 +78,7 @@ final class RequestIndex {
     long hash = hash(number);
     Bucket bucket = bucket(hash);
     while (4 * bucket.used >= 3 * bucket.slots.length) {
-      if (bucket.slots.length < MOST_SLOTS || bucket.bits == MOST_BITS) {
+      if (bucket.slots.length < MAX_SLOTS || bucket.bits == MAX_BITS) {
         grow(bucket);
       } else {
         split(bucket, hash);
@@ -140,8 +140,8 @@ final class RequestIndex {
       buckets = twice;
       bits++;
     }
-    Bucket zero = new Bucket(bucket.bits + 1, MOST_SLOTS);
-    Bucket one = new Bucket(bucket.bits + 1, MOST_SLOTS);
+    Bucket zero = new Bucket(bucket.bits + 1, MAX_SLOTS);
+    Bucket one = new Bucket(bucket.bits + 1, MAX_SLOTS);
     for (int slot : bucket.slots) {
       if (slot != FREE) {
         long hash = hash(slot & NUMBER);

@@ -1,7 +1,7 @@
 package io.seatkeeper.core.state;
 
-import io.seatkeeper.core.log.LogView;
 import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.log.LogView;
 import io.seatkeeper.core.outcome.Outcome;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads pages of audit logs. A page looks at a bounded number of segments. */
 final class AuditLogReader implements AuditReader {
-  private static final int MOST_SEGMENTS = 32;
+  private static final int MAX_SEGMENTS = 32;
   private static final long WAIT_NANOS = Duration.ofSeconds(5).toNanos();
 
   private final Path root;
@@ -74,7 +74,7 @@ final class AuditLogReader implements AuditReader {
     long seen = query.from();
     HashChainLink link = null;
     for (int walked = 0; segment <= head.segment(); segment++, walked++) {
-      if (walked == MOST_SEGMENTS) {
+      if (walked == MAX_SEGMENTS) {
         return new AuditPage(records, seen);
       }
       AuditSegment.Walk walk = walk(head, segment, link);
@@ -127,7 +127,7 @@ final class AuditLogReader implements AuditReader {
       if (header.indexBefore() <= query.afterIndex() || header.versionBefore() == 0) {
         return new AuditPage(records, 0);
       }
-      if (walked == MOST_SEGMENTS) {
+      if (walked == MAX_SEGMENTS) {
         return new AuditPage(records, header.versionBefore() + 1);
       }
     }

@@ -24,7 +24,7 @@ final class AuditLogWriter {
   /** A segment that has reached this many bytes is followed by another. */
   static final long SEGMENT_BYTES = 256 * 1024;
 
-  private static final int MOST_OPEN_FILES = 64;
+  private static final int MAX_OPEN_FILES = 64;
 
   private final Path root;
   private final Map<Integer, AuditHead> heads = new ConcurrentHashMap<>();
@@ -125,7 +125,7 @@ final class AuditLogWriter {
 
   private void keepOpen(int event, FileChannel channel) throws IOException {
     open.put(event, channel);
-    if (open.size() > MOST_OPEN_FILES) {
+    if (open.size() > MAX_OPEN_FILES) {
       close(open.firstEntry().getKey());
     }
   }

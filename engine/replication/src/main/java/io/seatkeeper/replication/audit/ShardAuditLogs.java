@@ -22,7 +22,7 @@ import java.util.function.LongSupplier;
  * them. When the disk falls behind, the applying thread waits.
  */
 public final class ShardAuditLogs implements AutoCloseable {
-  private static final int MOST_WAITING_CHANGES = 200_000;
+  private static final int MAX_WAITING_CHANGES = 200_000;
   private static final long GATHER_MILLIS = 20;
 
   private final Path root;
@@ -30,7 +30,7 @@ public final class ShardAuditLogs implements AutoCloseable {
   private final AuditLogWriter writer;
   private final Consumer<IOException> broken;
   private final BlockingQueue<Work> queue = new LinkedBlockingQueue<>();
-  private final Semaphore room = new Semaphore(MOST_WAITING_CHANGES);
+  private final Semaphore room = new Semaphore(MAX_WAITING_CHANGES);
 
   /** Released by whoever waits for the writer. */
   private final Semaphore awaited = new Semaphore(0);
@@ -92,7 +92,7 @@ public final class ShardAuditLogs implements AutoCloseable {
   /** Appends an entry's changes; waits only when the disk is far behind. */
   public void append(long index, long logMillis, long wallMillis, List<Change> changes) {
     if (!changes.isEmpty() && !ended) {
-      int permits = Math.min(changes.size(), MOST_WAITING_CHANGES);
+      int permits = Math.min(changes.size(), MAX_WAITING_CHANGES);
       room.acquireUninterruptibly(permits);
       queue.add(new Entry(index, logMillis, wallMillis, changes, permits));
       enqueuedIndex = index;

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class BatchLinger {
   private static final long LONGEST_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
-  private static final int MOST_SKIPPED = 256;
+  private static final int MAX_SKIPPED = 256;
 
   private final IntSupplier queued;
   private final TimeSource time;
@@ -63,7 +63,7 @@ final class BatchLinger {
     }
     waiter = null;
     boolean cameBack = expected - queued.getAsInt() <= answered / 4;
-    skipped = cameBack ? 0 : Math.clamp(2L * skipped, 1, MOST_SKIPPED);
+    skipped = cameBack ? 0 : Math.clamp(2L * skipped, 1, MAX_SKIPPED);
     toSkip = skipped;
   }
 

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * concurrent use.
  */
 public final class ClusterAdminClient {
-  private static final int MOST_REPORT_BYTES = 1 << 20;
+  private static final int MAX_REPORT_BYTES = 1 << 20;
 
   private final String cluster;
   private final PeerChannels peers;
@@ -134,7 +134,7 @@ public final class ClusterAdminClient {
         (node, answer) -> {
           try {
             byte[] report = answer.join();
-            if (report.length <= MOST_REPORT_BYTES) {
+            if (report.length <= MAX_REPORT_BYTES) {
               reports.put(node, report);
             }
           } catch (CompletionException _) {

@@ -1,7 +1,6 @@
 package io.seatkeeper.replication.cluster;
 
 import io.seatkeeper.core.log.LogView;
-import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Build;
 import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.NodeConfig;

@@ -85,7 +85,7 @@ public final class ClusterSetup implements AutoCloseable {
   /**
    * Makes the empty data directory the first node's of a new cluster.
    *
-   * @param shards how many shards keep its events, 1 to {@link NodeIdentity#MOST_SHARDS}; for good
+   * @param shards how many shards keep its events, 1 to {@link NodeIdentity#MAX_SHARDS}; for good
    * @throws StorageException when the directory is not empty or cannot be written
    */
   public NodeIdentity init(int shards) {

@@ -1,8 +1,8 @@
 package io.seatkeeper.replication.cluster;
 
-import io.seatkeeper.core.log.LogView;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.log.LogView;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Outcome.Ticked;
 import io.seatkeeper.core.snapshot.GroupExport;

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 /** Breaks a node whose logs make no progress although there is something to do. */
 public final class ProgressWatchdog implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(ProgressWatchdog.class);
-  private static final long MOST_EVERY_MILLIS = 1_000;
+  private static final long MAX_EVERY_MILLIS = 1_000;
 
   private final List<Watched> all;
   private final BooleanSupplier member;
@@ -56,7 +56,7 @@ public final class ProgressWatchdog implements AutoCloseable {
       List<Replica> replicas, BooleanSupplier member, Patience patience, NodeHealth health) {
     this.member = member;
     this.health = health;
-    long everyMillis = Math.clamp(patience.stuckMillis() / 5, 1, MOST_EVERY_MILLIS);
+    long everyMillis = Math.clamp(patience.stuckMillis() / 5, 1, MAX_EVERY_MILLIS);
     Duration interval = Duration.ofMillis(everyMillis);
     long stuckLooks = patience.stuckMillis() / everyMillis;
     long standstillLooks = patience.standstillMillis() / everyMillis;

@@ -1,10 +1,9 @@
 package io.seatkeeper.replication.entry;
 
-import io.seatkeeper.core.log.LogView;
 import io.seatkeeper.core.command.Command.Checkpoint;
 import io.seatkeeper.core.command.Command.Tick;
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.log.LogView;
 import io.seatkeeper.replication.NodeConfig.Upkeep;
 import java.time.Duration;
 import java.util.function.Function;
@@ -86,7 +85,8 @@ public final class InternalCommands {
     if (!due) {
       return null;
     }
-    Checkpoint checkpoint = applied.readLog(view -> new Checkpoint(view.position(), view.stateHash()));
+    Checkpoint checkpoint =
+        applied.readLog(view -> new Checkpoint(view.position(), view.stateHash()));
     checkpointPosition = checkpoint.position();
     checkpointLogMillis = logMillis;
     return encoder.apply(Request.unkeyed(checkpoint));

@@ -45,7 +45,7 @@ final class GrpcServer implements AutoCloseable {
             .withChildOption(ChannelOption.SO_KEEPALIVE, null)
             .executor(aside)
             .addServices(services())
-            .maxInboundMessageSize(PeerFrame.MOST_BYTES)
+            .maxInboundMessageSize(PeerFrame.MAX_BYTES)
             .permitKeepAliveTime(LEAST_PING_SECONDS, TimeUnit.SECONDS)
             .permitKeepAliveWithoutCalls(true)
             .build()

@@ -90,7 +90,7 @@ final class GrpcTransport implements PeerTransport {
     if (channel == null) {
       NettyChannelBuilder builder =
           NettyChannelBuilder.forTarget(address)
-              .maxInboundMessageSize(PeerFrame.MOST_BYTES)
+              .maxInboundMessageSize(PeerFrame.MAX_BYTES)
               .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, PeerDialler.CONNECT_MILLIS)
               .directExecutor();
       channel = (tls == null ? builder.usePlaintext() : builder.sslContext(tls)).build();

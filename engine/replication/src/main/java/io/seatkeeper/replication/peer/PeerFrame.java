@@ -28,7 +28,7 @@ record PeerFrame(int id, byte kind, byte[] bytes) {
   static final byte FAILED = 2;
 
   /** The most bytes of a message. */
-  static final int MOST_BYTES = 32 * 1024 * 1024;
+  static final int MAX_BYTES = 32 * 1024 * 1024;
 
   private static final int HEAD_BYTES = 9;
 
@@ -61,9 +61,9 @@ record PeerFrame(int id, byte kind, byte[] bytes) {
         return;
       }
       int length = in.getInt(in.readerIndex());
-      if (length < 0 || length > MOST_BYTES) {
+      if (length < 0 || length > MAX_BYTES) {
         in.skipBytes(in.readableBytes());
-        throw new ProtocolException("a message has more than " + MOST_BYTES + " bytes");
+        throw new ProtocolException("a message has more than " + MAX_BYTES + " bytes");
       }
       if (in.readableBytes() >= HEAD_BYTES + length) {
         in.skipBytes(Integer.BYTES);

@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
 public final class PersonalDataLog implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(PersonalDataLog.class);
 
-  private static final long MOST_EVERY_MILLIS = 1_000;
+  private static final long MAX_EVERY_MILLIS = 1_000;
   private static final long SOON_MILLIS = 100;
   private static final Duration LATEST = Duration.ofSeconds(10);
 
@@ -45,7 +45,7 @@ public final class PersonalDataLog implements AutoCloseable {
   private static final long LOOK_AGAIN_NANOS = Duration.ofMinutes(2).toNanos();
 
   /** A disk that is not clean after so many snapshots needs the log to be filled once more. */
-  private static final int MOST_STEPS = 20;
+  private static final int MAX_STEPS = 20;
 
   private static final long CALM_MILLIS = 60_000;
   private static final int FILL_BYTES = 512 * 1024;
@@ -146,10 +146,10 @@ public final class PersonalDataLog implements AutoCloseable {
   }
 
   private long pauseMillis() {
-    if (steps > MOST_STEPS) {
+    if (steps > MAX_STEPS) {
       return CALM_MILLIS;
     }
-    return cleaning || trusted ? Math.clamp(forgetMillis / 4, 10, MOST_EVERY_MILLIS) : SOON_MILLIS;
+    return cleaning || trusted ? Math.clamp(forgetMillis / 4, 10, MAX_EVERY_MILLIS) : SOON_MILLIS;
   }
 
   private void look() throws InterruptedException, ExecutionException, IOException {
@@ -193,10 +193,11 @@ public final class PersonalDataLog implements AutoCloseable {
   }
 
   private void fillWhenDue() throws InterruptedException, ExecutionException {
-    long usedSince = replica.shard().readLog(view -> PersonalDataView.of(view).usedSinceWallMillis());
+    long usedSince =
+        replica.shard().readLog(view -> PersonalDataView.of(view).usedSinceWallMillis());
     boolean due =
         usedSince != 0 && replica.shard().status().wallMillis() - usedSince >= forgetMillis;
-    if (!due && steps <= MOST_STEPS) {
+    if (!due && steps <= MAX_STEPS) {
       return;
     }
     steps = 0;

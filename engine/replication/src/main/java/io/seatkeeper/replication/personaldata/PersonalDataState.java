@@ -1,6 +1,5 @@
 package io.seatkeeper.replication.personaldata;
 
-import io.seatkeeper.core.log.LogView;
 import io.seatkeeper.core.codec.CommandCodec;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.Checkpoint;
@@ -12,6 +11,7 @@ import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.core.engine.StateDivergedException;
 import io.seatkeeper.core.engine.UpgradeNeededException;
+import io.seatkeeper.core.log.LogView;
 import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.BehaviourSwitched;
@@ -20,7 +20,6 @@ import io.seatkeeper.core.outcome.Outcome.PaperStored;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Outcome.Ticked;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.personaldata.PersonalDataCommand.Change;
 import io.seatkeeper.replication.personaldata.PersonalDataCommand.Fill;
 import io.seatkeeper.replication.personaldata.PersonalDataCommand.Filled;

@@ -1,7 +1,6 @@
 package io.seatkeeper.replication.personaldata;
 
 import io.seatkeeper.core.log.LogView;
-import io.seatkeeper.core.state.ShardView;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -75,6 +74,11 @@ public final class PersonalDataView implements LogView {
   @Override
   public long contentHash() {
     return state.table().hash();
+  }
+
+  @Override
+  public long nextDeadlineLogMillis() {
+    return Long.MAX_VALUE;
   }
 
   /** The leader writes an entry at that time, with which the record goes. */

@@ -14,7 +14,7 @@ import org.apache.ratis.server.raftlog.RaftLog;
  * or does not fit, a new round begins, after a pause that grows with each such failure.
  */
 final class FollowerProgress {
-  static final int MOST_UNDER_WAY = 8;
+  static final int MAX_UNDER_WAY = 8;
   private static final long LONGEST_PAUSE_MILLIS = 200;
 
   /** After a failure, a follower that is silent for so long gets only heartbeats. */
@@ -52,7 +52,7 @@ final class FollowerProgress {
     paused &= pausedUntilNanos - nanoTime.getAsLong() > 0;
     boolean gone =
         nextPauseMillis > 1 && follower.getLastRpcResponseTime().elapsedTimeMs() > GONE_MILLIS;
-    return !offering && underWay < (fits ? MOST_UNDER_WAY : 1) && !paused && !gone;
+    return !offering && underWay < (fits ? MAX_UNDER_WAY : 1) && !paused && !gone;
   }
 
   boolean hasEntriesUnderWay() {

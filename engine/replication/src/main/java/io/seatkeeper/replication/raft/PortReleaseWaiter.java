@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  */
 final class PortReleaseWaiter {
   private static final Logger LOG = LoggerFactory.getLogger(PortReleaseWaiter.class);
-  private static final int MOST_TRIES = 25;
+  private static final int MAX_TRIES = 25;
   private static final long PAUSE_MILLIS = 200;
   private static final int ANSWER_MILLIS = 200;
   private static final int CONNECT_MILLIS = 1000;
@@ -45,7 +45,7 @@ final class PortReleaseWaiter {
    */
   static ServerSocket listen(InetSocketAddress address, IOException refusal, Pause pause)
       throws IOException {
-    for (int tries = 0; tries < MOST_TRIES; tries++) {
+    for (int tries = 0; tries < MAX_TRIES; tries++) {
       Listener listener = find(address);
       if (listener == Listener.ANSWERS) {
         break;

@@ -1,8 +1,8 @@
 package io.seatkeeper.replication.state;
 
-import io.seatkeeper.core.log.LogView;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.log.LogView;
 import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.Outcome.Refused;
@@ -30,7 +30,7 @@ public final class AppliedShard implements InternalCommands.AppliedState {
   /** How many other answers one refusal outweighs, and how many refusals are remembered. */
   private static final int TAKEN_WEIGHT = 16;
 
-  private static final int MOST_TAKEN = 100 * TAKEN_WEIGHT;
+  private static final int MAX_TAKEN = 100 * TAKEN_WEIGHT;
 
   private final ReentrantLock lock = new ReentrantLock();
   private final LongSupplier nanoTime;
@@ -126,7 +126,7 @@ public final class AppliedShard implements InternalCommands.AppliedState {
         changes.addAll(result.changes());
         taken = isTaken(result) ? taken + TAKEN_WEIGHT : taken - 1;
       }
-      takenLately = Math.clamp(taken, 0, MOST_TAKEN);
+      takenLately = Math.clamp(taken, 0, MAX_TAKEN);
       deleted = state.takeDeleted();
       if (!changes.isEmpty()) {
         changedIndex = entry.index();
@@ -173,7 +173,7 @@ public final class AppliedShard implements InternalCommands.AppliedState {
       if (refusal == null) {
         return null;
       }
-      takenLately = Math.min(takenLately + TAKEN_WEIGHT, MOST_TAKEN);
+      takenLately = Math.min(takenLately + TAKEN_WEIGHT, MAX_TAKEN);
       return new Taken(appliedEntry.index(), logMillis, refusal);
     } finally {
       lock.unlock();
@@ -244,7 +244,10 @@ public final class AppliedShard implements InternalCommands.AppliedState {
     position = view.position();
     nextDeadlineLogMillis = view.nextDeadlineLogMillis();
     nextOpeningWallMillis = view.nextOpeningWallMillis();
-    retryMemoryUse = view instanceof ShardView shard ? (double) shard.firmRequestCount() / shard.requestCapacity() : 0;
+    retryMemoryUse =
+        view instanceof ShardView shard
+            ? (double) shard.firmRequestCount() / shard.requestCapacity()
+            : 0;
     index = appliedEntry.index();
   }
 

@@ -1,7 +1,6 @@
 package io.seatkeeper.replication.state;
 
 import io.seatkeeper.core.log.LogView;
-import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.entry.EntryFormat;
 import io.seatkeeper.replication.snapshot.DamagedSnapshotException;
 import io.seatkeeper.replication.snapshot.SnapshotId;

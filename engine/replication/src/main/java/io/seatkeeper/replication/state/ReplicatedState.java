@@ -1,13 +1,12 @@
 package io.seatkeeper.replication.state;
 
-import io.seatkeeper.core.log.LogView;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.log.LogView;
 import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.snapshot.GroupExport;
 import io.seatkeeper.core.state.DeletedEvent;
-import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.snapshot.FrameWriter;
 import java.io.IOException;
 import java.util.List;

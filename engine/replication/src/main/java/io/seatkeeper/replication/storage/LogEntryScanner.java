@@ -14,9 +14,9 @@ final class LogEntryScanner {
   static final byte[] HEADER = "RaftLog1".getBytes(US_ASCII);
 
   private static final int SECTOR_BYTES = 512;
-  private static final int MOST_LENGTH_BYTES = 5;
+  private static final int MAX_LENGTH_BYTES = 5;
   private static final int CHECKSUM_BYTES = 4;
-  private static final long MOST_FOLLOWING = 1_000_000;
+  private static final long MAX_FOLLOWING = 1_000_000;
   private static final int TERM_TAG = 8;
   private static final int INDEX_TAG = 16;
 
@@ -91,12 +91,12 @@ final class LogEntryScanner {
       return false;
     }
     long found = indexOf(contentStart, contentEnd);
-    return bytes[contentStart] == TERM_TAG && found > index && found - index <= MOST_FOLLOWING;
+    return bytes[contentStart] == TERM_TAG && found > index && found - index <= MAX_FOLLOWING;
   }
 
   /** Whether one changed byte in the length explains why the entry is not whole. */
   private boolean isWholeWithOtherLength() {
-    for (int place = position; place < position + MOST_LENGTH_BYTES; place++) {
+    for (int place = position; place < position + MAX_LENGTH_BYTES; place++) {
       if (place >= bytes.length) {
         return false;
       }
@@ -149,7 +149,7 @@ final class LogEntryScanner {
   /** Reads a length and notes where the content is; false when it is none. */
   private boolean readLength(int at) {
     long length = 0;
-    for (int i = 0; i < MOST_LENGTH_BYTES && at + i < bytes.length; i++) {
+    for (int i = 0; i < MAX_LENGTH_BYTES && at + i < bytes.length; i++) {
       int part = bytes[at + i];
       length |= (long) (part & 0x7f) << (7 * i);
       if (part >= 0) {

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public record NodeIdentity(
     UUID node, UUID cluster, long incarnation, int shards, Origin origin, @Nullable UUID replaces) {
   /** The most shards a cluster can have. */
-  public static final int MOST_SHARDS = 64;
+  public static final int MAX_SHARDS = 64;
 
   /** The log of personal data, which begins later than those that sell. */
   public static final String PEOPLE = "people";

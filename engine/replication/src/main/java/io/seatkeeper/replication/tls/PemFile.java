@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
  * @param bytes all of it
  */
 record PemFile(String name, Path path, ByteBuffer bytes) {
-  private static final int MOST_BYTES = 1 << 20;
+  private static final int MAX_BYTES = 1 << 20;
   private static final Pattern BLOCK =
       Pattern.compile("-----BEGIN ([A-Z0-9 ]{1,64})-----([^-]*)-----END \\1-----");
 
@@ -48,9 +48,9 @@ record PemFile(String name, Path path, ByteBuffer bytes) {
   static PemFile read(String role, Path path) throws TlsFileException {
     String name = role + " " + path;
     try (InputStream file = Files.newInputStream(path)) {
-      byte[] bytes = file.readNBytes(MOST_BYTES + 1);
-      if (bytes.length > MOST_BYTES) {
-        throw new TlsFileException(name + " is larger than " + MOST_BYTES + " bytes.");
+      byte[] bytes = file.readNBytes(MAX_BYTES + 1);
+      if (bytes.length > MAX_BYTES) {
+        throw new TlsFileException(name + " is larger than " + MAX_BYTES + " bytes.");
       }
       return new PemFile(name, path, ByteBuffer.wrap(bytes).asReadOnlyBuffer());
     } catch (NoSuchFileException e) {

@@ -8,10 +8,10 @@ import org.slf4j.Logger;
  * Safe for concurrent use.
  */
 final class RefusalLog {
-  static final int MOST_LINES = 10;
+  static final int MAX_LINES = 10;
   static final long WINDOW_NANOS = 60_000_000_000L;
 
-  private static final int MOST_CHARACTERS = 300;
+  private static final int MAX_CHARACTERS = 300;
 
   private final LongSupplier nanoTime;
   private final Logger logger;
@@ -36,7 +36,7 @@ final class RefusalLog {
       lines = 0;
       untold = 0;
     }
-    if (lines < MOST_LINES) {
+    if (lines < MAX_LINES) {
       lines++;
       logger.warn("Refused the certificate of {}: {}", harmless(who), harmless(why));
     } else {
@@ -45,7 +45,7 @@ final class RefusalLog {
   }
 
   private static String harmless(String text) {
-    String cut = text.length() > MOST_CHARACTERS ? text.substring(0, MOST_CHARACTERS) : text;
+    String cut = text.length() > MAX_CHARACTERS ? text.substring(0, MAX_CHARACTERS) : text;
     return cut.replaceAll("\\p{Cntrl}", "?");
   }
 }

@@ -1,14 +1,13 @@
 package io.seatkeeper.replication.batch;
 
-import io.seatkeeper.core.log.LogView;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.codec.CommandCodec;
 import io.seatkeeper.core.command.Command.Tick;
 import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.log.LogView;
 import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Outcome.Ticked;
-import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.CancellationCheck;
 import io.seatkeeper.replication.CausalToken;
 import io.seatkeeper.replication.CommandTrace;

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.NodeHealth;
+import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.replication.peer.PeerChannels;
 import io.seatkeeper.replication.peer.PeerService;
 import io.seatkeeper.replication.raft.MemberNetwork;
 import io.seatkeeper.replication.raft.RaftNode;
 import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
-import io.seatkeeper.replication.peer.FreePort;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package io.seatkeeper.replication.cluster;
 
 import io.seatkeeper.replication.Nodes;
+import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.replication.peer.PeerChannels;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.replication.peer.FreePort;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -1,13 +1,12 @@
 package io.seatkeeper.replication.entry;
 
-import io.seatkeeper.core.log.LogView;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.codec.CommandCodec;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.Checkpoint;
 import io.seatkeeper.core.command.Command.Tick;
-import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.log.LogView;
 import io.seatkeeper.replication.LedgerState;
 import io.seatkeeper.replication.NodeConfig.Upkeep;
 import java.time.Duration;

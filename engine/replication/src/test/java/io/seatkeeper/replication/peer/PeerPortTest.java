@@ -50,7 +50,7 @@ final class PeerPortTest {
 
   @Test
   void shouldCarryTheLargestMessageThereAndBack() {
-    byte[] large = new byte[PeerFrame.MOST_BYTES];
+    byte[] large = new byte[PeerFrame.MAX_BYTES];
     new Random(1).nextBytes(large);
 
     assertThat(Arrays.mismatch(call(PeerMethod.FETCH, large).join(), large)).isEqualTo(-1);

@@ -27,7 +27,7 @@ final class FollowerProgressTest {
 
     assertThat(progress.taken(first, first.last())).isTrue();
 
-    assertThat(sendAll()).hasSize(FollowerProgress.MOST_UNDER_WAY);
+    assertThat(sendAll()).hasSize(FollowerProgress.MAX_UNDER_WAY);
   }
 
   @Test

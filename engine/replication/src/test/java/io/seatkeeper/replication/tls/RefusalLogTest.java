@@ -12,16 +12,16 @@ class RefusalLogTest {
 
   @Test
   void shouldWriteAFewLinesAMinuteAndCountTheRest() {
-    for (int refusal = 0; refusal < RefusalLog.MOST_LINES + 3; refusal++) {
+    for (int refusal = 0; refusal < RefusalLog.MAX_LINES + 3; refusal++) {
       log.refused("n" + refusal, "it has expired");
     }
-    assertThat(lines.texts()).hasSize(RefusalLog.MOST_LINES);
+    assertThat(lines.texts()).hasSize(RefusalLog.MAX_LINES);
 
     nanos.addAndGet(RefusalLog.WINDOW_NANOS);
     log.refused("n4", "it has expired");
 
     assertThat(lines.texts())
-        .hasSize(RefusalLog.MOST_LINES + 2)
+        .hasSize(RefusalLog.MAX_LINES + 2)
         .endsWith(
             "Refused 3 more connections of nodes by their certificates",
             "Refused the certificate of n4: it has expired");

@@ -7,11 +7,11 @@ import io.seatkeeper.server.auth.ApiKeyCache;
 /** The node itself, and the keys and sessions that open it. */
 final class NodeFeature extends ApiFeature {
   NodeFeature(ApiContext context, ApiKeyCache keys, NodeCondition condition) {
-    addRoutes(new KeyEndpoints(context.shards(), context.sender(), keys).routes());
+    addRoutes(new KeyEndpoints(context.shards(), context.dispatcher(), keys).routes());
     addRoutes(
         new SessionEndpoints(
-                context.catalogue(), context.sender(), keys, context.proxies(), context.time())
+                context.catalogue(), context.dispatcher(), keys, context.proxies(), context.time())
             .routes());
-    addRoutes(new NodeEndpoints(context.shards(), context.meters(), condition).routes());
+    addRoutes(new NodeEndpoints(context.shards(), context.metrics(), condition).routes());
   }
 }

@@ -10,10 +10,10 @@ import java.lang.annotation.Target;
 @Target(ElementType.RECORD_COMPONENT)
 public @interface FieldLimits {
   /** The longest string a request carries anywhere. */
-  int MOST_CHARACTERS = 4096;
+  int MAX_CHARACTERS = 4096;
 
   /** The longest list a request carries anywhere. */
-  int MOST_ITEMS = 10_000;
+  int MAX_ITEMS = 10_000;
 
   /** The least value, length or size. */
   long least() default 0;
@@ -25,7 +25,7 @@ public @interface FieldLimits {
   boolean later() default false;
 
   /** The greatest length of a string in the list. */
-  int each() default MOST_CHARACTERS;
+  int each() default MAX_CHARACTERS;
 
   /** The only strings allowed, in the field or in its list; empty for any. */
   String[] words() default {};

@@ -80,14 +80,14 @@ public sealed interface JsonShape {
     if (annotated instanceof AnnotatedParameterizedType list) {
       JsonShape item = item(list.getAnnotatedActualTypeArguments()[0], fieldLimits);
       if (fieldLimits == null) {
-        return new Items(item, 0, FieldLimits.MOST_ITEMS, FieldLimits.MOST_ITEMS);
+        return new Items(item, 0, FieldLimits.MAX_ITEMS, FieldLimits.MAX_ITEMS);
       }
-      int most = (int) Math.min(fieldLimits.most(), FieldLimits.MOST_ITEMS);
+      int most = (int) Math.min(fieldLimits.most(), FieldLimits.MAX_ITEMS);
       return new Items(
           item,
           (int) fieldLimits.least(),
           most,
-          fieldLimits.later() ? FieldLimits.MOST_ITEMS : most);
+          fieldLimits.later() ? FieldLimits.MAX_ITEMS : most);
     }
     Class<?> type = (Class<?>) annotated.getType();
     if (type == String.class) {
@@ -114,10 +114,10 @@ public sealed interface JsonShape {
 
   private static Text text(@Nullable FieldLimits fieldLimits) {
     return fieldLimits == null
-        ? new Text(0, FieldLimits.MOST_CHARACTERS, List.of())
+        ? new Text(0, FieldLimits.MAX_CHARACTERS, List.of())
         : new Text(
             (int) fieldLimits.least(),
-            (int) Math.min(fieldLimits.most(), FieldLimits.MOST_CHARACTERS),
+            (int) Math.min(fieldLimits.most(), FieldLimits.MAX_CHARACTERS),
             List.of(fieldLimits.words()));
   }
 

@@ -29,5 +29,4 @@ public record ListSample(
     columns = List.copyOf(columns);
     lines = List.copyOf(lines);
   }
-
 }

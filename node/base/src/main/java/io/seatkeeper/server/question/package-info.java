@@ -1,4 +1,6 @@
-/** Questions about an ambiguous spreadsheet. The importer asks them, and error responses carry them. */
+/**
+ * Questions about an ambiguous spreadsheet. The importer asks them, and error responses carry them.
+ */
 @NullMarked
 package io.seatkeeper.server.question;
 

@@ -1,10 +1,10 @@
 package io.seatkeeper.server.gateway;
 
-import io.seatkeeper.server.network.UploadLimits;
 import io.seatkeeper.server.exchange.BodyBudget;
 import io.seatkeeper.server.exchange.BodyBuffer;
 import io.seatkeeper.server.exchange.BodyHeaders;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.network.UploadLimits;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.vertx.core.Vertx;

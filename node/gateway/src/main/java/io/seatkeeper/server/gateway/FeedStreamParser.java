@@ -14,7 +14,7 @@ final class FeedStreamParser {
   private static final String CHANGED = "event: changes\ndata: {\"version\":";
 
   /** An id, the name of the message and the version are in these. */
-  private static final int MOST_HEAD = 256;
+  private static final int MAX_HEAD = 256;
 
   private final StringBuilder head = new StringBuilder();
   private boolean lineEnded;
@@ -29,7 +29,7 @@ final class FeedStreamParser {
         return at + 1;
       }
       lineEnded = each == '\n';
-      if (head.length() < MOST_HEAD) {
+      if (head.length() < MAX_HEAD) {
         head.append((char) each);
       }
     }

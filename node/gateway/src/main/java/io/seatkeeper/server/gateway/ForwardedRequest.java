@@ -29,11 +29,11 @@ import org.jspecify.annotations.Nullable;
  * the same: reads, what is idempotent by its method, and what has an idempotency key.
  */
 final class ForwardedRequest {
-  private static final int MOST_ATTEMPTS = 3;
+  private static final int MAX_ATTEMPTS = 3;
   private static final int OK = 200;
   private static final int UNAVAILABLE = 503;
   private static final int TOO_MANY = 429;
-  private static final int MOST_PROBLEM_BYTES = 16 * 1024;
+  private static final int MAX_PROBLEM_BYTES = 16 * 1024;
   private static final Set<HttpMethod> SAFE =
       Set.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.OPTIONS);
   private static final Set<HttpMethod> IDEMPOTENT = Set.of(HttpMethod.PUT, HttpMethod.DELETE);
@@ -164,7 +164,7 @@ final class ForwardedRequest {
   }
 
   private void attempt() {
-    DataNode next = tried.size() < MOST_ATTEMPTS && !isLate() ? choose() : null;
+    DataNode next = tried.size() < MAX_ATTEMPTS && !isLate() ? choose() : null;
     if (left) {
       end();
       return;
@@ -306,7 +306,7 @@ final class ForwardedRequest {
 
   private static boolean isShort(HttpClientResponse answer) {
     String length = answer.getHeader(HttpHeaders.CONTENT_LENGTH);
-    return length != null && length.length() < 6 && Integer.parseInt(length) <= MOST_PROBLEM_BYTES;
+    return length != null && length.length() < 6 && Integer.parseInt(length) <= MAX_PROBLEM_BYTES;
   }
 
   /**

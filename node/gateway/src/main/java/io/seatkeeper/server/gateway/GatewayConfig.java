@@ -45,14 +45,14 @@ public record GatewayConfig(
   private static final long WATCHER_BYTES = 16 * 1024;
 
   /** The most live feeds that can be asked for. */
-  public static final int MOST_WATCHERS = 1_000_000;
+  public static final int MAX_WATCHERS = 1_000_000;
 
   /** How many data nodes can be listed. */
-  public static final int MOST_NODES = 64;
+  public static final int MAX_NODES = 64;
 
   public GatewayConfig {
     nodes = List.copyOf(nodes);
-    if (nodes.isEmpty() || nodes.size() > MOST_NODES || answerMillis < 1 || watchers < 1) {
+    if (nodes.isEmpty() || nodes.size() > MAX_NODES || answerMillis < 1 || watchers < 1) {
       throw new IllegalArgumentException("a gateway that cannot work");
     }
   }
@@ -86,7 +86,7 @@ public record GatewayConfig(
 
   static int watchersThatFit(long heapBytes, long files) {
     long watchers = Math.min(heapBytes / 2 / WATCHER_BYTES, files / 4 * 3);
-    return Math.clamp(watchers, 1, MOST_WATCHERS);
+    return Math.clamp(watchers, 1, MAX_WATCHERS);
   }
 
   /** The same on another address and port. */

@@ -3,9 +3,9 @@ package io.seatkeeper.server.gateway;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.replication.tls.PeerCertificates;
 import io.seatkeeper.replication.tls.TlsFileException;
+import io.seatkeeper.server.http.HttpsSettings;
 import io.seatkeeper.server.listener.ConnectionLimits;
 import io.seatkeeper.server.listener.HttpsPort;
-import io.seatkeeper.server.http.HttpsSettings;
 import io.seatkeeper.server.listener.Listeners;
 import io.seatkeeper.server.listener.TlsPort;
 import io.seatkeeper.server.metrics.MetricRegistry;
@@ -40,10 +40,10 @@ public final class GatewayServer implements AutoCloseable {
   /** A data node says something on a live feed every ten seconds. */
   private static final int SILENT_SECONDS = 60;
 
-  private static final int MOST_CONNECTIONS = 1024;
+  private static final int MAX_CONNECTIONS = 1024;
 
   /** Each takes four people a second into a line. */
-  private static final int MOST_JOINING = 4096;
+  private static final int MAX_JOINING = 4096;
 
   private final GatewayConfig config;
   private final @Nullable PeerCertificates certificates;
@@ -66,9 +66,9 @@ public final class GatewayServer implements AutoCloseable {
     int answerSeconds = (int) TimeUnit.MILLISECONDS.toSeconds(config.answerMillis()) + 1;
     int requestSeconds = Math.max(SILENT_SECONDS, 2 * answerSeconds);
     Map<TrafficClass, HttpClient> clients = new EnumMap<>(TrafficClass.class);
-    clients.put(TrafficClass.REQUESTS, client(vertx, MOST_CONNECTIONS, requestSeconds));
-    clients.put(TrafficClass.BEGINNINGS, client(vertx, MOST_CONNECTIONS, requestSeconds));
-    clients.put(TrafficClass.JOINS, client(vertx, MOST_JOINING, requestSeconds));
+    clients.put(TrafficClass.REQUESTS, client(vertx, MAX_CONNECTIONS, requestSeconds));
+    clients.put(TrafficClass.BEGINNINGS, client(vertx, MAX_CONNECTIONS, requestSeconds));
+    clients.put(TrafficClass.JOINS, client(vertx, MAX_JOINING, requestSeconds));
     clients.put(TrafficClass.FEEDS, client(vertx, config.watchers(), SILENT_SECONDS));
     DataNodes nodes = new DataNodes(config.nodes(), time);
     this.requestHandler =
@@ -135,7 +135,7 @@ public final class GatewayServer implements AutoCloseable {
             .setConnectTimeout(CONNECT_MILLIS)
             .setKeepAliveTimeout(KEEP_SECONDS)
             .setReadIdleTimeout(silentSeconds)
-            .setMaxHeaderSize(Listeners.MOST_HEADER_BYTES)
+            .setMaxHeaderSize(Listeners.MAX_HEADER_BYTES)
             .setTcpNoDelay(true);
     if (certificates != null) {
       options
@@ -146,7 +146,7 @@ public final class GatewayServer implements AutoCloseable {
     }
     return vertx.createHttpClient(
         options,
-        new PoolOptions().setHttp1MaxSize(connections).setMaxWaitQueueSize(MOST_CONNECTIONS));
+        new PoolOptions().setHttp1MaxSize(connections).setMaxWaitQueueSize(MAX_CONNECTIONS));
   }
 
   /** How it fares, in a line. */

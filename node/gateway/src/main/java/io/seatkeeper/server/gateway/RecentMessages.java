@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 /** The last messages of a feed, numbered as they came, with the event's version after each. */
 final class RecentMessages {
   private static final int MOST = 512;
-  private static final int MOST_BYTES = 1024 * 1024;
+  private static final int MAX_BYTES = 1024 * 1024;
 
   /** What follows a change without raising the version was told everybody after so long. */
   private static final long TOLD_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -31,7 +31,7 @@ final class RecentMessages {
   void add(Buffer text, long version, long nowNanos) {
     messages.add(new Message(text, version, nowNanos));
     bytes += text.length();
-    while (messages.size() > MOST || (bytes > MOST_BYTES && messages.size() > 1)) {
+    while (messages.size() > MOST || (bytes > MAX_BYTES && messages.size() > 1)) {
       Message oldest = messages.remove();
       bytes -= oldest.text().length();
       versionBefore = oldest.version();

@@ -26,7 +26,7 @@ final class SharedFeed {
   private static final long LOOK_AGAIN_MILLIS = 500;
 
   /** So many are written to before the loop turns to others. */
-  private static final int MOST_A_TURN = 256;
+  private static final int MAX_A_TURN = 256;
 
   private final TimeSource time;
   private final Vertx vertx;
@@ -148,7 +148,7 @@ final class SharedFeed {
 
   /** Sends to those who stand before a place, the last ones first: those who go leave no gap. */
   private void sendTo(int places, long end) {
-    int rest = Math.max(0, places - MOST_A_TURN);
+    int rest = Math.max(0, places - MAX_A_TURN);
     for (int place = places - 1; place >= rest; place--) {
       if (place < onlookers.size()) {
         send(onlookers.get(place));

@@ -9,7 +9,7 @@ public final class CellFills {
   public static final int NONE = 0xFFFFFF;
 
   /** The seats of the largest house twice over. */
-  private static final int MOST_CELLS = 400_000;
+  private static final int MAX_CELLS = 400_000;
 
   private record Spot(long line, int column) {}
 
@@ -29,6 +29,6 @@ public final class CellFills {
 
   /** Whether the sheet has more colours than were kept. */
   public boolean isFull() {
-    return colours.size() >= MOST_CELLS;
+    return colours.size() >= MAX_CELLS;
   }
 }

@@ -29,7 +29,7 @@ public final class EncodingDetector {
   /** What Excel saves CSV as, where it does not save UTF-8. */
   private static final String USUAL = "windows-1252";
 
-  private static final int MOST_WORDS = 300;
+  private static final int MAX_WORDS = 300;
   private static final int SHOWN_WORDS = 3;
   private static final int LONGEST_WORD = 60;
 
@@ -150,7 +150,7 @@ public final class EncodingDetector {
     Map<ByteBuffer, byte[]> words = new LinkedHashMap<>();
     int start = 0;
     boolean tells = false;
-    for (int at = 0; at <= bytes.length && words.size() < MOST_WORDS; at++) {
+    for (int at = 0; at <= bytes.length && words.size() < MAX_WORDS; at++) {
       if (at == bytes.length || !isInWord(bytes[at])) {
         if (tells && at - start <= LONGEST_WORD) {
           byte[] word = Arrays.copyOfRange(bytes, start, at);

@@ -10,7 +10,7 @@ public final class SeatOrder {
   private static final int LONGEST_NUMBER = 6;
 
   /** Beyond this, numbers begin anew with a block, as in 110 and 201. */
-  private static final int MOST_MISSING = 30;
+  private static final int MAX_MISSING = 30;
 
   private static final int BETWEEN_BLOCKS = 2;
 
@@ -127,7 +127,7 @@ public final class SeatOrder {
     if (low == NO_NUMBER || (high - low) % step != 0) {
       return 0;
     }
-    if (high - low > step * MOST_MISSING) {
+    if (high - low > step * MAX_MISSING) {
       return BETWEEN_BLOCKS;
     }
     int missing = 0;

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads several seats from one text, as in "1-12, 12b, 13-20" or "from 1 to 19 odd". */
 final class SeatRangeParser {
-  private static final int MOST_IN_RANGE = 1_000;
+  private static final int MAX_IN_RANGE = 1_000;
   private static final int LONGEST_NUMBER = 6;
   private static final Pattern WORD =
       Pattern.compile("\\d++[A-Za-z](?![\\p{L}\\d])|\\d+|\\p{L}+|\\.{2,}|[^\\s()\\[\\].:°#]");
@@ -90,7 +90,7 @@ final class SeatRangeParser {
       }
     }
     // People say more of a side, such as "odd numbers, on the left".
-    if ((isStrange && parity < 0) || names.size() > MOST_IN_RANGE) {
+    if ((isStrange && parity < 0) || names.size() > MAX_IN_RANGE) {
       return false;
     }
     if (joinedAt < 0) {
@@ -110,7 +110,7 @@ final class SeatRangeParser {
     boolean isLineOfOneSide =
         (to - from) % 2 == 0 && row.cells().stream().anyMatch(SeatRangeParser::namesSide);
     int parity = said < 0 && isLineOfOneSide ? from % 2 : said;
-    if ((from > to && parity < 0) || Math.abs(to - from) > MOST_IN_RANGE) {
+    if ((from > to && parity < 0) || Math.abs(to - from) > MAX_IN_RANGE) {
       return false;
     }
     namesSides |= parity >= 0;

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public final class SymbolSeatPlan {
   private static final int TELLING_LINES = 200;
   private static final int LEAST_SIGNS = 5;
-  private static final int MOST_KINDS = 3;
+  private static final int MAX_KINDS = 3;
 
   private SymbolSeatPlan() {}
 
@@ -27,19 +27,19 @@ public final class SymbolSeatPlan {
           cells.size() < LEAST_SIGNS + 2 ? List.of() : cells.subList(1, cells.size() - 1);
       Set<String> kinds = new HashSet<>(inner);
       if (!kinds.isEmpty()
-          && kinds.size() <= MOST_KINDS
+          && kinds.size() <= MAX_KINDS
           && kinds.stream().allMatch(sign -> sign.length() == 1)) {
         signed++;
         signs.addAll(kinds);
       }
     }
-    return signed > 2 && 2 * signed > first.size() && signs.size() <= MOST_KINDS ? signs : Set.of();
+    return signed > 2 && 2 * signed > first.size() && signs.size() <= MAX_KINDS ? signs : Set.of();
   }
 
   /** Whether its digits cannot be the numbers of seats: 1 2 3 can, 0 and 1 cannot. */
   static boolean hasNoNumbers(List<SheetRow> lines) {
     Set<String> signs = signs(lines);
-    return !signs.isEmpty() && (signs.size() < MOST_KINDS || signs.contains("0"));
+    return !signs.isEmpty() && (signs.size() < MAX_KINDS || signs.contains("0"));
   }
 
   /**

@@ -13,7 +13,7 @@ import java.io.IOException;
  */
 final class BoundedParser extends JsonParserDelegate {
   /** How much the names may take together, in characters: room for 100,000 short ones. */
-  static final int MOST_NAMES = 2_000_000;
+  static final int MAX_NAMES = 2_000_000;
 
   /** What a name takes besides its characters. */
   private static final int NAME_ITSELF = 16;
@@ -37,7 +37,7 @@ final class BoundedParser extends JsonParserDelegate {
       int more = currentName().length() + NAME_ITSELF;
       names[depth] += more;
       all += more;
-      if (all > MOST_NAMES) {
+      if (all > MAX_NAMES) {
         throw new StreamConstraintsException("too many names of fields", currentLocation());
       }
     } else if (token != null && token.isStructStart()) {

@@ -14,7 +14,7 @@ import java.util.List;
  */
 public final class DraftDrawingReader {
   /** How many bytes a draft may have, unpacked. */
-  public static final int MOST_BYTES = 32 << 20;
+  public static final int MAX_BYTES = 32 << 20;
 
   private DraftDrawingReader() {}
 
@@ -35,11 +35,11 @@ public final class DraftDrawingReader {
   public static Draft read(DrawingImporter.Source source) {
     ImportErrors faults = new ImportErrors();
     try (JsonParser parser =
-        DrawingImporter.parser(DrawingDecoder.of(new BoundedStream(source.open(), MOST_BYTES)))) {
+        DrawingImporter.parser(DrawingDecoder.of(new BoundedStream(source.open(), MAX_BYTES)))) {
       parser.nextToken();
       SeatkeeperReader reader =
           new SeatkeeperReader(
-              new DrawingCursor(parser, faults, DrawingImporter.MOST_ELEMENTS), faults);
+              new DrawingCursor(parser, faults, DrawingImporter.MAX_ELEMENTS), faults);
       Drawing drawing = reader.read();
       parser.skipChildren();
       DrawingImporter.checkEnd(parser);
@@ -52,7 +52,7 @@ public final class DraftDrawingReader {
               "",
               ImportError.Code.TOO_LARGE,
               "The drawing has more than the "
-                  + (MOST_BYTES >> 20)
+                  + (MAX_BYTES >> 20)
                   + " MiB that a draft may have: leave out pictures, or split the venue."));
     } catch (IOException e) {
       return refused(DrawingImporter.faultOf(e));

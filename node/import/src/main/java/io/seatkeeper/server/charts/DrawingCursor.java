@@ -42,13 +42,13 @@ final class DrawingCursor {
   static final int LONGEST_NAME = 5_000;
 
   /** How many characters all its names may have, each counted once. */
-  static final int MOST_CHARACTERS = 32_000_000;
+  static final int MAX_CHARACTERS = 32_000_000;
 
   /** How many corners rectangles and ellipses may have, of which a drawing says only the size. */
-  static final int MOST_CORNERS = 1_000_000;
+  static final int MAX_CORNERS = 1_000_000;
 
   /** Names of categories, and numbers of seats, stand in thousands of places. */
-  private static final int MOST_SHARED = 50_000;
+  private static final int MAX_SHARED = 50_000;
 
   private final JsonParser parser;
   private final ImportErrors errors;
@@ -79,8 +79,8 @@ final class DrawingCursor {
   /** Counts corners before they are made. */
   void countCorners(int more) throws TooManyException {
     corners += more;
-    if (corners > MOST_CORNERS) {
-      throw new TooManyException(MOST_CORNERS + " corners of rectangles and ellipses");
+    if (corners > MAX_CORNERS) {
+      throw new TooManyException(MAX_CORNERS + " corners of rectangles and ellipses");
     }
   }
 
@@ -103,11 +103,11 @@ final class DrawingCursor {
       return;
     }
     while (parser.nextToken() != JsonToken.END_ARRAY) {
-      if (++elements > DrawingImporter.MOST_ELEMENTS) {
+      if (++elements > DrawingImporter.MAX_ELEMENTS) {
         throw new TooManyException(
-            DrawingImporter.MOST_ELEMENTS
+            DrawingImporter.MAX_ELEMENTS
                 + " things in it, "
-                + DrawingImporter.MOST_OBJECTS
+                + DrawingImporter.MAX_OBJECTS
                 + " of them objects,");
       }
       reader.read();
@@ -150,10 +150,10 @@ final class DrawingCursor {
       return known;
     }
     characters += text.length();
-    if (characters > MOST_CHARACTERS) {
-      throw new TooManyException(MOST_CHARACTERS + " characters in its names");
+    if (characters > MAX_CHARACTERS) {
+      throw new TooManyException(MAX_CHARACTERS + " characters in its names");
     }
-    if (shared.size() < MOST_SHARED) {
+    if (shared.size() < MAX_SHARED) {
       shared.put(text, text);
     }
     return text;

@@ -1,6 +1,5 @@
 package io.seatkeeper.server.charts;
 
-import io.seatkeeper.server.network.UploadLimits;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
@@ -16,6 +15,7 @@ import io.seatkeeper.server.cells.WrongFileDetector;
 import io.seatkeeper.server.charts.ImportResult.Imported;
 import io.seatkeeper.server.charts.ImportResult.Refused;
 import io.seatkeeper.server.json.FieldLimits;
+import io.seatkeeper.server.network.UploadLimits;
 import io.seatkeeper.server.sheets.BoundedStream;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
@@ -35,13 +35,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DrawingImporter {
   /** How many bytes a drawing may have: what 200,000 seats need with all that editors write. */
-  public static final int MOST_BYTES = UploadLimits.MAX_DRAWING_BYTES;
+  public static final int MAX_BYTES = UploadLimits.MAX_DRAWING_BYTES;
 
   /** How many objects a drawing may have. */
-  public static final int MOST_OBJECTS = 200_000;
+  public static final int MAX_OBJECTS = 200_000;
 
   /** How many faults are listed. */
-  public static final int MOST_FAULTS = 1_000;
+  public static final int MAX_FAULTS = 1_000;
 
   /** How far from the origin something may be drawn, in drawing units. */
   public static final double FARTHEST_COORDINATE = 1_000_000;
@@ -50,13 +50,13 @@ public final class DrawingImporter {
   public static final int LARGEST_AREA = 1_000_000;
 
   /** How many characters a category's key may have: what a request for prices can carry. */
-  static final int LONGEST_KEY = FieldLimits.MOST_CHARACTERS;
+  static final int LONGEST_KEY = FieldLimits.MAX_CHARACTERS;
 
   /** How many characters a label may have. */
   public static final int LONGEST_LABEL = 200;
 
   /** How many list elements are read: objects, and what they stand in. */
-  static final int MOST_ELEMENTS = 500_000;
+  static final int MAX_ELEMENTS = 500_000;
 
   private static final int DEEPEST = 64;
   private static final int LONGEST_TEXT = 100_000;
@@ -147,7 +147,7 @@ public final class DrawingImporter {
 
   private static @Nullable Drawing readDrawing(Source source, ImportErrors errors)
       throws IOException {
-    RereadableJson json = () -> DrawingDecoder.of(new BoundedStream(source.open(), MOST_BYTES));
+    RereadableJson json = () -> DrawingDecoder.of(new BoundedStream(source.open(), MAX_BYTES));
     Format format = detect(json);
     if (format == Format.UNKNOWN) {
       RereadableJson plan = PretixApiResponse.plan(json);
@@ -167,7 +167,7 @@ public final class DrawingImporter {
     }
     try (JsonParser parser = parser(json.open())) {
       parser.nextToken();
-      DrawingCursor cursor = new DrawingCursor(parser, errors, MOST_OBJECTS);
+      DrawingCursor cursor = new DrawingCursor(parser, errors, MAX_OBJECTS);
       Drawing drawing =
           switch (format) {
             case SEATKEEPER -> new SeatkeeperReader(cursor, errors).read();
@@ -238,7 +238,7 @@ public final class DrawingImporter {
               "",
               ImportError.Code.TOO_LARGE,
               "The drawing has more than the "
-                  + (MOST_BYTES >> 20)
+                  + (MAX_BYTES >> 20)
                   + " MiB that it may have: leave out embedded images, or split the venue.");
       case DrawingCursor.TooManyException tooMany ->
           new ImportError(

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class DrawingObjectWriter {
   /** More people do not sit at one table: it was an area that one buyer takes. */
-  private static final int MOST_CHAIRS = 40;
+  private static final int MAX_CHAIRS = 40;
 
   /** How far chairs stand from the middle of a table without an outline, in drawing units. */
   private static final double ARM = 20;
@@ -172,7 +172,7 @@ final class DrawingObjectWriter {
     Section section = sectionOf(index);
     Position at = new Position(object.x() / 10.0, object.y() / 10.0);
     boolean table =
-        object.kind() == ObjectKind.TABLE && (object.capacity() <= MOST_CHAIRS || isMarked(object));
+        object.kind() == ObjectKind.TABLE && (object.capacity() <= MAX_CHAIRS || isMarked(object));
     boolean area = !table && object.kind() != ObjectKind.BOOTH;
     json.object(
         () -> {

@@ -12,7 +12,7 @@ import java.util.List;
  */
 final class GeometryFields {
   static final int ROUND_CORNERS = 32;
-  private static final int MOST_CORNERS = 10_000;
+  private static final int MAX_CORNERS = 10_000;
 
   private final DrawingCursor cursor;
   private final List<Position> outline = new ArrayList<>();
@@ -39,7 +39,7 @@ final class GeometryFields {
       case "outline" ->
           cursor.array(
               () -> {
-                if (outline.size() < MOST_CORNERS) {
+                if (outline.size() < MAX_CORNERS) {
                   outline.add(cursor.pair());
                 }
               });

@@ -13,7 +13,7 @@ final class ImportErrors {
   private long more;
 
   void add(String place, String label, ImportError.Code code, String message) {
-    if (faults.size() < DrawingImporter.MOST_FAULTS - 1) {
+    if (faults.size() < DrawingImporter.MAX_FAULTS - 1) {
       faults.add(new ImportError(place, label, code, message));
     } else {
       more++;

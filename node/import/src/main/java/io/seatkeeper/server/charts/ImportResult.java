@@ -1,8 +1,8 @@
 package io.seatkeeper.server.charts;
 
-import io.seatkeeper.server.question.ListSample;
-import io.seatkeeper.server.question.ListQuestion;
 import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.server.question.ListQuestion;
+import io.seatkeeper.server.question.ListSample;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +34,7 @@ public sealed interface ImportResult {
    * The drawing cannot be sold from.
    *
    * @param faults at least one, in the order in which they were found; at most {@link
-   *     DrawingImporter#MOST_FAULTS}, the last one then saying that there are more
+   *     DrawingImporter#MAX_FAULTS}, the last one then saying that there are more
    * @param question whose answer would make them go away; null for none
    */
   record Refused(List<ImportError> faults, @Nullable ListQuestion question)

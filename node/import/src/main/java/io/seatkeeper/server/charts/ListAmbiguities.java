@@ -1,12 +1,12 @@
 package io.seatkeeper.server.charts;
 
-import io.seatkeeper.server.question.ListSample;
-import io.seatkeeper.server.question.ListQuestion;
 import io.seatkeeper.server.cells.ListColumns;
 import io.seatkeeper.server.cells.ListColumns.Column;
 import io.seatkeeper.server.cells.SheetRow;
+import io.seatkeeper.server.question.ListQuestion;
 import io.seatkeeper.server.question.ListQuestion.Choice;
 import io.seatkeeper.server.question.ListQuestion.Code;
+import io.seatkeeper.server.question.ListSample;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -20,7 +20,7 @@ final class ListAmbiguities {
   private static final int TELLING_LINES = 1_000;
 
   /** No house has more. */
-  private static final int MOST_CATEGORIES = 12;
+  private static final int MAX_CATEGORIES = 12;
 
   private static final int LEAST_PRICE = 5;
 
@@ -249,7 +249,7 @@ final class ListAmbiguities {
     for (SheetRow sheetRow : lines) {
       String text = sheetRow.cell(at);
       if (!text.isEmpty() && texts.add(text)) {
-        if (!NUMBER.matcher(text).matches() || texts.size() > MOST_CATEGORIES) {
+        if (!NUMBER.matcher(text).matches() || texts.size() > MAX_CATEGORIES) {
           return null;
         }
       }

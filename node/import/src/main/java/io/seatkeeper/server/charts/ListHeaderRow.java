@@ -1,15 +1,15 @@
 package io.seatkeeper.server.charts;
 
-import io.seatkeeper.server.question.ListSample;
-import io.seatkeeper.server.question.ListQuestion;
 import io.seatkeeper.server.cells.ColumnGuesser;
 import io.seatkeeper.server.cells.ListColumns;
 import io.seatkeeper.server.cells.ListColumns.Column;
 import io.seatkeeper.server.cells.SeatPhrase;
 import io.seatkeeper.server.cells.SheetRow;
 import io.seatkeeper.server.cells.SymbolSeatPlan;
+import io.seatkeeper.server.question.ListQuestion;
 import io.seatkeeper.server.question.ListQuestion.Choice;
 import io.seatkeeper.server.question.ListQuestion.Code;
+import io.seatkeeper.server.question.ListSample;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;

@@ -29,7 +29,7 @@ final class ListImportNotes {
       Set.of(Column.ACCESSIBLE, Column.COMPANION, Column.RESTRICTED);
 
   /** Beyond so many different texts a column has remarks, and no marks. */
-  private static final int MOST_MARKS = 50;
+  private static final int MAX_MARKS = 50;
 
   private final ExampleCollector leftOut = new ExampleCollector();
   private final ExampleCollector guessed = new ExampleCollector();
@@ -73,7 +73,7 @@ final class ListImportNotes {
           && !row.cell(column).isEmpty()
           && (column >= words.size() || words.get(column).isEmpty())) {
         Map<String, Integer> texts = unreadHere.computeIfAbsent(column, this::textsOf);
-        if (texts.size() < MOST_MARKS || texts.containsKey(row.cell(column))) {
+        if (texts.size() < MAX_MARKS || texts.containsKey(row.cell(column))) {
           texts.merge(row.cell(column), 1, Integer::sum);
         }
       }

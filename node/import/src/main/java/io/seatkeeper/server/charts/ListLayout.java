@@ -21,7 +21,7 @@ final class ListLayout {
   private static final int AISLE = 60;
 
   /** More sections than this do not stand behind each other, as those of a theatre do. */
-  private static final int MOST_BEHIND = 6;
+  private static final int MAX_BEHIND = 6;
 
   private static final Pattern BETWEEN = Pattern.compile("[^\\p{L}\\p{N}]+");
   private static final Set<String> LEFT =
@@ -145,7 +145,7 @@ final class ListLayout {
     for (Block block : blocks) {
       named.computeIfAbsent(withoutSide(block.name()), _ -> new ArrayList<>()).add(block);
     }
-    if (named.size() <= MOST_BEHIND) {
+    if (named.size() <= MAX_BEHIND) {
       named.values().forEach(band -> band.sort(Comparator.comparingInt(ListLayout::side)));
       return List.copyOf(named.values());
     }

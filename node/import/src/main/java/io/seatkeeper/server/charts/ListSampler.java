@@ -9,8 +9,8 @@ import java.util.List;
 
 /** Builds the preview of a spreadsheet's first rows. */
 public final class ListSampler {
-  private static final int MOST_LINES = 6;
-  private static final int MOST_COLUMNS = 40;
+  private static final int MAX_LINES = 6;
+  private static final int MAX_COLUMNS = 40;
   private static final int LONGEST_CELL = 80;
 
   private ListSampler() {}
@@ -21,9 +21,9 @@ public final class ListSampler {
         lines.stream()
             .skip(Math.max(0, from))
             .filter(line -> !line.isEmpty())
-            .limit(MOST_LINES)
+            .limit(MAX_LINES)
             .toList();
-    int width = Math.min(MOST_COLUMNS, first.stream().mapToInt(SheetRow::width).max().orElse(0));
+    int width = Math.min(MAX_COLUMNS, first.stream().mapToInt(SheetRow::width).max().orElse(0));
     return new ListSample(
         columns.words(width),
         first.stream()

@@ -409,7 +409,7 @@ final class ObjectPlacer {
   /** The corners of an outline, fewer when there are too many; none when one lies too far. */
   static List<Outline.Point> corners(Position offset, List<Position> corners) {
     List<Outline.Point> points = new ArrayList<>();
-    int step = Math.ceilDiv(corners.size(), Outline.MOST_POINTS);
+    int step = Math.ceilDiv(corners.size(), Outline.MAX_POINTS);
     for (int corner = 0; corner < corners.size(); corner += step) {
       Position at = offset.plus(corners.get(corner));
       if (!at.isDrawable()) {

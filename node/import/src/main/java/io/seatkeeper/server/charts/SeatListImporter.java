@@ -1,7 +1,5 @@
 package io.seatkeeper.server.charts;
 
-import io.seatkeeper.server.question.ListSample;
-import io.seatkeeper.server.question.ListQuestion;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.server.cells.CellFills;
@@ -11,6 +9,8 @@ import io.seatkeeper.server.cells.SheetRow;
 import io.seatkeeper.server.cells.WrongFileDetector;
 import io.seatkeeper.server.charts.ImportResult.Imported;
 import io.seatkeeper.server.charts.ImportResult.Refused;
+import io.seatkeeper.server.question.ListQuestion;
+import io.seatkeeper.server.question.ListSample;
 import io.seatkeeper.server.sheets.RowCollector;
 import io.seatkeeper.server.sheets.SheetFills;
 import io.seatkeeper.server.sheets.TableFile;

@@ -1,6 +1,5 @@
 package io.seatkeeper.server.charts;
 
-import io.seatkeeper.server.question.ListSample;
 import io.seatkeeper.server.cells.CorruptedCellDetector;
 import io.seatkeeper.server.cells.ExampleCollector;
 import io.seatkeeper.server.cells.ListColumns;
@@ -11,6 +10,7 @@ import io.seatkeeper.server.charts.Drawing.Area;
 import io.seatkeeper.server.charts.Drawing.Position;
 import io.seatkeeper.server.charts.Drawing.Seat;
 import io.seatkeeper.server.charts.Drawing.Shape;
+import io.seatkeeper.server.question.ListSample;
 import io.seatkeeper.server.sheets.RowCollector;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -215,10 +215,10 @@ final class SeatListReader {
 
   /** Refuses a list that has so many places up to a line. */
   static void requirePlaces(int places, SheetRow sheetRow) throws RowCollector.TooMuchException {
-    if (places > DrawingImporter.MOST_OBJECTS) {
+    if (places > DrawingImporter.MAX_OBJECTS) {
       throw new RowCollector.TooMuchException(
           "The list has more than "
-              + DrawingImporter.MOST_OBJECTS
+              + DrawingImporter.MAX_OBJECTS
               + " places up to line "
               + sheetRow.number()
               + ". A house has no more: split the list.");

@@ -1,13 +1,13 @@
 package io.seatkeeper.server.charts;
 
-import io.seatkeeper.server.question.ListQuestion;
-import io.seatkeeper.server.question.ListSample;
 import io.seatkeeper.server.cells.SeatOrder;
 import io.seatkeeper.server.cells.SeatOrder.Kind;
 import io.seatkeeper.server.charts.Drawing.Seat;
 import io.seatkeeper.server.charts.ListOptions.Order;
-import io.seatkeeper.server.question.ListQuestion.Choice;
 import io.seatkeeper.server.charts.ListRow.Laid;
+import io.seatkeeper.server.question.ListQuestion;
+import io.seatkeeper.server.question.ListQuestion.Choice;
+import io.seatkeeper.server.question.ListSample;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -13,7 +13,7 @@ import java.util.List;
 final class ShapeReader {
   private static final int ELLIPSE_CORNERS = 32;
   private static final int RECTANGLE_CORNERS = 4;
-  private static final int MOST_POINTS = 10_000;
+  private static final int MAX_POINTS = 10_000;
 
   private final DrawingCursor cursor;
   private Position center = Position.UNKNOWN;
@@ -90,7 +90,7 @@ final class ShapeReader {
     cursor.array(
         () -> {
           Position point = cursor.position();
-          if (points.size() < MOST_POINTS) {
+          if (points.size() < MAX_POINTS) {
             points.add(point);
           }
         });

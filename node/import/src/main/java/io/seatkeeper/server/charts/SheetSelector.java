@@ -1,10 +1,9 @@
 package io.seatkeeper.server.charts;
 
-import io.seatkeeper.server.question.ListSample;
-import io.seatkeeper.server.question.ListQuestion;
 import io.seatkeeper.server.cells.ListColumns;
 import io.seatkeeper.server.cells.ListColumns.Column;
 import io.seatkeeper.server.cells.SheetRow;
+import io.seatkeeper.server.question.ListQuestion;
 import io.seatkeeper.server.question.ListQuestion.Choice;
 import io.seatkeeper.server.question.ListQuestion.Code;
 import io.seatkeeper.server.sheets.NamedSheet;

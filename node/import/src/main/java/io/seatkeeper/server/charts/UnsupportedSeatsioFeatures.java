@@ -16,7 +16,7 @@ final class UnsupportedSeatsioFeatures {
                   + " accessible disabledBySocialDistancingRules")
               .split(" ", -1));
 
-  private static final int MOST_TOLD = 30;
+  private static final int MAX_TOLD = 30;
 
   private final DrawingCursor cursor;
   private final Map<String, Integer> marks = new LinkedHashMap<>();
@@ -46,7 +46,7 @@ final class UnsupportedSeatsioFeatures {
   }
 
   private static void count(Map<String, Integer> counts, String field) {
-    if (counts.size() < MOST_TOLD || counts.containsKey(field)) {
+    if (counts.size() < MAX_TOLD || counts.containsKey(field)) {
       counts.merge(field, 1, Integer::sum);
     }
   }

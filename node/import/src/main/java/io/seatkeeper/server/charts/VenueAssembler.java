@@ -35,12 +35,12 @@ import org.jspecify.annotations.Nullable;
 final class VenueAssembler {
   private static final Pattern COLOR =
       Pattern.compile("#[0-9a-fA-F]{3,8}|[a-zA-Z]{1,30}|rgba?\\([0-9., %]{1,40}\\)");
-  private static final int MOST_DECORATIONS = 10_000;
+  private static final int MAX_DECORATIONS = 10_000;
 
   /** How far below each other floors stand on the map, in tenths. */
   static final int FLOOR_GAP = 400;
 
-  private static final int MOST_FLOORS = 40;
+  private static final int MAX_FLOORS = 40;
 
   private Drawing drawing;
   private final ImportErrors errors;
@@ -63,8 +63,8 @@ final class VenueAssembler {
   @Nullable Venue assemble() {
     checkCategories();
     checkZones();
-    if (drawing.floors().size() > MOST_FLOORS) {
-      tooMany(MOST_FLOORS + " floors");
+    if (drawing.floors().size() > MAX_FLOORS) {
+      tooMany(MAX_FLOORS + " floors");
       return null;
     }
     if (categories.size() > Limits.CHART_CATEGORIES) {
@@ -96,8 +96,8 @@ final class VenueAssembler {
         if (checkSection(placer, part)) {
           parts.add(place(placer, part));
         }
-        if (placer.named() > DrawingImporter.MOST_OBJECTS) {
-          tooMany(DrawingImporter.MOST_OBJECTS + " objects");
+        if (placer.named() > DrawingImporter.MAX_OBJECTS) {
+          tooMany(DrawingImporter.MAX_OBJECTS + " objects");
           return null;
         }
         if (sections.size() > Limits.CHART_SECTIONS) {
@@ -281,7 +281,7 @@ final class VenueAssembler {
       }
       for (Scenery scenery : floor.scenery()) {
         Decoration decoration = decoration(scenery, down);
-        if (decoration != null && decorations++ < MOST_DECORATIONS) {
+        if (decoration != null && decorations++ < MAX_DECORATIONS) {
           venue.decoration(decoration);
         }
       }

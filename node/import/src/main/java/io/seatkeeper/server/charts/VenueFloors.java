@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * stands below the one before it; only the distances of its objects tell where a floor begins.
  */
 final class VenueFloors {
-  private static final int MOST_BORDERS = 200;
+  private static final int MAX_BORDERS = 200;
 
   /**
    * A floor.
@@ -137,6 +137,6 @@ final class VenueFloors {
       }
     }
     borders.add(uppers.length);
-    return borders.size() > MOST_BORDERS ? List.of(0, uppers.length) : borders;
+    return borders.size() > MAX_BORDERS ? List.of(0, uppers.length) : borders;
   }
 }

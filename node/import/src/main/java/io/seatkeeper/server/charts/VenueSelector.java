@@ -1,12 +1,11 @@
 package io.seatkeeper.server.charts;
 
-import io.seatkeeper.server.question.ListSample;
-import io.seatkeeper.server.question.ListQuestion;
 import io.seatkeeper.server.cells.ExampleCollector;
 import io.seatkeeper.server.cells.HeaderNormalizer;
 import io.seatkeeper.server.cells.ListColumns;
 import io.seatkeeper.server.cells.ListColumns.Column;
 import io.seatkeeper.server.cells.SheetRow;
+import io.seatkeeper.server.question.ListQuestion;
 import io.seatkeeper.server.question.ListQuestion.Choice;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -35,7 +34,7 @@ final class VenueSelector {
           "sala",
           "recinto",
           "teatro");
-  private static final int MOST_CHOICES = 200;
+  private static final int MAX_CHOICES = 200;
 
   private VenueSelector() {}
 
@@ -103,7 +102,7 @@ final class VenueSelector {
       return;
     }
     List<Choice> choices = new ArrayList<>();
-    venues.keySet().stream().limit(MOST_CHOICES).forEach(name -> choices.add(new Choice(name, "")));
+    venues.keySet().stream().limit(MAX_CHOICES).forEach(name -> choices.add(new Choice(name, "")));
     choices.add(new Choice(ListOptions.ALL_VENUES, ""));
     errors.add("line " + lines.get(header).number(), "", ImportError.Code.UNCLEAR, several);
     errors.ask(

@@ -30,7 +30,7 @@ final class ExcelFills {
           + "99cc00ffcc00ff9900ff6600666699969696003366339966003300333300993300993366333399333333";
 
   private static final int DIGITS = 6;
-  private static final int MOST_STYLES = 100_000;
+  private static final int MAX_STYLES = 100_000;
   private static final Pattern RGB = Pattern.compile("(?:\\p{XDigit}{2})?(\\p{XDigit}{6})");
   private static final Pattern CELL = Pattern.compile("([A-Z]{1,3})\\d+");
   private static final Pattern TINT = Pattern.compile("-?(?:0|[1-9]\\.\\d+E-\\d)(?:\\.\\d+)?");
@@ -80,7 +80,7 @@ final class ExcelFills {
   }
 
   private void takeStyle(List<String> path, XMLStreamReader element) {
-    if (fills.size() > MOST_STYLES || styles.size() > MOST_STYLES) {
+    if (fills.size() > MAX_STYLES || styles.size() > MAX_STYLES) {
       return;
     }
     if (endsWith(path, "fills", "fill")) {

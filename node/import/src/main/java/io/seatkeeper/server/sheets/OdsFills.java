@@ -19,12 +19,12 @@ import org.apache.commons.compress.archivers.zip.ZipFile;
 /** The colours of cells in LibreOffice's workbooks: a cell has a style, or its column's. */
 final class OdsFills {
   private static final Pattern RGB = Pattern.compile("#\\p{XDigit}{6}");
-  private static final int MOST_STYLES = 100_000;
+  private static final int MAX_STYLES = 100_000;
 
   /** One line can stand for a million that look the same, and no plan has more than a few. */
-  private static final int MOST_REPEATS = 200;
+  private static final int MAX_REPEATS = 200;
 
-  private static final int MOST_LOOKS = 2 * RowCollector.MOST_CELLS;
+  private static final int MAX_LOOKS = 2 * RowCollector.MAX_CELLS;
 
   private final CellFills cells;
   private final String sheet;
@@ -48,7 +48,7 @@ final class OdsFills {
   }
 
   private void take(List<String> path, XMLStreamReader element) {
-    if (endsWith(path, "style") && styles.size() < MOST_STYLES) {
+    if (endsWith(path, "style") && styles.size() < MAX_STYLES) {
       style = attribute(element, "name");
       styles.put(style, colourOf(attribute(element, "parent-style-name")));
     } else if (endsWith(path, "style", "table-cell-properties")) {
@@ -65,12 +65,12 @@ final class OdsFills {
   }
 
   private void takeOfSheet(String name, XMLStreamReader element) {
-    int across = Math.min(number(element, "number-columns-repeated", 1), RowCollector.MOST_COLUMNS);
+    int across = Math.min(number(element, "number-columns-repeated", 1), RowCollector.MAX_COLUMNS);
     switch (name) {
       case "table-column" ->
           stylesOfColumns.addAll(
               Collections.nCopies(
-                  Math.min(across, RowCollector.MOST_COLUMNS - stylesOfColumns.size()),
+                  Math.min(across, RowCollector.MAX_COLUMNS - stylesOfColumns.size()),
                   attribute(element, "default-cell-style-name")));
       case "table-row" -> {
         line += lines;
@@ -83,8 +83,8 @@ final class OdsFills {
   }
 
   private void paint(String own, int across) {
-    int end = Math.min(column + across, RowCollector.MOST_COLUMNS);
-    for (; column < end && lines <= MOST_REPEATS && looks < MOST_LOOKS; column++) {
+    int end = Math.min(column + across, RowCollector.MAX_COLUMNS);
+    for (; column < end && lines <= MAX_REPEATS && looks < MAX_LOOKS; column++) {
       boolean inherits = own.isEmpty() && column < stylesOfColumns.size();
       int colour = colourOf(inherits ? stylesOfColumns.get(column) : own);
       for (int down = 0; down < lines; down++) {

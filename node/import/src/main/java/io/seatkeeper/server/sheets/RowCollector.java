@@ -10,22 +10,22 @@ import java.util.Map;
  */
 public final class RowCollector {
   /** Of the largest house. */
-  private static final int MOST_PLACES = 200_000;
+  private static final int MAX_PLACES = 200_000;
 
   /** A line for each place, with room for titles, headers and sums. */
-  public static final int MOST_LINES = MOST_PLACES + 50_000;
+  public static final int MAX_LINES = MAX_PLACES + 50_000;
 
-  static final int MOST_COLUMNS = 1_000;
-  static final int MOST_CELLS = 15 * MOST_PLACES;
+  static final int MAX_COLUMNS = 1_000;
+  static final int MAX_CELLS = 15 * MAX_PLACES;
 
   /** Formats alone make cells, too: looking through so many takes a second. */
-  private static final long MOST_LOOKS = 200_000_000;
+  private static final long MAX_LOOKS = 200_000_000;
 
   /** Names of sections and rows stand in thousands of lines. */
-  private static final int MOST_TEXTS = 50_000;
+  private static final int MAX_TEXTS = 50_000;
 
   /** What texts may take that stand in one line each: room for four such columns of a house. */
-  static final int MOST_TEXT_BYTES = 64 << 20;
+  static final int MAX_TEXT_BYTES = 64 << 20;
 
   /** What a text takes besides its characters, about. */
   private static final int TEXT_ITSELF = 40;
@@ -62,18 +62,18 @@ public final class RowCollector {
    * @param number the last line that was counted
    */
   static void requireFits(int lines, long cells, long number) throws TooMuchException {
-    if (lines > MOST_LINES) {
+    if (lines > MAX_LINES) {
       throw new TooMuchException(
           "The list has more than "
-              + MOST_LINES
+              + MAX_LINES
               + " lines, and a house at most "
-              + MOST_PLACES
+              + MAX_PLACES
               + " places. Keep only the lines of this house.");
     }
-    if (cells > MOST_CELLS) {
+    if (cells > MAX_CELLS) {
       throw new TooMuchException(
           "The list has more than "
-              + MOST_CELLS
+              + MAX_CELLS
               + " cells up to line "
               + number
               + ". Keep only the columns that tell about places.");
@@ -82,7 +82,7 @@ public final class RowCollector {
 
   /** Refuses a line that goes too far to the right. */
   void requireColumn(long number, long column) throws TooMuchException {
-    if (column > MOST_COLUMNS) {
+    if (column > MAX_COLUMNS) {
       throw new TooMuchException(
           "Line "
               + number
@@ -95,7 +95,7 @@ public final class RowCollector {
   /** Counts cells that are looked through for something. */
   void look(long number, long width) throws TooMuchException {
     looks += width;
-    if (looks > MOST_LOOKS) {
+    if (looks > MAX_LOOKS) {
       throw new TooMuchException(
           "The list has formats far to the right of its places, up to line "
               + number
@@ -114,13 +114,13 @@ public final class RowCollector {
       return known;
     }
     textBytes += TEXT_ITSELF + text.length();
-    if (textBytes > MOST_TEXT_BYTES) {
+    if (textBytes > MAX_TEXT_BYTES) {
       throw new TooMuchException(
           "The list has too many different texts"
               + (lines == 0 ? "" : " up to its line " + lines)
               + ". Keep only the columns that tell about places.");
     }
-    if (texts.size() < MOST_TEXTS) {
+    if (texts.size() < MAX_TEXTS) {
       texts.put(text, text);
     }
     return text;

@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record TableFile(List<NamedSheet> sheets, boolean isBook, Map<Charset, String> guessed) {
   /** What the list of the largest house needs twice over. */
-  public static final int MOST_BYTES = 32 << 20;
+  public static final int MAX_BYTES = 32 << 20;
 
   /** Of a workbook with its pictures. */
-  static final int MOST_UNPACKED_BYTES = 256 << 20;
+  static final int MAX_UNPACKED_BYTES = 256 << 20;
 
   /** Thrown for a file that is no table; the message is for who has sent it. */
   public static final class UnreadableException extends IOException {
@@ -39,7 +39,7 @@ public record TableFile(List<NamedSheet> sheets, boolean isBook, Map<Charset, St
 
   /** The bytes of a file. */
   public static byte[] bytes(InputStream file) throws IOException {
-    try (BoundedStream stream = new BoundedStream(file, MOST_BYTES)) {
+    try (BoundedStream stream = new BoundedStream(file, MAX_BYTES)) {
       return stream.readAllBytes();
     } catch (BoundedStream.TooLongException _) {
       throw tooLong();
@@ -80,9 +80,9 @@ public record TableFile(List<NamedSheet> sheets, boolean isBook, Map<Charset, St
   private static RowCollector.TooMuchException tooLong() {
     return new RowCollector.TooMuchException(
         "The list has more than the "
-            + (MOST_BYTES >> 20)
+            + (MAX_BYTES >> 20)
             + " MiB that it may have, or "
-            + (MOST_UNPACKED_BYTES >> 20)
+            + (MAX_UNPACKED_BYTES >> 20)
             + " MiB unpacked with its pictures: keep only the seats in it.");
   }
 

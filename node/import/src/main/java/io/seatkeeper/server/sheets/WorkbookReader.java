@@ -78,7 +78,7 @@ final class WorkbookReader {
       ZipArchiveEntry content = zip.getEntry(OdsReader.CONTENT);
       if (content != null) {
         try (InputStream sheets =
-            new WorkbookStream(zip.getInputStream(content), TableFile.MOST_UNPACKED_BYTES)) {
+            new WorkbookStream(zip.getInputStream(content), TableFile.MAX_UNPACKED_BYTES)) {
           return OdsReader.sheets(sheets, watches, collector);
         }
       }
@@ -109,9 +109,9 @@ final class WorkbookReader {
 
   /** A few packed bytes can be very many, and the texts of a workbook are read as a whole. */
   private static void checkSize(ZipFile zip) throws IOException {
-    long left = TableFile.MOST_UNPACKED_BYTES;
+    long left = TableFile.MAX_UNPACKED_BYTES;
     for (ZipArchiveEntry entry : Collections.list(zip.getEntries())) {
-      long most = entry.getName().endsWith(TEXTS) ? TableFile.MOST_BYTES : left;
+      long most = entry.getName().endsWith(TEXTS) ? TableFile.MAX_BYTES : left;
       InputStream unpacked = zip.getInputStream(entry);
       try (InputStream packed =
           entry.getName().endsWith(XML)

@@ -40,7 +40,7 @@ final class WorkbookXml {
       return;
     }
     try (InputStream file =
-        new WorkbookStream(book.getInputStream(entry), TableFile.MOST_UNPACKED_BYTES)) {
+        new WorkbookStream(book.getInputStream(entry), TableFile.MAX_UNPACKED_BYTES)) {
       XMLStreamReader xml = reader(file);
       List<String> path = new ArrayList<>();
       while (xml.hasNext()) {

@@ -22,7 +22,7 @@ class ArenaTest {
 
   @Test
   void shouldFitIntoOneUpload() {
-    assertThat(DemoArena.drawing()).hasSizeLessThan(DrawingImporter.MOST_BYTES / 4);
+    assertThat(DemoArena.drawing()).hasSizeLessThan(DrawingImporter.MAX_BYTES / 4);
   }
 
   @Test

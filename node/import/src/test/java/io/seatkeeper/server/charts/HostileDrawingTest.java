@@ -130,13 +130,13 @@ class HostileDrawingTest {
   @Test
   void shouldRefuseMoreObjectsThanTheLimit() {
     StringBuilder seats = new StringBuilder();
-    for (int seat = 0; seat <= DrawingImporter.MOST_OBJECTS; seat++) {
+    for (int seat = 0; seat <= DrawingImporter.MAX_OBJECTS; seat++) {
       seats.append(seat == 0 ? "" : ",").append("{'label':").append(seat);
       seats.append(",'x':").append(seat).append(",'y':0,'categoryKey':1}");
     }
     byte[] drawing = json(seatsio("'rows':[" + row("A", seats.toString()) + "]"));
 
-    assertThat(drawing.length).isLessThan(DrawingImporter.MOST_BYTES);
+    assertThat(drawing.length).isLessThan(DrawingImporter.MAX_BYTES);
     assertThat(only(drawing).code()).isEqualTo(ImportError.Code.TOO_MANY_OBJECTS);
   }
 
@@ -181,7 +181,7 @@ class HostileDrawingTest {
     List<ImportError> faults =
         faults(seatsio("'rows':[{'seats':[" + (nameless + ",").repeat(4_999) + nameless + "]}]"));
 
-    assertThat(faults).hasSize(DrawingImporter.MOST_FAULTS);
+    assertThat(faults).hasSize(DrawingImporter.MAX_FAULTS);
     assertThat(faults.getLast().code()).isEqualTo(ImportError.Code.MORE_FAULTS);
     assertThat(faults.getLast().message()).contains("4001");
   }

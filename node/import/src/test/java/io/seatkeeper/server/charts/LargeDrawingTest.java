@@ -83,7 +83,7 @@ class LargeDrawingTest {
   @Test
   void shouldRefuseMoreNamesThanAHouseHas() {
     String rest = "x".repeat(DrawingCursor.LONGEST_NAME - 10);
-    int things = DrawingCursor.MOST_CHARACTERS / DrawingCursor.LONGEST_NAME + 1;
+    int things = DrawingCursor.MAX_CHARACTERS / DrawingCursor.LONGEST_NAME + 1;
     List<ImportError> faults =
         faults(OWN.formatted(list(things, number -> "{'zone':'%010d%s'}".formatted(number, rest))));
 
@@ -99,7 +99,7 @@ class LargeDrawingTest {
   @Test
   void shouldRefuseMoreRoundThingsThanCanBeDrawn() {
     String round = "{'type':'shape','shape':'round','x':0,'y':0,'width':1,'height':1}";
-    int things = DrawingCursor.MOST_CORNERS / GeometryFields.ROUND_CORNERS + 1;
+    int things = DrawingCursor.MAX_CORNERS / GeometryFields.ROUND_CORNERS + 1;
 
     assertThat(faults(OWN.formatted(list(things, _ -> round))))
         .singleElement()
@@ -124,7 +124,7 @@ class LargeDrawingTest {
         .satisfies(
             fault -> {
               assertThat(fault.code()).isEqualTo(ImportError.Code.TOO_MANY_OBJECTS);
-              assertThat(fault.message()).contains(DrawingImporter.MOST_OBJECTS + " objects");
+              assertThat(fault.message()).contains(DrawingImporter.MAX_OBJECTS + " objects");
             });
     assertThat(opened.getLast().rows).isBetween(5_000, 5_500);
   }

@@ -57,7 +57,7 @@ class LargeListTest {
 
   @Test
   void shouldRefuseMoreLinesThanAHouseHasPlaces() {
-    byte[] endless = ("Seat\n" + "1\n".repeat(RowCollector.MOST_LINES + 1)).getBytes(UTF_8);
+    byte[] endless = ("Seat\n" + "1\n".repeat(RowCollector.MAX_LINES + 1)).getBytes(UTF_8);
 
     assertThat(refused(endless).message()).contains("250000 lines");
   }
@@ -91,7 +91,7 @@ class LargeListTest {
   @Test
   void shouldCountPlacesBeforeItMakesThem() {
     StringBuilder seats = new StringBuilder("Section,Row,Seat,Category,Price\n");
-    for (int line = 0; line <= DrawingImporter.MOST_OBJECTS; line++) {
+    for (int line = 0; line <= DrawingImporter.MAX_OBJECTS; line++) {
       seats.append("Block ").append(line / 2_000).append(',').append(line / 50 % 40 + 1);
       seats.append(',').append(line % 50 + 1).append(",Gold,90\n");
     }
@@ -102,7 +102,7 @@ class LargeListTest {
     ImportError error = refused(list);
 
     assertThat(threads.getCurrentThreadAllocatedBytes() - before)
-        .isLessThan(1_500L * DrawingImporter.MOST_OBJECTS);
+        .isLessThan(1_500L * DrawingImporter.MAX_OBJECTS);
     assertThat(error.message()).contains("200000 places up to line 200002");
   }
 
@@ -150,7 +150,7 @@ class LargeListTest {
     byte[] endless =
         book(
             sheet -> {
-              for (int line = 0; line <= RowCollector.MOST_LINES; line++) {
+              for (int line = 0; line <= RowCollector.MAX_LINES; line++) {
                 sheet.value(line, 0, line);
               }
             });
@@ -160,13 +160,13 @@ class LargeListTest {
     ImportError error = refused(endless);
 
     assertThat(threads.getCurrentThreadAllocatedBytes() - before)
-        .isLessThan(300L * RowCollector.MOST_LINES);
+        .isLessThan(300L * RowCollector.MAX_LINES);
     assertThat(error.message()).contains("250000 lines");
   }
 
   @Test
   void shouldReadNoMoreThanItsLimit() {
-    byte[] blanks = new byte[TableFile.MOST_BYTES + 1];
+    byte[] blanks = new byte[TableFile.MAX_BYTES + 1];
 
     assertThat(refused(blanks).message()).contains("32 MiB");
   }

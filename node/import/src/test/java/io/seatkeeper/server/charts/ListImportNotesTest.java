@@ -1,11 +1,11 @@
 package io.seatkeeper.server.charts;
 
-import io.seatkeeper.server.question.ListQuestion;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.charts.ImportResult.Imported;
 import io.seatkeeper.server.charts.ImportResult.Refused;
+import io.seatkeeper.server.question.ListQuestion;
 import io.seatkeeper.server.question.ListQuestion.Choice;
 import java.nio.charset.Charset;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.seatkeeper.server.charts;
 
-import io.seatkeeper.server.question.ListQuestion;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.server.charts.ImportResult.Imported;
 import io.seatkeeper.server.charts.ListOptions.Order;
+import io.seatkeeper.server.question.ListQuestion;
 import io.seatkeeper.server.question.ListQuestion.Choice;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,5 @@
 package io.seatkeeper.server.charts;
 
-import io.seatkeeper.testsupport.Repository;
 import static io.seatkeeper.server.charts.Drawings.imported;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,9 +7,9 @@ import io.seatkeeper.core.chart.Section;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.VenueObject;
 import io.seatkeeper.server.charts.ImportResult.Imported;
+import io.seatkeeper.testsupport.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

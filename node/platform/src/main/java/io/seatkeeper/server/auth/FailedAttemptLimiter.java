@@ -12,9 +12,9 @@ import java.util.concurrent.TimeUnit;
  */
 public final class FailedAttemptLimiter {
   /** Wrong keys that an address may try in a minute. */
-  public static final int MOST_WRONG = 10;
+  public static final int MAX_WRONG = 10;
 
-  static final int MOST_ADDRESSES = 10_000;
+  static final int MAX_ADDRESSES = 10_000;
   private static final long MINUTE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   private final int mostWrong;
@@ -25,13 +25,13 @@ public final class FailedAttemptLimiter {
 
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, Minute> eldest) {
-          return size() > MOST_ADDRESSES;
+          return size() > MAX_ADDRESSES;
         }
       };
 
   /** Tries of keys. */
   public FailedAttemptLimiter() {
-    this(MOST_WRONG);
+    this(MAX_WRONG);
   }
 
   /** Tries of something of which an address may be wrong so often in a minute. */

@@ -25,7 +25,7 @@ import javax.crypto.spec.SecretKeySpec;
  */
 public final class HoldTokenSigner {
   /** The longest text of a token. */
-  public static final int MOST_CHARACTERS = 400;
+  public static final int MAX_CHARACTERS = 400;
 
   /** What the buyers' names begin with that tokens stand in for; shops cannot give such names. */
   public static final String TOKEN_BUYER = TokenLease.UNNAMED;
@@ -149,7 +149,7 @@ public final class HoldTokenSigner {
   }
 
   private static byte[] decode(String text) {
-    if (text.length() > MOST_CHARACTERS) {
+    if (text.length() > MAX_CHARACTERS) {
       throw invalid();
     }
     try {

@@ -27,7 +27,7 @@ import javax.crypto.spec.SecretKeySpec;
  */
 public final class ScannerTokenSigner {
   /** The longest text of a pass. */
-  public static final int MOST_CHARACTERS = 2200;
+  public static final int MAX_CHARACTERS = 2200;
 
   private static final int SIGNATURE_BYTES = 16;
   private static final byte VERSION = 2;
@@ -57,7 +57,7 @@ public final class ScannerTokenSigner {
 
   /** A pass for an entrance. */
   public ScannerToken make(long maker, List<Door> doors, String entrance, Instant until) {
-    ByteBuffer content = ByteBuffer.allocate(MOST_CHARACTERS);
+    ByteBuffer content = ByteBuffer.allocate(MAX_CHARACTERS);
     content.put(VERSION).putInt((int) until.getEpochSecond()).putLong(maker);
     put(content, workspace);
     put(content, entrance);
@@ -147,7 +147,7 @@ public final class ScannerTokenSigner {
   }
 
   private static byte[] decoded(String text) {
-    if (text.length() > MOST_CHARACTERS) {
+    if (text.length() > MAX_CHARACTERS) {
       throw invalid();
     }
     try {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SessionSigner {
   /** The longest text of a session. */
-  static final int MOST_CHARACTERS = 160;
+  static final int MAX_CHARACTERS = 160;
 
   private static final byte VERSION = 2;
   private static final byte HASHED = 1;
@@ -104,7 +104,7 @@ final class SessionSigner {
   }
 
   private static byte[] decode(String text) {
-    if (text.length() > MOST_CHARACTERS || !US_ASCII.newEncoder().canEncode(text)) {
+    if (text.length() > MAX_CHARACTERS || !US_ASCII.newEncoder().canEncode(text)) {
       return new byte[0];
     }
     try {

@@ -56,7 +56,7 @@ public final class AdaptiveAdmission {
   /** By how much more are let in after a group in time, and at most after several in a row. */
   private static final double MORE = 0.1;
 
-  private static final double MOST_MORE = 0.5;
+  private static final double MAX_MORE = 0.5;
 
   /**
    * How many are told to come back in a second for each that can be let in: some of them have gone
@@ -71,7 +71,7 @@ public final class AdaptiveAdmission {
 
   private final RetryAfterSpreader returns = new RetryAfterSpreader();
   private double places = FIRST_PLACES;
-  private double more = MOST_MORE;
+  private double more = MAX_MORE;
   private int inside;
   private int mostInside;
   private boolean full;
@@ -326,7 +326,7 @@ public final class AdaptiveAdmission {
       more = MORE;
     } else if (full) {
       places *= 1 + more;
-      more = Math.min(MOST_MORE, 2 * more);
+      more = Math.min(MAX_MORE, 2 * more);
     }
   }
 

@@ -47,7 +47,7 @@ public final class AdmissionQueue {
   private static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
   private static final long PAUSE_MICROS = 1000;
-  private static final long MOST_SAVED_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+  private static final long MAX_SAVED_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
   private final EventLoopMailbox loop;
   private final AdaptiveAdmission admission;
@@ -61,7 +61,7 @@ public final class AdmissionQueue {
   private boolean turning;
 
   /** What may be spent on turning people away. */
-  private long savedNanos = MOST_SAVED_NANOS;
+  private long savedNanos = MAX_SAVED_NANOS;
 
   private long savedSinceNanos = EventLoopMailbox.nanos();
 
@@ -140,7 +140,7 @@ public final class AdmissionQueue {
 
   private void save(long nowNanos) {
     int share = admission.hasPlace(nowNanos) ? SHARE : SHARE_WHEN_FULL;
-    savedNanos = Math.min(MOST_SAVED_NANOS, savedNanos + (nowNanos - savedSinceNanos) / share);
+    savedNanos = Math.min(MAX_SAVED_NANOS, savedNanos + (nowNanos - savedSinceNanos) / share);
     savedSinceNanos = nowNanos;
   }
 

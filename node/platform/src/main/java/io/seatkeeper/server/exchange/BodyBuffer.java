@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BodyBuffer {
   /** What a packed body may take. */
-  public static final int MOST_PACKED_BYTES = 64 << 20;
+  public static final int MAX_PACKED_BYTES = 64 << 20;
 
   /** The encoding of packed bodies, as the header Content-Encoding names it. */
   public static final String PACKED = "gzip";
@@ -43,7 +43,7 @@ public final class BodyBuffer {
   /** The body of a request that is kept packed. */
   public static BodyBuffer packed(HttpServerRequest request, int mostBytes, BodyBudget budget) {
     return isPacked(request)
-        ? new BodyBuffer(Math.min(mostBytes, MOST_PACKED_BYTES), budget)
+        ? new BodyBuffer(Math.min(mostBytes, MAX_PACKED_BYTES), budget)
         : new BodyBuffer(mostBytes, budget, new BodyCompressor());
   }
 
@@ -63,8 +63,8 @@ public final class BodyBuffer {
   }
 
   private @Nullable Problem keep(byte[] piece) {
-    if (bodyCompressor != null && taken + piece.length > MOST_PACKED_BYTES) {
-      return tooLarge(MOST_PACKED_BYTES);
+    if (bodyCompressor != null && taken + piece.length > MAX_PACKED_BYTES) {
+      return tooLarge(MAX_PACKED_BYTES);
     }
     if (!budget.take(taken, piece.length)) {
       return Problems.overloaded(1);

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * is nearly too much, those pass who have asked little. Knows no clock; safe for concurrent use.
  */
 final class BuyerRateLimiter {
-  private static final int MOST_BUYERS = 65_536;
+  private static final int MAX_BUYERS = 65_536;
 
   private final @Nullable RateBuckets<ClientConnection> connections;
   private final @Nullable RateBuckets<Buyer> buyers;
@@ -38,7 +38,7 @@ final class BuyerRateLimiter {
   }
 
   private static <K> @Nullable RateBuckets<K> buckets(Rate rate) {
-    return rate.isLimited() ? new RateBuckets<>(rate, MOST_BUYERS) : null;
+    return rate.isLimited() ? new RateBuckets<>(rate, MAX_BUYERS) : null;
   }
 
   /**

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * counted.
  */
 final class RateLimiter {
-  private static final int MOST_KEYS = 1024;
+  private static final int MAX_KEYS = 1024;
 
   private final TimeSource time;
   private final TrustedProxies proxies;
@@ -36,7 +36,7 @@ final class RateLimiter {
     this.live = new BuyerRateLimiter(limits.liveBuyer(), limits.liveAddress(), limits.liveTokens());
     this.test = new BuyerRateLimiter(Rate.UNLIMITED, limits.testAddress(), Rate.UNLIMITED);
     this.publicKeys =
-        limits.publicKey().isLimited() ? new RateBuckets<>(limits.publicKey(), MOST_KEYS) : null;
+        limits.publicKey().isLimited() ? new RateBuckets<>(limits.publicKey(), MAX_KEYS) : null;
   }
 
   /** Requests refused since the start. */

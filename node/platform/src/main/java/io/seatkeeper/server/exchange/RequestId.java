@@ -21,7 +21,7 @@ final class RequestId {
   /** Its name in the log. */
   static final String FIELD = "requestId";
 
-  private static final int MOST_CHARACTERS = 48;
+  private static final int MAX_CHARACTERS = 48;
 
   private RequestId() {}
 
@@ -39,7 +39,7 @@ final class RequestId {
   }
 
   static boolean isWellFormed(@Nullable String text) {
-    if (text == null || text.isEmpty() || text.length() > MOST_CHARACTERS) {
+    if (text == null || text.isEmpty() || text.length() > MAX_CHARACTERS) {
       return false;
     }
     for (int index = 0; index < text.length(); index++) {

@@ -26,7 +26,7 @@ final class RequestValidator {
   static final CharSequence SIMULATION = HttpHeaders.createOptimized("seatkeeper-simulation");
 
   private static final String BEARER = "bearer ";
-  private static final int MOST_KEY_CHARACTERS = 64;
+  private static final int MAX_KEY_CHARACTERS = 64;
   private static final Pattern JSON_TYPE =
       Pattern.compile("application/json\\s*(;\\s*charset\\s*=\\s*\"?utf-8\"?\\s*)?");
 
@@ -232,7 +232,7 @@ final class RequestValidator {
     String key = headers.getFirst();
     if (headers.size() > 1
         || key.isEmpty()
-        || key.length() > MOST_KEY_CHARACTERS
+        || key.length() > MAX_KEY_CHARACTERS
         || !key.chars().allMatch(c -> c > 0x20 && c < 0x7F)) {
       throw Problem.of(
               ProblemCode.IDEMPOTENCY_KEY_INVALID,

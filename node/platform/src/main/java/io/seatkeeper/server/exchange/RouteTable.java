@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Every route of the API, found segment by segment; a literal goes before a parameter. */
 public final class RouteTable {
-  private static final int MOST_SEGMENTS = 8;
+  private static final int MAX_SEGMENTS = 8;
 
   private final List<Route> routes;
   private final Place root = new Place();
@@ -92,7 +92,7 @@ public final class RouteTable {
     Place place = root;
     List<String> values = new ArrayList<>(2);
     int start = 1;
-    for (int segments = 0; segments < MOST_SEGMENTS; segments++) {
+    for (int segments = 0; segments < MAX_SEGMENTS; segments++) {
       int end = path.indexOf('/', start);
       String segment = path.substring(start, end < 0 ? path.length() : end);
       Place next = place.literals.get(segment);

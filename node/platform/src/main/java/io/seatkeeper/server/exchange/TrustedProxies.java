@@ -24,8 +24,8 @@ public final class TrustedProxies {
    */
   public static final String CLIENT_PORT = "x-forwarded-client-port";
 
-  private static final int MOST_HOPS = 16;
-  private static final int MOST_PORT = 65_535;
+  private static final int MAX_HOPS = 16;
+  private static final int MAX_PORT = 65_535;
   private static final String FORWARDED_FOR = "x-forwarded-for";
 
   /** What tells that a connection is a proxy's, which sends several callers' requests over it. */
@@ -122,7 +122,7 @@ public final class TrustedProxies {
 
   private static int portOf(String digits) {
     int port = digits.matches("[0-9]{1,5}") ? Integer.parseInt(digits) : 0;
-    return port <= MOST_PORT ? port : 0;
+    return port <= MAX_PORT ? port : 0;
   }
 
   private boolean isGateways(@Nullable SocketAddress own) {
@@ -164,7 +164,7 @@ public final class TrustedProxies {
     }
     String[] told = String.join(",", forwarded).split(",", -1);
     int hops = 0;
-    while (hops < Math.min(told.length, MOST_HOPS) && trusts(client.address())) {
+    while (hops < Math.min(told.length, MAX_HOPS) && trusts(client.address())) {
       ClientConnection before = hop(told[told.length - 1 - hops].strip());
       if (before == null) {
         break;

@@ -31,10 +31,10 @@ import org.slf4j.LoggerFactory;
 /** The HTTP server on its event loops, all on one port. */
 public final class Listeners implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Listeners.class);
-  private static final int MOST_LINE_BYTES = 4096;
+  private static final int MAX_LINE_BYTES = 4096;
 
   /** The largest headers a request may have. */
-  public static final int MOST_HEADER_BYTES = 16 * 1024;
+  public static final int MAX_HEADER_BYTES = 16 * 1024;
 
   private static final int BACKLOG = 8192;
   private static final long SWEEP_MILLIS = 1000;
@@ -138,7 +138,8 @@ public final class Listeners implements AutoCloseable {
    *
    * @throws IOException when it cannot be listened on
    */
-  public Opened openPlain(String host, int port, Handler<HttpServerRequest> handler) throws IOException {
+  public Opened openPlain(String host, int port, Handler<HttpServerRequest> handler)
+      throws IOException {
     SocketAddress address = SocketAddress.inetSocketAddress(port, host);
     HttpServer server =
         started(
@@ -182,8 +183,8 @@ public final class Listeners implements AutoCloseable {
         .setIdleTimeoutUnit(TimeUnit.MILLISECONDS)
         // It would count what all people of a proxy do together: the rules have one of their own.
         .setHttp2RstFloodMaxRstFramePerWindow(0)
-        .setMaxInitialLineLength(MOST_LINE_BYTES)
-        .setMaxHeaderSize(MOST_HEADER_BYTES)
+        .setMaxInitialLineLength(MAX_LINE_BYTES)
+        .setMaxHeaderSize(MAX_HEADER_BYTES)
         // Nobody speaks WebSocket here, and each request would be looked at for it.
         .setPerMessageWebSocketCompressionSupported(false)
         .setPerFrameWebSocketCompressionSupported(false)

@@ -29,7 +29,7 @@ public final class EventMapCache {
   public static final int PAUSE_MILLIS = 20;
 
   /** How many events' maps are kept; the one unused for longest makes room. */
-  public static final int MOST_EVENTS = 256;
+  public static final int MAX_EVENTS = 256;
 
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS);
 
@@ -105,7 +105,7 @@ public final class EventMapCache {
     if (known != null) {
       return known;
     }
-    if (entries.size() >= MOST_EVENTS) {
+    if (entries.size() >= MAX_EVENTS) {
       forgetOldest();
     }
     return entries.computeIfAbsent(event, key -> new Entry(key, shardOf(router, key)));

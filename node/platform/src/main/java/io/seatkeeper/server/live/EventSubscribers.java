@@ -78,7 +78,7 @@ final class EventSubscribers {
   /** Adds a watcher of the event loop that calls. */
   Group join(Context context, LiveFeedWatcher watcher) {
     for (Group group : groups) {
-      if (group.loop == Thread.currentThread() && group.watchers.size() < Group.MOST_WATCHERS) {
+      if (group.loop == Thread.currentThread() && group.watchers.size() < Group.MAX_WATCHERS) {
         group.watchers.add(watcher);
         return group;
       }
@@ -116,8 +116,8 @@ final class EventSubscribers {
    * up.
    */
   static final class Group {
-    private static final int MOST_WATCHERS = 256;
-    private static final int MOST_POSTED = 16;
+    private static final int MAX_WATCHERS = 256;
+    private static final int MAX_POSTED = 16;
 
     private final Thread loop;
     private final Context context;
@@ -131,7 +131,7 @@ final class EventSubscribers {
     }
 
     private void post(Consumer<LiveFeedWatcher> action) {
-      if (posted.incrementAndGet() > MOST_POSTED) {
+      if (posted.incrementAndGet() > MAX_POSTED) {
         lost.set(true);
         posted.decrementAndGet();
         return;

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LiveFeedWatcher {
   /** Messages kept while a whole map is on its way. */
-  private static final int MOST_PENDING = 64;
+  private static final int MAX_PENDING = 64;
 
   private static final int LEAST_QUEUE_BYTES = 64 * 1024;
 
@@ -175,7 +175,7 @@ final class LiveFeedWatcher {
   }
 
   private void keep(EncodedChanges batch) {
-    if (pending.size() >= MOST_PENDING) {
+    if (pending.size() >= MAX_PENDING) {
       pending.clear();
       pendingLost = true;
     }

@@ -29,7 +29,7 @@ final class MissedChangesReader {
   private static final int WELL_KNOWN_STATUSES = 3;
 
   /** A page may be empty while more follow; so many are looked at. */
-  private static final int MOST_PAGES = 64;
+  private static final int MAX_PAGES = 64;
 
   private MissedChangesReader() {}
 
@@ -56,7 +56,7 @@ final class MissedChangesReader {
     int limit = Math.min(most, AuditQuery.LARGEST_LIMIT);
     AuditQuery query = AuditQuery.afterIndex(eventSubscribers.event(), token.index(), limit);
     try {
-      for (int pages = 0; pages < MOST_PAGES; pages++) {
+      for (int pages = 0; pages < MAX_PAGES; pages++) {
         AuditPage page = shard.audit().read(query);
         for (AuditRecord record : page.records()) {
           if (changes.size() == most || !follows(changes, record.change())) {

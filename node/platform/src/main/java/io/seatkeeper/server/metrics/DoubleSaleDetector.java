@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * Safe for concurrent use.
  */
 public final class DoubleSaleDetector implements ChangeListener {
-  static final int MOST_EVENTS = 128;
+  static final int MAX_EVENTS = 128;
 
   private static final String BOOKED = "booked";
 
@@ -129,7 +129,7 @@ public final class DoubleSaleDetector implements ChangeListener {
   }
 
   private synchronized Seats remember(int event) {
-    if (events.size() >= MOST_EVENTS) {
+    if (events.size() >= MAX_EVENTS) {
       events.entrySet().stream()
           .min(Map.Entry.comparingByValue((a, b) -> Long.compare(a.touched, b.touched)))
           .ifPresent(idlest -> events.remove(idlest.getKey()));

@@ -33,8 +33,8 @@ final class EventMetrics implements ChangeListener {
   /** The number of no event. */
   static final int UNKNOWN = 0;
 
-  static final int MOST_NAMED = 50;
-  static final int MOST_WATCHED = 512;
+  static final int MAX_NAMED = 50;
+  static final int MAX_WATCHED = 512;
 
   /** Half of what an event did so long ago counts no more. */
   private static final double HALF_LIFE_NANOS = TimeUnit.MINUTES.toNanos(5);
@@ -110,11 +110,11 @@ final class EventMetrics implements ChangeListener {
 
   private synchronized @Nullable Watched watch(int event) {
     Watched known = events.get(event);
-    if (known != null || events.size() >= MOST_WATCHED) {
+    if (known != null || events.size() >= MAX_WATCHED) {
       return known;
     }
     Watched watched = new Watched();
-    if (named < MOST_NAMED) {
+    if (named < MAX_NAMED) {
       name(watched);
     }
     events.put(event, watched);
@@ -242,7 +242,7 @@ final class EventMetrics implements ChangeListener {
         byScore.reversed().stream().filter(watched -> watched.own != null).toList();
     int place = 0;
     for (Watched candidate : rising) {
-      if (named < MOST_NAMED) {
+      if (named < MAX_NAMED) {
         name(candidate);
       } else if (place < falling.size()
           && candidate.score > LEAD * falling.get(place).score + NOTHING) {
@@ -259,7 +259,7 @@ final class EventMetrics implements ChangeListener {
    * {@value #OTHER} shares the counters of that name.
    */
   private void forget(Map<Integer, String> keys) {
-    boolean full = events.size() >= MOST_WATCHED;
+    boolean full = events.size() >= MAX_WATCHED;
     List<Integer> gone = new ArrayList<>();
     for (Map.Entry<Integer, Watched> event : events.entrySet()) {
       Watched watched = event.getValue();
@@ -280,7 +280,7 @@ final class EventMetrics implements ChangeListener {
   /** As long as there is room, events have their own counters before anything happens to them. */
   private void fill(Map<Integer, String> keys) {
     for (Map.Entry<Integer, String> event : keys.entrySet()) {
-      if (named >= MOST_NAMED) {
+      if (named >= MAX_NAMED) {
         return;
       }
       if (!event.getValue().equals(OTHER)) {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * longest. Safe for concurrent use; counting costs a look-up and an atomic write.
  */
 public final class EventRates implements ChangeListener {
-  static final int MOST_EVENTS = 256;
+  static final int MAX_EVENTS = 256;
 
   private final Map<Integer, Rings> events = new ConcurrentHashMap<>();
   private final LongSupplier nanoTime;
@@ -161,7 +161,7 @@ public final class EventRates implements ChangeListener {
   }
 
   private synchronized Rings remember(int event) {
-    if (events.size() >= MOST_EVENTS && !events.containsKey(event)) {
+    if (events.size() >= MAX_EVENTS && !events.containsKey(event)) {
       Integer idlest = idlest();
       if (idlest != null) {
         events.remove(idlest);

@@ -30,8 +30,8 @@ import java.util.function.ToIntFunction;
 
 /**
  * The metrics of a node, each named {@code seatkeeper_…}, besides those of the JVM and the process;
- * {@code docs/operators/monitoring.md} lists them. Where they are off, nothing is counted or looked up, and
- * what is left is the JVM, the process and the build.
+ * {@code docs/operators/monitoring.md} lists them. Where they are off, nothing is counted or looked
+ * up, and what is left is the JVM, the process and the build.
  */
 public final class MetricRegistry implements AutoCloseable {
   static final String PREFIX = "seatkeeper.";

@@ -16,7 +16,7 @@ import java.util.function.LongSupplier;
  * are gauges, also where an event's own figure never falls.
  */
 final class WaitingRoomMetrics {
-  static final int MOST_NAMED = 50;
+  static final int MAX_NAMED = 50;
 
   private static final String EVENT = "event";
 
@@ -83,7 +83,7 @@ final class WaitingRoomMetrics {
     Shown rest = null;
     for (Shown room : rooms) {
       // An event may be called like the rest: it is among them.
-      if (named < MOST_NAMED && !room.event().equals(EventMetrics.OTHER)) {
+      if (named < MAX_NAMED && !room.event().equals(EventMetrics.OTHER)) {
         show(room, families);
         named++;
       } else {

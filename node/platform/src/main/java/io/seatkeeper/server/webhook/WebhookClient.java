@@ -27,7 +27,7 @@ public final class WebhookClient implements AutoCloseable {
 
   private static final int CONNECT_MILLIS = 5_000;
   private static final long ANSWER_SECONDS = 15;
-  private static final int MOST_FETCHED = 16_384;
+  private static final int MAX_FETCHED = 16_384;
 
   private final TimeSource time;
   private final WebhookUrlPolicy webhookUrlPolicy;
@@ -101,7 +101,7 @@ public final class WebhookClient implements AutoCloseable {
                                 .handler(
                                     part ->
                                         read.appendBuffer(
-                                            read.length() < MOST_FETCHED ? part : Buffer.buffer()))
+                                            read.length() < MAX_FETCHED ? part : Buffer.buffer()))
                                 .end()));
     try {
       answered.toCompletionStage().toCompletableFuture().get(CONNECT_MILLIS, TimeUnit.MILLISECONDS);

@@ -18,7 +18,7 @@ class FailedAttemptLimiterTest {
 
   @Test
   void shouldLetAnAddressTryTenTimesAMinute() {
-    wrong("a", FailedAttemptLimiter.MOST_WRONG - 1, 0);
+    wrong("a", FailedAttemptLimiter.MAX_WRONG - 1, 0);
     assertThat(limiter.waitSeconds("a", 20 * SECOND)).isZero();
 
     wrong("a", 1, 20 * SECOND);
@@ -30,7 +30,7 @@ class FailedAttemptLimiterTest {
 
   @Test
   void shouldCountAnewAfterAMinute() {
-    wrong("a", FailedAttemptLimiter.MOST_WRONG, 0);
+    wrong("a", FailedAttemptLimiter.MAX_WRONG, 0);
 
     wrong("a", 1, 61 * SECOND);
 
@@ -39,7 +39,7 @@ class FailedAttemptLimiterTest {
 
   @Test
   void shouldCountTheSameMistakeOnceAMinute() {
-    wrong("a", FailedAttemptLimiter.MOST_WRONG - 2, 0);
+    wrong("a", FailedAttemptLimiter.MAX_WRONG - 2, 0);
 
     limiter.wrongOnce("a", 7, SECOND);
     limiter.wrongOnce("a", 7, 2 * SECOND);
@@ -51,8 +51,8 @@ class FailedAttemptLimiterTest {
 
   @Test
   void shouldForgetTheAddressThatTriedLongestAgo() {
-    wrong("first", FailedAttemptLimiter.MOST_WRONG, 0);
-    for (int address = 0; address < FailedAttemptLimiter.MOST_ADDRESSES; address++) {
+    wrong("first", FailedAttemptLimiter.MAX_WRONG, 0);
+    for (int address = 0; address < FailedAttemptLimiter.MAX_ADDRESSES; address++) {
       limiter.wrong("address " + address, SECOND);
     }
 

@@ -11,10 +11,10 @@ import org.junit.jupiter.api.Test;
 
 class BodyBufferTest {
   private static final int CHUNK_BYTES = 16 * 1024;
-  private static final int MOST_BYTES = 64 << 20;
+  private static final int MAX_BYTES = 64 << 20;
 
   private static BodyBuffer body() {
-    return new BodyBuffer(MOST_BYTES, new BodyBudget(4L * MOST_BYTES));
+    return new BodyBuffer(MAX_BYTES, new BodyBudget(4L * MAX_BYTES));
   }
 
   @Test
@@ -36,13 +36,13 @@ class BodyBufferTest {
     Buffer chunk = Buffer.buffer(new byte[CHUNK_BYTES]);
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     long before = threads.getCurrentThreadAllocatedBytes();
-    for (int arrived = 0; arrived < MOST_BYTES; arrived += CHUNK_BYTES) {
+    for (int arrived = 0; arrived < MAX_BYTES; arrived += CHUNK_BYTES) {
       bodyBuffer.add(chunk);
     }
     List<byte[]> whole = bodyBuffer.pieces();
     long taken = threads.getCurrentThreadAllocatedBytes() - before;
 
-    assertThat(whole.stream().mapToInt(piece -> piece.length).sum()).isEqualTo(MOST_BYTES);
-    assertThat(taken).isLessThan(5L * MOST_BYTES / 4);
+    assertThat(whole.stream().mapToInt(piece -> piece.length).sum()).isEqualTo(MAX_BYTES);
+    assertThat(taken).isLessThan(5L * MAX_BYTES / 4);
   }
 }

@@ -14,7 +14,7 @@ import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 
 class ReceivedBodyTest {
-  private static final int MOST_BYTES = 3 << 20;
+  private static final int MAX_BYTES = 3 << 20;
 
   private static byte[] gzip(int bytes) throws IOException {
     ByteArrayOutputStream packed = new ByteArrayOutputStream();
@@ -44,18 +44,18 @@ class ReceivedBodyTest {
 
   @Test
   void shouldRefuseWhatIsTooLongUnpacked() throws IOException {
-    ReceivedBody body = new ReceivedBody(pieces(gzip(MOST_BYTES + 1)), true);
+    ReceivedBody body = new ReceivedBody(pieces(gzip(MAX_BYTES + 1)), true);
 
-    assertThatThrownBy(() -> body.requireAtMost(MOST_BYTES))
+    assertThatThrownBy(() -> body.requireAtMost(MAX_BYTES))
         .isInstanceOf(ProblemException.class)
         .hasMessageContaining("3 MiB");
   }
 
   @Test
   void shouldTakeWhatIsJustAsLongAsItMayBe() throws IOException {
-    ReceivedBody body = new ReceivedBody(pieces(gzip(MOST_BYTES)), true);
+    ReceivedBody body = new ReceivedBody(pieces(gzip(MAX_BYTES)), true);
 
-    assertThatCode(() -> body.requireAtMost(MOST_BYTES)).doesNotThrowAnyException();
+    assertThatCode(() -> body.requireAtMost(MAX_BYTES)).doesNotThrowAnyException();
   }
 
   @Test
@@ -65,6 +65,6 @@ class ReceivedBodyTest {
     Arrays.fill(cut, cut.length - 4, cut.length, (byte) 0x7F);
     ReceivedBody body = new ReceivedBody(pieces(cut), true);
 
-    assertThatCode(() -> body.requireAtMost(MOST_BYTES)).doesNotThrowAnyException();
+    assertThatCode(() -> body.requireAtMost(MAX_BYTES)).doesNotThrowAnyException();
   }
 }

@@ -177,17 +177,17 @@ class EventMapCacheTest {
 
   @Test
   void shouldKeepABoundedNumberOfMaps() throws Exception {
-    for (int event = 0; event < 2 * EventMapCache.MOST_EVENTS; event++) {
+    for (int event = 0; event < 2 * EventMapCache.MAX_EVENTS; event++) {
       shard.create(1000 + event, "event-" + event, 1);
       nanos.addAndGet(MILLI);
       cache.read("event-" + event, null).get(60, SECONDS);
     }
     int reads = shard.reads();
     nanos.addAndGet(-MILLI);
-    cache.read("event-" + (2 * EventMapCache.MOST_EVENTS - 1), null).get(60, SECONDS);
+    cache.read("event-" + (2 * EventMapCache.MAX_EVENTS - 1), null).get(60, SECONDS);
 
     assertThat(shard.reads()).as("the newest is still kept").isEqualTo(reads);
-    assertThat(cache.kept()).isEqualTo(EventMapCache.MOST_EVENTS);
+    assertThat(cache.kept()).isEqualTo(EventMapCache.MAX_EVENTS);
   }
 
   @Test

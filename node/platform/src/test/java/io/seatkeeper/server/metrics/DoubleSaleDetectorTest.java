@@ -106,14 +106,14 @@ class DoubleSaleDetectorTest {
 
   @Test
   void shouldRememberABoundedNumberOfEventsAndForgetTheIdlest() {
-    for (int event = 0; event <= DoubleSaleDetector.MOST_EVENTS; event++) {
+    for (int event = 0; event <= DoubleSaleDetector.MAX_EVENTS; event++) {
       hear(change(event, 0, Reason.BOOKED, "booked", "first"));
     }
 
-    hear(change(DoubleSaleDetector.MOST_EVENTS, 0, Reason.BOOKED, "booked", "second"));
+    hear(change(DoubleSaleDetector.MAX_EVENTS, 0, Reason.BOOKED, "booked", "second"));
     hear(change(0, 0, Reason.BOOKED, "booked", "second"));
 
-    assertThat(detector.soldTwice(DoubleSaleDetector.MOST_EVENTS)).isOne();
+    assertThat(detector.soldTwice(DoubleSaleDetector.MAX_EVENTS)).isOne();
     assertThat(detector.soldTwice(0)).isZero();
   }
 }

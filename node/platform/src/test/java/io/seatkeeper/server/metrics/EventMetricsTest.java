@@ -91,10 +91,10 @@ class EventMetricsTest {
       }
       pass(60);
       Map<String, Double> holds = counters("event_holds");
-      assertThat(holds).hasSize(EventMetrics.MOST_NAMED + 1).containsKey("other");
+      assertThat(holds).hasSize(EventMetrics.MAX_NAMED + 1).containsKey("other");
     }
-    assertThat(points("event_objects")).hasSize(5 * (EventMetrics.MOST_NAMED + 1));
-    assertThat(points("event_refusals")).hasSize(EventMetrics.MOST_NAMED + 1);
+    assertThat(points("event_objects")).hasSize(5 * (EventMetrics.MAX_NAMED + 1));
+    assertThat(points("event_refusals")).hasSize(EventMetrics.MAX_NAMED + 1);
   }
 
   @Test

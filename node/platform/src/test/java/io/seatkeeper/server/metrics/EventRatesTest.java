@@ -122,14 +122,14 @@ class EventRatesTest {
   void shouldForgetTheEventThatWasIdleLongest() {
     rates.attempted(0, false);
     passSeconds(1);
-    for (int event = 1; event <= EventRates.MOST_EVENTS; event++) {
+    for (int event = 1; event <= EventRates.MAX_EVENTS; event++) {
       rates.attempted(event, false);
     }
     passSeconds(1);
 
     assertThat(rates.series(0).attempts()).containsOnly(0);
     assertThat(rates.series(1).attempts()).contains(1);
-    assertThat(rates.series(EventRates.MOST_EVENTS).attempts()).contains(1);
+    assertThat(rates.series(EventRates.MAX_EVENTS).attempts()).contains(1);
   }
 
   @Test

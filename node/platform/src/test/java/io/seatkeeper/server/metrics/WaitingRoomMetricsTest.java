@@ -64,7 +64,7 @@ class WaitingRoomMetricsTest {
     Map<String, Double> people = show("people", rooms);
 
     assertThat(people)
-        .hasSize(WaitingRoomMetrics.MOST_NAMED + 1)
+        .hasSize(WaitingRoomMetrics.MAX_NAMED + 1)
         .containsEntry("e59", 59.0)
         .containsEntry("other", 45.0)
         .doesNotContainKey("e9");

@@ -78,8 +78,8 @@ public final class AdminCommand implements Runnable {
         throw new CommandException(
             ExitCode.USAGE,
             config
-                + " has no section 'cluster': this node is alone. docs/operators/cluster.md says how it"
-                + " becomes the first of several.");
+                + " has no section 'cluster': this node is alone. docs/operators/cluster.md says"
+                + " how it becomes the first of several.");
       }
       try (ClusterSetup setup = new ClusterSetup(node)) {
         return order.applyAsInt(setup);
@@ -107,7 +107,7 @@ public final class AdminCommand implements Runnable {
 
     @Override
     public Integer call() {
-      NumberBounds.check("--shards", shards, 1, NodeIdentity.MOST_SHARDS);
+      NumberBounds.check("--shards", shards, 1, NodeIdentity.MAX_SHARDS);
       return carryOut(
           setup -> {
             NodeIdentity identity = setup.init(shards);

@@ -8,7 +8,7 @@ public record Backoff(long firstMillis, long longestMillis, long wellMillis) {
   /** For a node: at once when it ran well, every ten seconds when it cannot run at all. */
   public static final Backoff NODE = new Backoff(250, 10_000, 20_000);
 
-  private static final int MOST_DOUBLINGS = 30;
+  private static final int MAX_DOUBLINGS = 30;
 
   /** {@link #NODE}, with a pause of at least so long before every start. */
   public static Backoff atLeast(long millis) {
@@ -27,7 +27,7 @@ public record Backoff(long firstMillis, long longestMillis, long wellMillis) {
    * @param shortRuns how many runs in a row were too short, the last one included; 0 for none
    */
   long pauseMillis(int shortRuns) {
-    int doublings = Math.clamp(shortRuns - 1, 0, MOST_DOUBLINGS);
+    int doublings = Math.clamp(shortRuns - 1, 0, MAX_DOUBLINGS);
     return Math.min(longestMillis, firstMillis << doublings);
   }
 }

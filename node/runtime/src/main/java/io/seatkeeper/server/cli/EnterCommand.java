@@ -55,7 +55,7 @@ final class EnterCommand extends AdminCommand.Order {
 
   @Override
   public Integer call() {
-    NumberBounds.check("--shards", shards, 1, NodeIdentity.MOST_SHARDS);
+    NumberBounds.check("--shards", shards, 1, NodeIdentity.MAX_SHARDS);
     NumberBounds.check("--seconds", seconds, 1, LONGEST_SECONDS);
     return carryOut(this::enter);
   }

@@ -60,11 +60,11 @@ final class GatewaySettings {
     }
     YamlSection gateway = root.section(GATEWAY);
     List<String> nodes = gateway.texts("nodes");
-    if (nodes.isEmpty() || nodes.size() > GatewayConfig.MOST_NODES) {
+    if (nodes.isEmpty() || nodes.size() > GatewayConfig.MAX_NODES) {
       throw gateway.wrong(
           "nodes",
           "must name the gateway ports ('cluster.gateway-port') of 1 to "
-              + GatewayConfig.MOST_NODES
+              + GatewayConfig.MAX_NODES
               + " data nodes");
     }
     nodes.forEach(address -> ClusterSettings.address(gateway, "nodes", address));
@@ -86,7 +86,7 @@ final class GatewaySettings {
             tls,
             gateway.number("answer-millis", GatewayConfig.ANSWER_MILLIS, 100, 600_000),
             gateway.number(
-                "watchers", GatewayConfig.watchersThatFit(), 1, GatewayConfig.MOST_WATCHERS),
+                "watchers", GatewayConfig.watchersThatFit(), 1, GatewayConfig.MAX_WATCHERS),
             bounds,
             limits.admission(),
             limits.proxies(),

@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
     exitCodeList = {"0:it is live", "1:it is not, or does not answer"})
 public final class HealthCommand implements Callable<Integer> {
   private static final int PATIENCE_MILLIS = 4_000;
-  private static final int MOST_BYTES = 2_000;
+  private static final int MAX_BYTES = 2_000;
 
   @Option(
       names = "--config",
@@ -76,7 +76,7 @@ public final class HealthCommand implements Callable<Integer> {
   /** Its reason, as far as that comes: the status alone is an answer, too. */
   private static String said(HttpURLConnection connection) {
     try (InputStream body = connection.getErrorStream()) {
-      return body == null ? "" : new String(body.readNBytes(MOST_BYTES), UTF_8);
+      return body == null ? "" : new String(body.readNBytes(MAX_BYTES), UTF_8);
     } catch (IOException e) {
       return "and no reason: " + e.getMessage();
     }

@@ -1,8 +1,8 @@
 package io.seatkeeper.server.cli;
 
-import io.seatkeeper.replication.peer.FreePort;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.replication.storage.DataDirectory;
 import java.io.IOException;
 import java.net.URI;
@@ -202,6 +202,11 @@ public record LocalNode(String name, Path folder, String host, int port, int clu
   }
 
   private static int freePortFrom(int port) {
-    return FreePort.from(port).orElseThrow(() -> new CommandException(ExitCode.USAGE, "There is no free port from " + port + " on. Begin with a lower one."));
+    return FreePort.from(port)
+        .orElseThrow(
+            () ->
+                new CommandException(
+                    ExitCode.USAGE,
+                    "There is no free port from " + port + " on. Begin with a lower one."));
   }
 }

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
  * SEATKEEPER_BUILD}, stops the node in order and starts it.
  */
 final class ShellCommandFleet implements ClusterUpgradeTarget.Fleet {
-  private static final long MOST_SECONDS = 120;
+  private static final long MAX_SECONDS = 120;
 
   private final String command;
   private final String previous;
@@ -40,8 +40,8 @@ final class ShellCommandFleet implements ClusterUpgradeTarget.Fleet {
     builder.environment().put("SEATKEEPER_BUILD", build);
     Process process = builder.start();
     try {
-      if (!process.waitFor(MOST_SECONDS, TimeUnit.SECONDS)) {
-        throw new IOException("the command did not end within " + MOST_SECONDS + " s");
+      if (!process.waitFor(MAX_SECONDS, TimeUnit.SECONDS)) {
+        throw new IOException("the command did not end within " + MAX_SECONDS + " s");
       }
       if (process.exitValue() != 0) {
         throw new IOException("the command ended with " + process.exitValue());

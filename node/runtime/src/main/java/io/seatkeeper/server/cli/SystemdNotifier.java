@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 final class SystemdNotifier implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SystemdNotifier.class);
   private static final long STATUS_NANOS = TimeUnit.SECONDS.toNanos(10);
-  private static final int MOST_STATUS_CHARACTERS = 400;
+  private static final int MAX_STATUS_CHARACTERS = 400;
 
   private final String socket;
   private final long watchdogNanos;
@@ -80,7 +80,7 @@ final class SystemdNotifier implements AutoCloseable {
 
   private static String status(String text) {
     String line = text.replaceAll("\\p{Cntrl}", " ");
-    return "STATUS=" + line.substring(0, Math.min(MOST_STATUS_CHARACTERS, line.length()));
+    return "STATUS=" + line.substring(0, Math.min(MAX_STATUS_CHARACTERS, line.length()));
   }
 
   private void tell(String message) {

@@ -24,7 +24,7 @@ final class UnixDatagram {
   /** A {@code sockaddr_un}: two bytes for the family, then the path. */
   private static final int FAMILY_BYTES = 2;
 
-  private static final int MOST_PATH_BYTES = 108;
+  private static final int MAX_PATH_BYTES = 108;
 
   private static final Linker LINKER = Linker.nativeLinker();
   private static final Linker.Option ERRNO = Linker.Option.captureCallState("errno");
@@ -70,12 +70,12 @@ final class UnixDatagram {
   static void send(String path, String message) throws IOException {
     byte[] name = path.getBytes(UTF_8);
     boolean isAbstract = path.startsWith("@");
-    if (name.length == 0 || name.length >= MOST_PATH_BYTES) {
+    if (name.length == 0 || name.length >= MAX_PATH_BYTES) {
       throw new IOException("'" + path + "' is no path of a socket");
     }
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment state = arena.allocate(CALL_STATE);
-      MemorySegment address = arena.allocate(FAMILY_BYTES + MOST_PATH_BYTES, 2);
+      MemorySegment address = arena.allocate(FAMILY_BYTES + MAX_PATH_BYTES, 2);
       address.set(ValueLayout.JAVA_SHORT, 0, (short) AF_UNIX);
       MemorySegment.copy(name, 0, address, ValueLayout.JAVA_BYTE, FAMILY_BYTES, name.length);
       if (isAbstract) {

@@ -1,7 +1,5 @@
 package io.seatkeeper.server.http;
 
-import io.seatkeeper.server.listener.HttpsPort;
-import io.seatkeeper.server.listener.Listeners;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
@@ -13,6 +11,8 @@ import io.seatkeeper.server.certificate.StoredCertificate;
 import io.seatkeeper.server.certificate.StoredCertificate.Issued;
 import io.seatkeeper.server.certificate.StoredCertificate.Proof;
 import io.seatkeeper.server.exchange.CacheHeaders;
+import io.seatkeeper.server.listener.HttpsPort;
+import io.seatkeeper.server.listener.Listeners;
 import io.seatkeeper.server.metrics.MetricRegistry;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.vertx.core.Vertx;

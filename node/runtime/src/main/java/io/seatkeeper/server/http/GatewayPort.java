@@ -1,7 +1,7 @@
 package io.seatkeeper.server.http;
 
-import io.seatkeeper.server.listener.TlsPort;
 import io.seatkeeper.replication.tls.PeerCertificates;
+import io.seatkeeper.server.listener.TlsPort;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.net.KeyCertOptions;

@@ -23,7 +23,7 @@ public record RetryMemory(int outcomes, long windowMillis) {
   /** What is remembered where nobody says it, at least: as much as by older builds. */
   static final int FEWEST_BY_HEAP = 2_000_000;
 
-  private static final int MOST_BY_HEAP = 8_000_000;
+  private static final int MAX_BY_HEAP = 8_000_000;
 
   /** Nodes on equal machines have nearly the same heap, and are to come to the same number. */
   private static final int STEP = 500_000;
@@ -49,6 +49,6 @@ public record RetryMemory(int outcomes, long windowMillis) {
       return outcomes;
     }
     long room = heapBytes / SHARE_OF_HEAP / BYTES / shards;
-    return Math.clamp(room / STEP * STEP, FEWEST_BY_HEAP, MOST_BY_HEAP);
+    return Math.clamp(room / STEP * STEP, FEWEST_BY_HEAP, MAX_BY_HEAP);
   }
 }

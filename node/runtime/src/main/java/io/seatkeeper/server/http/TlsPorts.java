@@ -1,11 +1,11 @@
 package io.seatkeeper.server.http;
 
-import io.seatkeeper.server.listener.HttpsPort;
-import io.seatkeeper.server.listener.TlsPort;
 import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.tls.PeerCertificates;
 import io.seatkeeper.replication.tls.TlsFileException;
 import io.seatkeeper.replication.tls.TlsFiles;
+import io.seatkeeper.server.listener.HttpsPort;
+import io.seatkeeper.server.listener.TlsPort;
 import io.seatkeeper.server.metrics.MetricRegistry;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.seatkeeper.server.auth;
 
-import io.seatkeeper.server.http.OperatorKey;
-import io.seatkeeper.server.http.TestServer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.seatkeeper.server.http.OperatorKey;
+import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;

@@ -1,7 +1,5 @@
 package io.seatkeeper.server.auth;
 
-import io.seatkeeper.server.http.TestShop;
-import io.seatkeeper.server.http.TestServer;
 import static io.seatkeeper.server.http.TestShop.sound;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,7 +8,9 @@ import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.CreateWorkspace;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.command.Request;
+import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
 import java.nio.file.Path;

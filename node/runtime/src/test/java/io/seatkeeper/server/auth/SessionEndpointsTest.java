@@ -1,10 +1,10 @@
 package io.seatkeeper.server.auth;
 
-import io.seatkeeper.server.http.TestServer;
-import io.seatkeeper.server.http.MovingNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.server.http.MovingNode;
+import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.problem.ProblemCode;
 import java.io.IOException;
@@ -251,7 +251,7 @@ class SessionEndpointsTest {
   @Test
   void shouldBoundTheWrongKeysOfAnAddress() {
     try (TestServer node = TestServer.start(directory.resolve("tried"))) {
-      for (int attempt = 0; attempt < FailedAttemptLimiter.MOST_WRONG; attempt++) {
+      for (int attempt = 0; attempt < FailedAttemptLimiter.MAX_WRONG; attempt++) {
         assertRefused(logIn(node, "sk_test_" + "x".repeat(32), Map.of()), ProblemCode.KEY_UNKNOWN);
       }
 

@@ -1,6 +1,5 @@
 package io.seatkeeper.server.cli;
 
-import io.seatkeeper.testsupport.Repository;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -12,6 +11,7 @@ import io.seatkeeper.server.exchange.Rate;
 import io.seatkeeper.server.exchange.RateLimits;
 import io.seatkeeper.server.exchange.TrustedProxies;
 import io.seatkeeper.server.http.HttpsSettings;
+import io.seatkeeper.testsupport.Repository;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -1,11 +1,11 @@
 package io.seatkeeper.server.cli;
 
-import io.seatkeeper.testsupport.Repository;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.seatkeeper.server.mail.MailSettings;
 import io.seatkeeper.server.mail.MailSettings.Security;
+import io.seatkeeper.testsupport.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

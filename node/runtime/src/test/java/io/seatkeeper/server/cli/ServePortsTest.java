@@ -1,10 +1,10 @@
 package io.seatkeeper.server.cli;
 
-import io.seatkeeper.replication.peer.FreePort;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.sun.net.httpserver.HttpServer;
+import io.seatkeeper.replication.peer.FreePort;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,6 +1,5 @@
 package io.seatkeeper.server.cli;
 
-import io.seatkeeper.replication.peer.FreePort;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatNoException;
@@ -8,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 import io.seatkeeper.replication.Build;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.cluster.PeerStatus;
+import io.seatkeeper.replication.peer.FreePort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

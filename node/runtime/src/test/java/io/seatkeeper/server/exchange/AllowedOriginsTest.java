@@ -1,9 +1,9 @@
 package io.seatkeeper.server.exchange;
 
-import io.seatkeeper.server.http.TestServer;
-import io.seatkeeper.server.http.SeatkeeperServer;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.server.http.SeatkeeperServer;
+import io.seatkeeper.server.http.TestServer;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

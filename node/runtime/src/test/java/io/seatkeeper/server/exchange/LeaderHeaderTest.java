@@ -1,10 +1,10 @@
 package io.seatkeeper.server.exchange;
 
-import io.seatkeeper.server.http.MovingNode;
-import io.seatkeeper.server.http.TestShop;
-import io.seatkeeper.server.http.TestServer;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.server.http.MovingNode;
+import io.seatkeeper.server.http.TestServer;
+import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package io.seatkeeper.server.exchange;
 
-import io.seatkeeper.server.http.TestServer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.NodeConfig.Batching;
+import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,7 +1,5 @@
 package io.seatkeeper.server.exchange;
 
-import io.seatkeeper.server.http.ServerConfig;
-import io.seatkeeper.server.http.TestServer;
 import static io.seatkeeper.server.http.TestShop.sound;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,6 +7,8 @@ import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.peer.FreePort;
+import io.seatkeeper.server.http.ServerConfig;
+import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;

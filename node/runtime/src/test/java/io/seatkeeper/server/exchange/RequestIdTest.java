@@ -1,11 +1,11 @@
 package io.seatkeeper.server.exchange;
 
-import io.seatkeeper.server.http.ServerConfig;
-import io.seatkeeper.server.http.TestVenue;
-import io.seatkeeper.server.http.TestServer;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.server.http.ServerConfig;
+import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.http.TestVenue;
 import io.seatkeeper.server.telemetry.CapturedLog;
 import io.seatkeeper.server.telemetry.Telemetry;
 import io.seatkeeper.testsupport.Until;

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** One target given to Jazzer for some seconds, in a JVM of its own. */
 final class JazzerRun {
   private static final int START_SECONDS = 300;
-  private static final int MOST_BYTES = 8192;
+  private static final int MAX_BYTES = 8192;
   private static final int SECONDS_AN_INPUT = 120;
   private static final int MEMORY_MEGABYTES = 512;
   private static final Pattern SOUND = Pattern.compile("(?m)^#(\\d+)\\s+INITED");
@@ -91,7 +91,7 @@ final class JazzerRun {
         "-runs=" + Math.min(inputs, Integer.MAX_VALUE),
         "-max_total_time=" + seconds,
         "-seed=" + seed,
-        "-max_len=" + MOST_BYTES,
+        "-max_len=" + MAX_BYTES,
         "-timeout=" + SECONDS_AN_INPUT,
         "-rss_limit_mb=0",
         "-print_final_stats=1",
@@ -113,7 +113,9 @@ final class JazzerRun {
         String input = Base64.getEncoder().encodeToString(Files.readAllBytes(file));
         text.append("The input is ").append(file).append(", in base64 ").append(input);
         text.append(
-            "\nReplay it: mvn -pl node/runtime -am verify -Dtest=FuzzTest -Dseatkeeper.fuzz.target=");
+            "\n"
+                + "Replay it: mvn -pl node/runtime -am verify -Dtest=FuzzTest"
+                + " -Dseatkeeper.fuzz.target=");
         text.append(target.name()).append(" -Dseatkeeper.fuzz.input=").append(input);
       }
     }

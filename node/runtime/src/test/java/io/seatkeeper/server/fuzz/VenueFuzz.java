@@ -13,7 +13,7 @@ import java.util.zip.Inflater;
 /** Venues, as charts travel in the log, from inside what deflates them. */
 public final class VenueFuzz {
   private static final int HEAD_BYTES = 5;
-  private static final int MOST_BYTES = 1 << 20;
+  private static final int MAX_BYTES = 1 << 20;
 
   private VenueFuzz() {}
 
@@ -48,7 +48,7 @@ public final class VenueFuzz {
   private static byte[] inflated(byte[] venue) {
     try (Inflater inflater = new Inflater()) {
       inflater.setInput(venue, HEAD_BYTES, venue.length - HEAD_BYTES);
-      byte[] message = new byte[MOST_BYTES];
+      byte[] message = new byte[MAX_BYTES];
       return Arrays.copyOf(message, inflater.inflate(message));
     } catch (DataFormatException e) {
       throw new IllegalStateException("the golden venue is deflated", e);

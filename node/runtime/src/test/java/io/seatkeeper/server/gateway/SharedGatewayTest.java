@@ -2,8 +2,8 @@ package io.seatkeeper.server.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.replication.tls.TlsFiles;
 import io.seatkeeper.replication.peer.FreePort;
+import io.seatkeeper.replication.tls.TlsFiles;
 import io.seatkeeper.server.exchange.AllowedOrigins;
 import io.seatkeeper.server.exchange.HttpBounds;
 import io.seatkeeper.server.exchange.Rate;

@@ -2,10 +2,10 @@ package io.seatkeeper.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.api.setup.OutsideSettings;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.payment.PaymentSettings;
-import io.seatkeeper.replication.peer.FreePort;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

@@ -1,14 +1,12 @@
 package io.seatkeeper.server.http;
 
-import io.seatkeeper.server.listener.ConnectionLimits;
-import io.seatkeeper.server.listener.Listeners;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.replication.tls.PeerCertificates;
 import io.seatkeeper.replication.tls.TlsFiles;
-import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.exchange.AdmissionQueue;
 import io.seatkeeper.server.exchange.AllowedOrigins;
 import io.seatkeeper.server.exchange.EventLoopMailbox;
@@ -18,6 +16,8 @@ import io.seatkeeper.server.exchange.RequestListener;
 import io.seatkeeper.server.exchange.TrustedProxies;
 import io.seatkeeper.server.gateway.GatewayConfig;
 import io.seatkeeper.server.gateway.GatewayServer;
+import io.seatkeeper.server.listener.ConnectionLimits;
+import io.seatkeeper.server.listener.Listeners;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;

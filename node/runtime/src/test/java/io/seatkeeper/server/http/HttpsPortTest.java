@@ -3,8 +3,8 @@ package io.seatkeeper.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import io.seatkeeper.replication.tls.TlsFiles;
 import io.seatkeeper.replication.peer.FreePort;
+import io.seatkeeper.replication.tls.TlsFiles;
 import io.seatkeeper.testsupport.Until;
 import java.io.InputStream;
 import java.net.Socket;

@@ -1,18 +1,18 @@
 package io.seatkeeper.server.listener;
 
-import io.seatkeeper.server.http.TestCertificates;
-import io.seatkeeper.server.http.SharedConnection;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.replication.tls.PeerCertificates;
 import io.seatkeeper.replication.tls.TlsFiles;
-import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.exchange.AdmissionQueue;
 import io.seatkeeper.server.exchange.EventLoopMailbox;
 import io.seatkeeper.server.exchange.HttpBounds;
 import io.seatkeeper.server.exchange.RequestListener;
 import io.seatkeeper.server.exchange.TrustedProxies;
+import io.seatkeeper.server.http.SharedConnection;
+import io.seatkeeper.server.http.TestCertificates;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;

@@ -1,15 +1,15 @@
 package io.seatkeeper.server.listener;
 
-import io.seatkeeper.server.http.TestCertificates;
-import io.seatkeeper.server.http.HttpsSettings;
-import io.seatkeeper.server.http.SharedConnection;
-import io.seatkeeper.server.http.TestServer;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.replication.tls.TlsFiles;
 import io.seatkeeper.replication.peer.FreePort;
+import io.seatkeeper.replication.tls.TlsFiles;
 import io.seatkeeper.server.exchange.RateLimits;
 import io.seatkeeper.server.exchange.TrustedProxies;
+import io.seatkeeper.server.http.HttpsSettings;
+import io.seatkeeper.server.http.SharedConnection;
+import io.seatkeeper.server.http.TestCertificates;
+import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

@@ -1,9 +1,5 @@
 package io.seatkeeper.server.metrics;
 
-import io.seatkeeper.testsupport.Repository;
-import io.seatkeeper.server.http.TestCertificates;
-import io.seatkeeper.server.http.HttpsSettings;
-import io.seatkeeper.server.http.TestServer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,10 +7,14 @@ import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.backup.BackupSettings;
 import io.seatkeeper.replication.cluster.ClusterSetup;
+import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.tls.TlsFiles;
-import io.seatkeeper.replication.peer.FreePort;
+import io.seatkeeper.server.http.HttpsSettings;
+import io.seatkeeper.server.http.TestCertificates;
+import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.telemetry.Telemetry;
+import io.seatkeeper.testsupport.Repository;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -12,6 +12,7 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.cluster.ClusterSetup;
+import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.replication.time.AdjustableTime;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.http.ServerConfig;
@@ -19,7 +20,6 @@ import io.seatkeeper.server.http.TestPost;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.payment.PaymentSettings;
-import io.seatkeeper.replication.peer.FreePort;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -43,7 +43,7 @@ final class ModelNode implements AutoCloseable {
   /** More than a webhook's retry queue holds. */
   static final int SPARE_SEATS = 110;
 
-  private static final int MOST_RUNS = 40;
+  private static final int MAX_RUNS = 40;
 
   final List<Workspace> workspaces = new ArrayList<>();
   final TestPost post = TestPost.open();
@@ -154,7 +154,7 @@ final class ModelNode implements AutoCloseable {
 
   /** Whether the next run needs a new node: a node goes live only once. */
   boolean isUsedUp() {
-    return runs == MOST_RUNS || workspaces.getFirst().isLive();
+    return runs == MAX_RUNS || workspaces.getFirst().isLive();
   }
 
   void restart() {

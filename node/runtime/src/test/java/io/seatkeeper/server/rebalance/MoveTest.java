@@ -1,13 +1,13 @@
 package io.seatkeeper.server.rebalance;
 
-import io.seatkeeper.server.http.MovingNode;
-import io.seatkeeper.server.http.TestServer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.server.http.MovingNode;
+import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.testsupport.Until;
 import java.io.BufferedReader;

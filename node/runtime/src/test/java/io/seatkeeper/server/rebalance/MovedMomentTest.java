@@ -1,7 +1,5 @@
 package io.seatkeeper.server.rebalance;
 
-import io.seatkeeper.server.http.MovingNode;
-import io.seatkeeper.server.http.TestServer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.GroupState;
@@ -13,6 +11,8 @@ import io.seatkeeper.replication.backup.BackupSettings;
 import io.seatkeeper.replication.backup.PointInTimeRestore;
 import io.seatkeeper.replication.backup.RestorePoint;
 import io.seatkeeper.replication.node.Node;
+import io.seatkeeper.server.http.MovingNode;
+import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.testsupport.Until;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,5 @@
 package io.seatkeeper.server.telemetry;
 
-import io.seatkeeper.server.http.ServerConfig;
-import io.seatkeeper.server.http.TestServer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.opentelemetry.proto.trace.v1.Span.SpanKind;
@@ -9,10 +7,12 @@ import io.seatkeeper.replication.CausalToken;
 import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.cluster.ClusterSetup;
+import io.seatkeeper.replication.peer.FreePort;
+import io.seatkeeper.server.http.ServerConfig;
+import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.telemetry.Collector.Told;
 import io.seatkeeper.testsupport.Until;
-import io.seatkeeper.replication.peer.FreePort;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

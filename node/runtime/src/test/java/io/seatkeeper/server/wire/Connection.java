@@ -18,7 +18,7 @@ import java.util.Map;
 /** A connection that says anything, and reads one HTTP answer at a time. */
 final class Connection implements Closeable {
   private static final int PATIENCE_MILLIS = 60_000;
-  private static final int MOST_BYTES = 4 << 20;
+  private static final int MAX_BYTES = 4 << 20;
 
   private final Socket socket;
   private final InputStream in;
@@ -82,7 +82,7 @@ final class Connection implements Closeable {
       return "";
     }
     int bytes = Integer.parseInt(length);
-    if (bytes > MOST_BYTES) {
+    if (bytes > MAX_BYTES) {
       throw new IOException("an answer of " + bytes + " bytes");
     }
     byte[] body = in.readNBytes(bytes);

@@ -3,6 +3,8 @@ package io.seatkeeper.server.wire;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.server.api.KeyRequests;
+import io.seatkeeper.server.api.cluster.BackupResponses;
+import io.seatkeeper.server.api.cluster.ClusterResponses;
 import io.seatkeeper.server.api.events.DeletionBodies;
 import io.seatkeeper.server.api.events.EventRequests;
 import io.seatkeeper.server.api.receipts.SellerRequests;
@@ -11,8 +13,6 @@ import io.seatkeeper.server.api.seats.SeatRequests;
 import io.seatkeeper.server.api.shows.EventCancellationBodies;
 import io.seatkeeper.server.api.shows.ShowRequests;
 import io.seatkeeper.server.api.texts.TextRequests;
-import io.seatkeeper.server.api.cluster.BackupResponses;
-import io.seatkeeper.server.api.cluster.ClusterResponses;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.http.TestServer;

@@ -15,19 +15,19 @@ import java.util.stream.Stream;
  * leave out a name of a real person does no harm: a greeting needs none.
  */
 public final class GreetingName {
-  private static final int MOST_LETTERS = 60;
-  private static final int MOST_WORDS = 6;
+  private static final int MAX_LETTERS = 60;
+  private static final int MAX_WORDS = 6;
 
   /** More digits are a telephone number, or a code. */
-  private static final int MOST_DIGITS = 5;
+  private static final int MAX_DIGITS = 5;
 
   /** Chinese and Japanese sentences have few characters, and no spaces. */
-  private static final int MOST_IDEOGRAPHS = 16;
+  private static final int MAX_IDEOGRAPHS = 16;
 
   /** Sentences have words without a capital, as short names have that are typed in haste. */
-  private static final int MOST_PLAIN_WORDS = 2;
+  private static final int MAX_PLAIN_WORDS = 2;
 
-  private static final int MOST_WORDS_IN_HASTE = 3;
+  private static final int MAX_WORDS_IN_HASTE = 3;
 
   /** They belong to names in the scripts of Persian, Hindi and others. */
   private static final Pattern JOINERS = Pattern.compile("[\\x{200C}\\x{200D}]");
@@ -72,9 +72,9 @@ public final class GreetingName {
   }
 
   private static boolean isLong(String name) {
-    return name.codePointCount(0, name.length()) > MOST_LETTERS
-        || name.codePoints().filter(Character::isDigit).count() > MOST_DIGITS
-        || name.codePoints().filter(GreetingName::isIdeograph).count() > MOST_IDEOGRAPHS;
+    return name.codePointCount(0, name.length()) > MAX_LETTERS
+        || name.codePoints().filter(Character::isDigit).count() > MAX_DIGITS
+        || name.codePoints().filter(GreetingName::isIdeograph).count() > MAX_IDEOGRAPHS;
   }
 
   private static boolean isIdeograph(int letter) {
@@ -88,8 +88,8 @@ public final class GreetingName {
     List<String> words =
         Stream.of(name.split("\\s+")).filter(word -> !BETWEEN.contains(word)).toList();
     long plain = words.stream().filter(GreetingName::isPlain).count();
-    return words.size() > MOST_WORDS
-        || (plain > MOST_PLAIN_WORDS && words.size() > MOST_WORDS_IN_HASTE)
+    return words.size() > MAX_WORDS
+        || (plain > MAX_PLAIN_WORDS && words.size() > MAX_WORDS_IN_HASTE)
         || SENTENCE_END.matcher(name).find();
   }
 

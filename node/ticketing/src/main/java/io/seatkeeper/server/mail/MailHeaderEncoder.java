@@ -11,10 +11,10 @@ import java.util.stream.Collectors;
 /** Encodes the text of mail headers as RFC 5322 and RFC 2047 require. */
 final class MailHeaderEncoder {
   /** An encoded word has 75 characters at most. */
-  private static final int MOST_BYTES = 45;
+  private static final int MAX_BYTES = 45;
 
   /** The mail client takes no header of several lines, and a line has 998 characters at most. */
-  private static final int MOST_WORDS = 12;
+  private static final int MAX_WORDS = 12;
 
   private static final Pattern BREAKS = Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp} ]+");
   private static final Pattern PLAIN = Pattern.compile("[ -~]*");
@@ -60,7 +60,7 @@ final class MailHeaderEncoder {
     int bytes = 0;
     for (int letter : line.codePoints().toArray()) {
       int more = Character.toString(letter).getBytes(UTF_8).length;
-      if (bytes + more > MOST_BYTES) {
+      if (bytes + more > MAX_BYTES) {
         words.add(encodedWord(part));
         part.setLength(0);
         bytes = 0;
@@ -69,7 +69,7 @@ final class MailHeaderEncoder {
       bytes += more;
     }
     words.add(encodedWord(part));
-    return words.stream().limit(MOST_WORDS).collect(Collectors.joining(" "));
+    return words.stream().limit(MAX_WORDS).collect(Collectors.joining(" "));
   }
 
   private static String encodedWord(CharSequence text) {

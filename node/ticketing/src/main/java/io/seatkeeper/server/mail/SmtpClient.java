@@ -52,7 +52,7 @@ public final class SmtpClient implements AutoCloseable {
   private static final long ANSWER_SECONDS = 600;
 
   /** Some servers write whole pages. */
-  private static final int MOST_REASON = 500;
+  private static final int MAX_REASON = 500;
 
   /** The client's words for a letter that is larger than the server had said it takes. */
   private static final String TOO_LARGE = "message exceeds allowed size limit";
@@ -161,7 +161,7 @@ public final class SmtpClient implements AutoCloseable {
   }
 
   private static String shortened(String reason) {
-    return reason.length() > MOST_REASON ? reason.substring(0, MOST_REASON) + "…" : reason;
+    return reason.length() > MAX_REASON ? reason.substring(0, MAX_REASON) + "…" : reason;
   }
 
   /** What the client would make of names and subjects breaks letters apart. */

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ApprovalExtension {
   /** What an approval with a phone takes at the most. */
-  static final long MOST_MILLIS = 300_000;
+  static final long MAX_MILLIS = 300_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(ApprovalExtension.class);
 
@@ -46,7 +46,7 @@ final class ApprovalExtension {
   }
 
   private static long wantedMillis(Ordered ordered) {
-    return Math.min(MOST_MILLIS, ordered.longestHoldMillis());
+    return Math.min(MAX_MILLIS, ordered.longestHoldMillis());
   }
 
   /** Whether somebody approves the payment, and has little time left. */

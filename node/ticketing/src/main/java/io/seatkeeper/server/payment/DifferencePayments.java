@@ -28,9 +28,9 @@ final class DifferencePayments {
   private static final Logger LOG = LoggerFactory.getLogger(DifferencePayments.class);
 
   /** Declined payments stay over, so that each try has a payment of its own. */
-  private static final int MOST_TRIES = 20;
+  private static final int MAX_TRIES = 20;
 
-  private static final int MOST_STEPS = 4;
+  private static final int MAX_STEPS = 4;
 
   private final OrderSteps orders;
   private final ProviderCalls calls;
@@ -50,7 +50,7 @@ final class DifferencePayments {
       Card card,
       @Nullable RequestKey key)
       throws InterruptedException {
-    for (int tried = 0; tried < MOST_TRIES; tried++) {
+    for (int tried = 0; tried < MAX_TRIES; tried++) {
       DifferenceAttempt attempt = DifferenceAttempt.of(ordered.order(), tried);
       Charge charge = charge(order, ordered, attempt);
       Standing known = calls.ask(() -> provider.find(charge));
@@ -100,7 +100,7 @@ final class DifferencePayments {
       @Nullable RequestKey key)
       throws InterruptedException {
     Standing standing = first;
-    for (int steps = 0; steps < MOST_STEPS; steps++) {
+    for (int steps = 0; steps < MAX_STEPS; steps++) {
       Standing next =
           switch (standing) {
             case Authorised(String payment) when owes(charge.name(), attempt) ->

@@ -25,7 +25,7 @@ public final class LostDisputes {
   private static final String PREFIX = "dispute/";
 
   /** An order of several events is made cheaper in each. */
-  private static final int MOST_STEPS = 100;
+  private static final int MAX_STEPS = 100;
 
   private final OrderSteps orders;
 
@@ -43,7 +43,7 @@ public final class LostDisputes {
 
   /** Takes the steps that are missing: somebody may have told of the dispute before. */
   void settle(OrderName name, Dispute dispute) throws InterruptedException {
-    for (int steps = 0; steps < MOST_STEPS; steps++) {
+    for (int steps = 0; steps < MAX_STEPS; steps++) {
       Ordered ordered = orders.findLatest(name);
       Step step = ordered == null ? null : next(ordered.order(), dispute);
       if (step == null) {

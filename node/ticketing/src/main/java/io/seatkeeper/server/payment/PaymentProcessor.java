@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class PaymentProcessor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PaymentProcessor.class);
-  private static final int MOST_STEPS = 8;
+  private static final int MAX_STEPS = 8;
   private static final int TRIES = 5;
   private static final long PAUSE_MILLIS = 200;
 
@@ -274,7 +274,7 @@ public final class PaymentProcessor implements AutoCloseable {
       throws InterruptedException {
     Ordered ordered = first;
     Standing standing = firstStanding;
-    for (int steps = 0; steps < MOST_STEPS; steps++) {
+    for (int steps = 0; steps < MAX_STEPS; steps++) {
       NextPaymentStep.Step step = NextPaymentStep.next(ordered.order(), standing);
       if (step == NextPaymentStep.Step.NOTHING) {
         ApprovalExtension.give(orders, name, ordered, standing);

@@ -26,12 +26,12 @@ public final class PaymentReconciler implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PaymentReconciler.class);
 
   private static final String NAME = "payment-settler";
-  private static final int MOST_AT_ONCE = 64;
+  private static final int MAX_AT_ONCE = 64;
 
   /** Of so many orders, one is of those that have to wait while others are due. */
   private static final int PATIENT_EVERY = 8;
 
-  private static final long MOST_EVERY_MILLIS = 1_000;
+  private static final long MAX_EVERY_MILLIS = 1_000;
 
   private static final List<Urgency> URGENT_FIRST = List.of(Urgency.values());
   private static final List<Urgency> PATIENT_FIRST = URGENT_FIRST.reversed();
@@ -41,7 +41,7 @@ public final class PaymentReconciler implements AutoCloseable {
   private final List<ReconciliationSchedule> watches;
   private final long everyMillis;
   private final AtomicLong asked = new AtomicLong();
-  private final Semaphore slots = new Semaphore(MOST_AT_ONCE);
+  private final Semaphore slots = new Semaphore(MAX_AT_ONCE);
   private @Nullable ScheduledTask upkeep;
 
   /** Orders begun with; the settler's thread alone counts them. */
@@ -58,7 +58,7 @@ public final class PaymentReconciler implements AutoCloseable {
     this.payments = payments;
     this.watches =
         shards.stream().map(shard -> new ReconciliationSchedule(shard, settleAfter, time)).toList();
-    this.everyMillis = Math.clamp(settleAfter.toMillis() / 2, 1, MOST_EVERY_MILLIS);
+    this.everyMillis = Math.clamp(settleAfter.toMillis() / 2, 1, MAX_EVERY_MILLIS);
   }
 
   public void start(Scheduler scheduler) {

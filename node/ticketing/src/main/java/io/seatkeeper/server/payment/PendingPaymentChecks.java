@@ -15,21 +15,21 @@ import org.slf4j.LoggerFactory;
 final class PendingPaymentChecks implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PendingPaymentChecks.class);
   private static final int MOST = 10_000;
-  private static final int MOST_AT_ONCE = 64;
+  private static final int MAX_AT_ONCE = 64;
   private static final long PAUSE_MILLIS = 1_000;
 
   /** Every nine minutes in the end. */
-  private static final int MOST_DOUBLINGS = 9;
+  private static final int MAX_DOUBLINGS = 9;
 
   /** With these pauses, a day. */
-  private static final int MOST_SILENCES = 180;
+  private static final int MAX_SILENCES = 180;
 
   private final Look look;
 
   /** The hints at each order that came since it was looked after last. */
   private final Map<OrderName, Semaphore> hints = new ConcurrentHashMap<>();
 
-  private final Semaphore looking = new Semaphore(MOST_AT_ONCE, true);
+  private final Semaphore looking = new Semaphore(MAX_AT_ONCE, true);
   private volatile boolean closed;
 
   /** Looks after an order's payment. */
@@ -69,8 +69,8 @@ final class PendingPaymentChecks implements AutoCloseable {
   private void keep(OrderName order, Semaphore hint) {
     try {
       int silences = 0;
-      while (silences < MOST_SILENCES) {
-        long pauseMillis = PAUSE_MILLIS << Math.min(silences, MOST_DOUBLINGS);
+      while (silences < MAX_SILENCES) {
+        long pauseMillis = PAUSE_MILLIS << Math.min(silences, MAX_DOUBLINGS);
         boolean hinted = hint.tryAcquire(pauseMillis, TimeUnit.MILLISECONDS);
         if (closed) {
           return;

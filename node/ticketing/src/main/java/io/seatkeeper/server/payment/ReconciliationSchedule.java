@@ -28,13 +28,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReconciliationSchedule extends LeaderOrderTracker {
   /** Fourteen times the first wait, doubled each time, are a day. */
-  private static final int MOST_ASKS = 14;
+  private static final int MAX_ASKS = 14;
 
   /** With the usual first wait of five seconds, every eleven minutes in the end. */
-  private static final int MOST_DOUBLINGS = 7;
+  private static final int MAX_DOUBLINGS = 7;
 
   /** With these waits, one more day. */
-  private static final int MOST_SILENCES = 135;
+  private static final int MAX_SILENCES = 135;
 
   private static final long LOOKED_BACK_MILLIS = Duration.ofDays(1).toMillis();
 
@@ -161,7 +161,7 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
   private long waitNanos(OrderState state, int asks, int silences) {
     return switch (state) {
       // It may be one that the shop was paid for itself, of which the provider never hears.
-      case CONFIRMED -> waitNanos << Math.min(asks + silences, MOST_DOUBLINGS);
+      case CONFIRMED -> waitNanos << Math.min(asks + silences, MAX_DOUBLINGS);
       case OPEN -> (3 * waitNanos) << Math.min(asks + silences, 2);
       case EXPIRED, CANCELLED, VOIDED, FAILED, REFUND_DUE -> waitAfterEndNanos(asks, silences);
       case CAPTURED, REFUNDED -> -1;
@@ -169,10 +169,10 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
   }
 
   private long waitAfterEndNanos(int asks, int silences) {
-    if (asks >= MOST_ASKS || silences > MOST_SILENCES) {
+    if (asks >= MAX_ASKS || silences > MAX_SILENCES) {
       return -1;
     }
-    return waitNanos << (silences == 0 ? asks : Math.min(silences, MOST_DOUBLINGS));
+    return waitNanos << (silences == 0 ? asks : Math.min(silences, MAX_DOUBLINGS));
   }
 
   @Override
@@ -206,7 +206,7 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
     }
     long sinceMillis = Math.max(0, shard.read(ShardView::wallMillis) - order.changedWallMillis());
     long waits = TimeUnit.MILLISECONDS.toNanos(sinceMillis) / waitNanos;
-    return Math.min(MOST_ASKS - 1, Long.SIZE - 1 - Long.numberOfLeadingZeros(waits + 1));
+    return Math.min(MAX_ASKS - 1, Long.SIZE - 1 - Long.numberOfLeadingZeros(waits + 1));
   }
 
   private static List<OrderView> unsettled(ShardView view, int event) {

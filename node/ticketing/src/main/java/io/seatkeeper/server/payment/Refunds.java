@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 /** Returns the money of orders through the provider that took it. */
 final class Refunds {
   /** Refunds after which somebody has to ask again. */
-  private static final int MOST_PARTS = 8;
+  private static final int MAX_PARTS = 8;
 
   private final OrderSteps orders;
   private final Providers providers;
@@ -112,7 +112,7 @@ final class Refunds {
   private void refundParts(OrderName name, Ordered first, PaymentProvider provider)
       throws InterruptedException {
     Ordered ordered = first;
-    for (int parts = 0; parts < MOST_PARTS && ordered != null; parts++) {
+    for (int parts = 0; parts < MAX_PARTS && ordered != null; parts++) {
       String payment = returnable(ordered.order());
       if (payment.isEmpty()) {
         return;

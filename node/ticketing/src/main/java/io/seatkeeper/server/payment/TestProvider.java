@@ -34,7 +34,7 @@ public final class TestProvider implements PaymentProvider {
   private static final String REFUND = "test_refund_";
   private static final long SLOW_MILLIS = 6_000;
   private static final long LATE_MILLIS = 1_000;
-  private static final int MOST_ACCOUNTS = 100_000;
+  private static final int MAX_ACCOUNTS = 100_000;
   private static final Standing UNKNOWN = new Unknown();
 
   private final long slowMillis;
@@ -97,7 +97,7 @@ public final class TestProvider implements PaymentProvider {
 
     @Override
     protected boolean removeEldestEntry(Map.Entry<String, Account> eldest) {
-      return size() > MOST_ACCOUNTS;
+      return size() > MAX_ACCOUNTS;
     }
   }
 

@@ -52,7 +52,7 @@ final class OrderHouse implements OrderSteps {
   static final long PAY_MILLIS = 30_000;
 
   /** After that an order has ended, also one that got more time. */
-  static final long LONGEST_MILLIS = PAY_MILLIS + ApprovalExtension.MOST_MILLIS + 1;
+  static final long LONGEST_MILLIS = PAY_MILLIS + ApprovalExtension.MAX_MILLIS + 1;
 
   private static final String WORKSPACE = "acme";
 

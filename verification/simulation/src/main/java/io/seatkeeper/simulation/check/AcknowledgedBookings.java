@@ -114,7 +114,10 @@ final class AcknowledgedBookings {
     OrderView order = view.order(command.event(), command.order());
     for (OrderLine line : order == null ? List.<OrderLine>of() : order.lines()) {
       if (view.event(line.event()) != null) {
-        add(new HeldObjectRef(line.event(), line.object()), command.order(), sign * line.quantity());
+        add(
+            new HeldObjectRef(line.event(), line.object()),
+            command.order(),
+            sign * line.quantity());
       }
     }
   }
@@ -214,7 +217,8 @@ final class AcknowledgedBookings {
     }
   }
 
-  private void compare(HeldObjectRef place, @Nullable Map<String, Integer> found, List<String> faults) {
+  private void compare(
+      HeldObjectRef place, @Nullable Map<String, Integer> found, List<String> faults) {
     Map<String, Integer> told = booked.getOrDefault(place, Map.of());
     if (!told.equals(found == null ? Map.of() : found)) {
       faults.add("I3: acknowledged of " + place + ": " + told + ", there is " + found);

@@ -35,7 +35,10 @@ final class FrozenGroupTracker {
 
   private @Nullable MovedGroupCheckerState arriving;
 
-  FrozenGroupTracker(DeadlineInvariant deadlineInvariant, TokenHoldingsInvariant invariant, PurchaseLimitInvariant limitInvariant) {
+  FrozenGroupTracker(
+      DeadlineInvariant deadlineInvariant,
+      TokenHoldingsInvariant invariant,
+      PurchaseLimitInvariant limitInvariant) {
     this.deadlineInvariant = deadlineInvariant;
     this.invariant = invariant;
     this.limitInvariant = limitInvariant;
@@ -100,11 +103,17 @@ final class FrozenGroupTracker {
       if (!taken.isEmpty()) {
         parked.add(
             new Parked(
-                token, limitInvariant.buyerOf(token), deadlineInvariant.remaining(token, logMillis), taken));
+                token,
+                limitInvariant.buyerOf(token),
+                deadlineInvariant.remaining(token, logMillis),
+                taken));
       }
     }
     return new Stopped(
-        logMillis, parked, deadlineInvariant.takeOrders(group, logMillis), deadlineInvariant.tombstones());
+        logMillis,
+        parked,
+        deadlineInvariant.takeOrders(group, logMillis),
+        deadlineInvariant.tombstones());
   }
 
   private void goOn(Stopped group, long logMillis) {

@@ -74,7 +74,8 @@ final class IdempotencyInvariant {
     RequestKey key = request.key();
     if (key != null) {
       boolean light =
-          view.behaviourVersion() >= CacheEvictionRules.BEHAVIOUR && CacheEvictionRules.isLight(request.command());
+          view.behaviourVersion() >= CacheEvictionRules.BEHAVIOUR
+              && CacheEvictionRules.isLight(request.command());
       note(
           new Answer(key, applied.outcome(), view.logMillis(), group, light),
           applied,

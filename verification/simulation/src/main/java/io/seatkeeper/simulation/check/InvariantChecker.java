@@ -58,7 +58,8 @@ public final class InvariantChecker {
   private final IdempotencyInvariant answers = new IdempotencyInvariant();
   private final PurchaseLimitInvariant purchases = new PurchaseLimitInvariant();
   private final PaymentInvariant money = new PaymentInvariant();
-  private final FrozenGroupTracker frozenGroupTracker = new FrozenGroupTracker(deadlineInvariant, invariant, purchases);
+  private final FrozenGroupTracker frozenGroupTracker =
+      new FrozenGroupTracker(deadlineInvariant, invariant, purchases);
   private List<String> faults = new ArrayList<>();
   private long position;
   private long logMillis;
@@ -96,7 +97,8 @@ public final class InvariantChecker {
       followRoom(request, applied, view);
       followEnd(request, applied, view);
       String stopped = FrozenGroupTracker.groupOf(request);
-      frozenGroupTracker.after(request, applied, stopped == null ? Set.of() : eventsOf(stopped), logMillis);
+      frozenGroupTracker.after(
+          request, applied, stopped == null ? Set.of() : eventsOf(stopped), logMillis);
       acknowledgedBookings.note(request, applied, view, faults);
     }
     compareEvents(view, areas);
@@ -177,7 +179,8 @@ public final class InvariantChecker {
    * @param logMillis the log time of that step
    */
   public void arrive(MovedGroupCheckerState checkerState, long logMillis) {
-    checkerState.events.forEach((number, shadowEventState) -> events.put(number, shadowEventState.copy()));
+    checkerState.events.forEach(
+        (number, shadowEventState) -> events.put(number, shadowEventState.copy()));
     frozenGroupTracker.expect(checkerState);
     acknowledgedBookings.give(checkerState.bookings);
     answers.give(checkerState.answers, logMillis);
@@ -231,7 +234,8 @@ public final class InvariantChecker {
     return numbers;
   }
 
-  private void followTime(List<Change> changes, ShardView view, Set<HeldObjectRef> areas, Set<Long> tokens) {
+  private void followTime(
+      List<Change> changes, ShardView view, Set<HeldObjectRef> areas, Set<Long> tokens) {
     for (Change change : changes) {
       follow(change, view, areas, tokens);
       if (change instanceof OrderChanged order) {
@@ -241,7 +245,9 @@ public final class InvariantChecker {
     Set<Long> passed = deadlineInvariant.pass(logMillis);
     for (long token : passed) {
       expect(
-          invariant.of(token).isEmpty(), "I4: its deadline has passed, and it holds: token ", token);
+          invariant.of(token).isEmpty(),
+          "I4: its deadline has passed, and it holds: token ",
+          token);
     }
     purchases.forget(passed);
   }
@@ -332,7 +338,8 @@ public final class InvariantChecker {
   }
 
   private void follow(Change change, ShardView view, Set<HeldObjectRef> areas, Set<Long> tokens) {
-    ShadowEventState shadowEventState = events.getOrDefault(change.event(), leaving.get(change.event()));
+    ShadowEventState shadowEventState =
+        events.getOrDefault(change.event(), leaving.get(change.event()));
     if (shadowEventState == null) {
       EventView created = view.event(change.event());
       boolean expected =

@@ -24,7 +24,8 @@ final class TokenHoldingsInvariant {
   }
 
   void add(long token, HeldObjectRef place, int quantity) {
-    Map<HeldObjectRef, Integer> held = byToken.computeIfAbsent(token, unknown -> new LinkedHashMap<>());
+    Map<HeldObjectRef, Integer> held =
+        byToken.computeIfAbsent(token, unknown -> new LinkedHashMap<>());
     if (held.merge(place, quantity, Integer::sum) == 0) {
       held.remove(place);
       if (held.isEmpty()) {

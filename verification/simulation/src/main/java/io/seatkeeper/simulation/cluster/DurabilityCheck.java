@@ -25,13 +25,18 @@ final class DurabilityCheck {
   private final SimulationTrace trace;
   private final List<String> faults;
 
-  private DurabilityCheck(ClientClusterView clientClusterView, SimulationTrace trace, List<String> faults) {
+  private DurabilityCheck(
+      ClientClusterView clientClusterView, SimulationTrace trace, List<String> faults) {
     this.clientClusterView = clientClusterView;
     this.trace = trace;
     this.faults = faults;
   }
 
-  static void compare(List<Told> told, ClientClusterView clientClusterView, SimulationTrace trace, List<String> faults) {
+  static void compare(
+      List<Told> told,
+      ClientClusterView clientClusterView,
+      SimulationTrace trace,
+      List<String> faults) {
     DurabilityCheck durabilityCheck = new DurabilityCheck(clientClusterView, trace, faults);
     Map<Object, ApplyResult> byPosition = new HashMap<>();
     for (Told one : told) {
@@ -63,7 +68,8 @@ final class DurabilityCheck {
       OrderView order =
           event == null
               ? null
-              : ClientClusterView.view(clientClusterView.ownerOf(event.group())).order(confirm.event(), confirm.order());
+              : ClientClusterView.view(clientClusterView.ownerOf(event.group()))
+                  .order(confirm.event(), confirm.order());
       for (OrderLine line : order == null ? List.<OrderLine>of() : order.lines()) {
         compare(line.event(), line.object(), confirm.order(), step);
       }

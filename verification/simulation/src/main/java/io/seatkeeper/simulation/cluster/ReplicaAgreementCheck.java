@@ -10,9 +10,9 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.simulation.check.InvariantChecker;
 import io.seatkeeper.simulation.check.ViewComparison;
 import io.seatkeeper.simulation.model.NaiveShard;
+import io.seatkeeper.simulation.modelcheck.ModelComparisonRun;
 import io.seatkeeper.simulation.modelcheck.OutcomeComparison;
 import io.seatkeeper.simulation.modelcheck.RecentIdentifiers;
-import io.seatkeeper.simulation.modelcheck.ModelComparisonRun;
 import io.seatkeeper.simulation.workload.SimulationStep;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -172,7 +172,11 @@ final class ReplicaAgreementCheck {
   }
 
   private void compareWithModel(
-      SimulationStep step, ApplyResult answer, ShardView view, boolean everything, List<String> faults) {
+      SimulationStep step,
+      ApplyResult answer,
+      ShardView view,
+      boolean everything,
+      List<String> faults) {
     if (model == null) {
       return;
     }

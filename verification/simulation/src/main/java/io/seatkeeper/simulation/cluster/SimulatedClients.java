@@ -41,7 +41,12 @@ final class SimulatedClients implements SimulatedResponseChannel {
   /** What a client heard. */
   record Told(Request request, SimulatedShard shard, int position, ApplyResult answer) {}
 
-  SimulatedClients(SeededRandom random, FaultRates faultRates, SimulationTrace trace, ClientClusterView clientClusterView, WorkloadGenerator people) {
+  SimulatedClients(
+      SeededRandom random,
+      FaultRates faultRates,
+      SimulationTrace trace,
+      ClientClusterView clientClusterView,
+      WorkloadGenerator people) {
     this.random = random;
     this.faultRates = faultRates;
     this.trace = trace;

@@ -61,13 +61,15 @@ public final class SimulatedCluster {
     this.faultRates = FaultRates.of(random);
     this.trace = new SimulationTrace(everything);
     boolean two = seed % TWO_SHARDS == 2;
-    int build = two || random.chance(75) ? SeatEngine.NEWEST_BEHAVIOUR : SeatEngine.OLDEST_BEHAVIOUR;
+    int build =
+        two || random.chance(75) ? SeatEngine.NEWEST_BEHAVIOUR : SeatEngine.OLDEST_BEHAVIOUR;
     for (int number = 0; number < machineCount; number++) {
       machines.add(new SimulatedMachine(number, build));
     }
     for (int shard = 0; shard < (two ? 2 : 1); shard++) {
       String name = "s" + (shard + 1);
-      ReplicaAgreementCheck witness = new ReplicaAgreementCheck(name, trace, two ? null : new NaiveShard());
+      ReplicaAgreementCheck witness =
+          new ReplicaAgreementCheck(name, trace, two ? null : new NaiveShard());
       trace.add(witness);
       shards.add(new SimulatedShard(name, random, faultRates, trace, witness, machines));
     }
@@ -75,10 +77,15 @@ public final class SimulatedCluster {
     int objectsOfEvent = (options.objects() + 2) / 3;
     this.people =
         new WorkloadGenerator(
-            new SeededRandom(~seed), clientClusterView, clientClusterView, random.between(objectsOfEvent, objectsOfEvent + 10));
-    this.simulatedClients = new SimulatedClients(random, faultRates, trace, clientClusterView, people);
+            new SeededRandom(~seed),
+            clientClusterView,
+            clientClusterView,
+            random.between(objectsOfEvent, objectsOfEvent + 10));
+    this.simulatedClients =
+        new SimulatedClients(random, faultRates, trace, clientClusterView, people);
     this.mover = new SimulatedGroupMover(random, trace, clientClusterView, simulatedClients);
-    this.faultInjector = new SimulatedFaultInjector(random, faultRates, trace, machines, shards, simulatedClients);
+    this.faultInjector =
+        new SimulatedFaultInjector(random, faultRates, trace, machines, shards, simulatedClients);
   }
 
   /**
@@ -193,7 +200,9 @@ public final class SimulatedCluster {
     if (outcome instanceof Refused && command instanceof CreateEvent create) {
       shard.atOnce(withUsualSettings(create), worldMillis, simulatedClients);
     }
-    if (!clientClusterView.hasTwoShards() || shard != clientClusterView.home() || trace.hasFailed()) {
+    if (!clientClusterView.hasTwoShards()
+        || shard != clientClusterView.home()
+        || trace.hasFailed()) {
       return;
     }
     SimulatedShard other = clientClusterView.other(shard);
@@ -201,7 +210,8 @@ public final class SimulatedCluster {
       other.atOnce(command, worldMillis, simulatedClients);
     } else if (command instanceof StoreChartChunk chunk && outcome instanceof ChartStored) {
       ChartView chart =
-          Objects.requireNonNull(ClientClusterView.view(shard).chart(chunk.workspace(), chunk.chart()));
+          Objects.requireNonNull(
+              ClientClusterView.view(shard).chart(chunk.workspace(), chunk.chart()));
       Venue venue = chart.venue();
       other.atOnce(
           new CopyChartChunk(

@@ -63,7 +63,8 @@ final class SimulatedFaultInjector {
       depose(machine);
     } else if (isTime(faultRates.jump())) {
       trace.count(SimulationEvent.CLOCK_JUMP);
-      long millis = random.chance(50) ? random.between(-120_000, 120_000) : random.between(-30, 30) * DAY;
+      long millis =
+          random.chance(50) ? random.between(-120_000, 120_000) : random.between(-30, 30) * DAY;
       machine.jump(millis);
       trace.note("the wall clock of " + machine + " jumped by " + millis + " ms");
     } else if (isTime(faultRates.snapshot())) {

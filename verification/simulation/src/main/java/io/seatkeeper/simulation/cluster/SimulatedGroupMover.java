@@ -44,7 +44,11 @@ final class SimulatedGroupMover {
   /** Moves that are to be given up, and what was sent to where they went. */
   private final Map<String, InFlightRequest> givenUp = new HashMap<>();
 
-  SimulatedGroupMover(SeededRandom random, SimulationTrace trace, ClientClusterView clientClusterView, SimulatedClients simulatedClients) {
+  SimulatedGroupMover(
+      SeededRandom random,
+      SimulationTrace trace,
+      ClientClusterView clientClusterView,
+      SimulatedClients simulatedClients) {
     this.random = random;
     this.trace = trace;
     this.clientClusterView = clientClusterView;
@@ -186,7 +190,8 @@ final class SimulatedGroupMover {
     RequestKey key =
         random.chance(50)
             ? null
-            : new RequestKey(random.anyLong(), random.anyLong(), random.anyLong(), random.anyLong());
+            : new RequestKey(
+                random.anyLong(), random.anyLong(), random.anyLong(), random.anyLong());
     InFlightRequest request = new InFlightRequest(new Request(command, key), shard);
     simulatedClients.send(request, shard);
     return request;

@@ -209,7 +209,8 @@ final class SimulatedShard {
 
   /** A machine begins to lead, if a majority is there. */
   void elect(long worldMillis, SimulatedResponseChannel responseChannel) {
-    List<SimulatedMachine> candidates = machines.stream().filter(SimulatedMachine::isAwake).toList();
+    List<SimulatedMachine> candidates =
+        machines.stream().filter(SimulatedMachine::isAwake).toList();
     if (leader != null || candidates.size() * 2 <= machines.size()) {
       return;
     }

@@ -19,7 +19,8 @@ public final class SimulationTotals {
     failed |= !result.isWell();
     result
         .happened()
-        .forEach((simulationEvent, times) -> happened.merge(simulationEvent, (long) times, Long::sum));
+        .forEach(
+            (simulationEvent, times) -> happened.merge(simulationEvent, (long) times, Long::sum));
   }
 
   /** Worlds that have ended. */

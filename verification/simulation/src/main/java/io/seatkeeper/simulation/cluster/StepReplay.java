@@ -29,7 +29,10 @@ final class StepReplay {
 
   /** One shard. */
   private record Side(
-      ReplicaAgreementCheck witness, SimulatedReplica first, SimulatedReplica second, List<SimulatedEntry> log) {}
+      ReplicaAgreementCheck witness,
+      SimulatedReplica first,
+      SimulatedReplica second,
+      List<SimulatedEntry> log) {}
 
   private StepReplay(List<LoggedStep> steps) {
     TreeSet<String> names = new TreeSet<>();

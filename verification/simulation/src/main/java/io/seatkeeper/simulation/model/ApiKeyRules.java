@@ -37,7 +37,8 @@ final class ApiKeyRules {
 
   private Outcome add(WorkspaceView workspace, AddKey command) {
     String name = command.name();
-    ModelRejection.when(!name.matches("[a-z0-9][a-z0-9-]{0,31}"), Rejection.KEY_NAME_NOT_POSSIBLE, name);
+    ModelRejection.when(
+        !name.matches("[a-z0-9][a-z0-9-]{0,31}"), Rejection.KEY_NAME_NOT_POSSIBLE, name);
     ModelRejection.when(
         !command.keyHash().matches("[0-9a-f]{64}"), Rejection.MALFORMED_COMMAND, "key hash");
     boolean everything = command.role() == KeyRole.OWNER;
@@ -58,8 +59,10 @@ final class ApiKeyRules {
 
   private Outcome revoke(WorkspaceView workspace, String name) {
     List<WorkspaceKey> keys = new ArrayList<>(workspace.keys());
-    ModelRejection.when(!keys.removeIf(key -> key.name().equals(name)), Rejection.KEY_NAME_UNKNOWN, name);
-    ModelRejection.when(keys.stream().noneMatch(WorkspaceKey::isOwners), Rejection.LAST_SECRET_KEY, name);
+    ModelRejection.when(
+        !keys.removeIf(key -> key.name().equals(name)), Rejection.KEY_NAME_UNKNOWN, name);
+    ModelRejection.when(
+        keys.stream().noneMatch(WorkspaceKey::isOwners), Rejection.LAST_SECRET_KEY, name);
 
     put(workspace, keys);
     return new Outcome.KeyRevoked(name);

@@ -27,7 +27,8 @@ final class BookingRules {
   Outcome book(BookObjects command) {
     String order = command.order();
     selectionRules.checkShape(command.selections());
-    ModelRejection.when(order.isEmpty() || order.length() > 64, Rejection.MALFORMED_COMMAND, "order");
+    ModelRejection.when(
+        order.isEmpty() || order.length() > 64, Rejection.MALFORMED_COMMAND, "order");
     List<Pick> picks = selectionRules.pick(command.selections(), null);
     if (picks.stream().allMatch(pick -> hasBooked(order, pick))) {
       return new Outcome.ObjectsBooked(order, 0);

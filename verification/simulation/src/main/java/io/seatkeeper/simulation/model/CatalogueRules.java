@@ -155,7 +155,8 @@ final class CatalogueRules {
       people += venue.object(object).capacity();
     }
     ModelRejection.when(people > 100_000_000, Rejection.CHART_TOO_LARGE, "100000000 people");
-    ModelRejection.when(venue.categories().size() > 256, Rejection.CHART_TOO_LARGE, "256 categories");
+    ModelRejection.when(
+        venue.categories().size() > 256, Rejection.CHART_TOO_LARGE, "256 categories");
     ModelRejection.when(venue.sections().size() > 4096, Rejection.CHART_TOO_LARGE, "4096 sections");
   }
 

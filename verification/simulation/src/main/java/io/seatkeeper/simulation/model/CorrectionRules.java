@@ -23,7 +23,7 @@ import java.util.List;
 
 /** Parts of paid orders that are given back, changed for other places, or made cheaper. */
 final class CorrectionRules {
-  private static final long MOST_MONEY = 1_000_000_000_000L;
+  private static final long MAX_MONEY = 1_000_000_000_000L;
 
   private final NaiveShard shard;
   private final SaleRules saleRules;
@@ -47,7 +47,8 @@ final class CorrectionRules {
       ModelRejection.when(item.quantity() < 1, Rejection.QUANTITY_INVALID, item.object());
     }
     for (NewPlace place : command.taken()) {
-      ModelRejection.when(place.item().quantity() < 1, Rejection.QUANTITY_INVALID, place.item().object());
+      ModelRejection.when(
+          place.item().quantity() < 1, Rejection.QUANTITY_INVALID, place.item().object());
       if (place.price() != -1) {
         checkAmount(place.price(), "price");
       }
@@ -55,7 +56,7 @@ final class CorrectionRules {
   }
 
   private static void checkAmount(long amount, String what) {
-    ModelRejection.when(amount < 0 || amount > MOST_MONEY, Rejection.MALFORMED_COMMAND, what);
+    ModelRejection.when(amount < 0 || amount > MAX_MONEY, Rejection.MALFORMED_COMMAND, what);
   }
 
   /** What a correction makes of an order, and which of its places change. */
@@ -112,7 +113,8 @@ final class CorrectionRules {
         Rejection.ORDER_STEP_NOT_POSSIBLE,
         state);
     int before = order.ledger().corrections().count();
-    ModelRejection.when(command.corrections() != before, Rejection.ORDER_CORRECTED, order.reference());
+    ModelRejection.when(
+        command.corrections() != before, Rejection.ORDER_CORRECTED, order.reference());
     ModelRejection.when(before >= 50, Rejection.TOO_MUCH_STATE, "corrections of an order");
   }
 

@@ -72,7 +72,8 @@ final class DeletionRules {
     shard.checkBehaviour(KEEPING_BEHAVIOUR);
     NaiveEvent event = event(command.event());
     if (event.deleted()) {
-      ModelRejection.when(shard.eventByKey(event.key) != null, Rejection.EVENT_KEY_TAKEN, event.key);
+      ModelRejection.when(
+          shard.eventByKey(event.key) != null, Rejection.EVENT_KEY_TAKEN, event.key);
 
       shard.aboutToChange();
       event.deletion = Deletion.NONE;

@@ -22,7 +22,8 @@ final class DocumentRules {
     String workspace = command.workspace();
     shard.checkBehaviour(PAPERS_BEHAVIOUR);
     ModelRejection.when(!name.matches(NAME), Rejection.MALFORMED_COMMAND, "name");
-    ModelRejection.when(!shard.workspaces.containsKey(workspace), Rejection.WORKSPACE_UNKNOWN, workspace);
+    ModelRejection.when(
+        !shard.workspaces.containsKey(workspace), Rejection.WORKSPACE_UNKNOWN, workspace);
     StoredDocument there = shard.paper(workspace, name);
     boolean stores = command instanceof StorePaper;
     ModelRejection.when(!stores && there == null, Rejection.PAPER_UNKNOWN, name);

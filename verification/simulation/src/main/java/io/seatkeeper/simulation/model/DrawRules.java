@@ -59,7 +59,8 @@ final class DrawRules {
   Outcome seed(NaiveEvent event, RecordSeed command) {
     ModelRejection.when(
         command.milestones().length() != 64 * 32, Rejection.MALFORMED_COMMAND, "milestones");
-    ModelRejection.when(command.beaconValue().length() > 1000, Rejection.MALFORMED_COMMAND, "beaconValue");
+    ModelRejection.when(
+        command.beaconValue().length() > 1000, Rejection.MALFORMED_COMMAND, "beaconValue");
     NaiveWaitingRoom room = event.room;
     if (room == null) {
       throw ModelRejection.of(Rejection.SEED_DIFFERS, event.key);

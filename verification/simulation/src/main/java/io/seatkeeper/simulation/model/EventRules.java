@@ -45,7 +45,8 @@ final class EventRules {
         !shard.workspaces.containsKey(command.workspace()),
         Rejection.WORKSPACE_UNKNOWN,
         command.workspace());
-    ModelRejection.when(shard.eventByKey(command.key()) != null, Rejection.EVENT_EXISTS, command.key());
+    ModelRejection.when(
+        shard.eventByKey(command.key()) != null, Rejection.EVENT_EXISTS, command.key());
     ChartView chart =
         shard.catalogue.chart(command.workspace(), command.chart(), command.chartVersion());
     if (chart == null) {

@@ -57,7 +57,8 @@ final class HoldRules {
   Outcome holdBestAvailable(HoldBestAvailable command) {
     TokenLease lease = command.lease();
     ModelRejection.when(lease.token() == 0, Rejection.MALFORMED_COMMAND, "token");
-    ModelRejection.when(command.count() < 1 || command.count() > 50, Rejection.MALFORMED_COMMAND, "count");
+    ModelRejection.when(
+        command.count() < 1 || command.count() > 50, Rejection.MALFORMED_COMMAND, "count");
     NaiveEvent event = selectionRules.event(command.event());
     selectionRules.checkWorkspace(lease, event);
     saleRules.checkOpen(event, command.access().caller());
@@ -82,7 +83,8 @@ final class HoldRules {
           new NaiveToken(
               lease.token(), lease.workspace(), lease.buyer(), lease.deadlineLogMillis());
     }
-    ModelRejection.when(token.ended || token.deadlineLogMillis <= shard.now, Rejection.TOKEN_EXPIRED, "");
+    ModelRejection.when(
+        token.ended || token.deadlineLogMillis <= shard.now, Rejection.TOKEN_EXPIRED, "");
     for (NaiveEvent event : selectionRules.eventsOf(selections)) {
       ModelRejection.when(
           token.deadlineLogMillis - shard.now > event.settings.maxHoldMillis(),

@@ -54,7 +54,8 @@ final class NaiveBestAvailable {
   void checkWish() {
     Venue venue = event.venue;
     for (String category : wish.categories()) {
-      ModelRejection.when(venue.categoryIndexOf(category) < 0, Rejection.CATEGORY_UNKNOWN, category);
+      ModelRejection.when(
+          venue.categoryIndexOf(category) < 0, Rejection.CATEGORY_UNKNOWN, category);
     }
     String section = wish.section();
     if (section != null) {

@@ -48,10 +48,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Each story has its rules: {@link CatalogueRules} with {@link ApiKeyRules}, {@link EventRules},
  * {@link DeletionRules}, {@link HoldRules} with {@link NaiveBestAvailable}, {@link BookingRules},
- * {@link ReleaseRules}, {@link StatusRules}, {@link SaleRules}, {@link WaitingRoomRules} with {@link
- * DrawRules}, {@link OrderRules}, {@link TokenRules}, {@link PlacementRules} and {@link
- * CacheEvictionRules}. A rule checks everything first, in the order of the engine's refusals; below the
- * blank line it changes.
+ * {@link ReleaseRules}, {@link StatusRules}, {@link SaleRules}, {@link WaitingRoomRules} with
+ * {@link DrawRules}, {@link OrderRules}, {@link TokenRules}, {@link PlacementRules} and {@link
+ * CacheEvictionRules}. A rule checks everything first, in the order of the engine's refusals; below
+ * the blank line it changes.
  */
 public final class NaiveShard extends NaiveView {
   static final String ALONE = "the model is one shard, and no group ever leaves it";
@@ -117,7 +117,8 @@ public final class NaiveShard extends NaiveView {
     }
     if (key != null && changing) {
       boolean light =
-          behaviourVersion >= CacheEvictionRules.BEHAVIOUR && CacheEvictionRules.isLight(request.command());
+          behaviourVersion >= CacheEvictionRules.BEHAVIOUR
+              && CacheEvictionRules.isLight(request.command());
       CacheEvictionRules.makeRoom(requestLog, requestCapacity);
       requestLog.add(new Remembered(key, outcome, now, light));
     }
@@ -163,13 +164,15 @@ public final class NaiveShard extends NaiveView {
    * it can be refused, because its answer could not be remembered.
    */
   void aboutToChange() {
-    ModelRejection.when(keyed && firmRequestCount() >= requestCapacity, Rejection.REQUEST_LOG_FULL, "");
+    ModelRejection.when(
+        keyed && firmRequestCount() >= requestCapacity, Rejection.REQUEST_LOG_FULL, "");
     changing = true;
   }
 
   /** Behaviour never goes back; a version that the model does not know is the end of a trial. */
   private Outcome switchBehaviour(SwitchBehaviour command) {
-    ModelRejection.when(command.version() < behaviourVersion, Rejection.MALFORMED_COMMAND, "version");
+    ModelRejection.when(
+        command.version() < behaviourVersion, Rejection.MALFORMED_COMMAND, "version");
     if (command.version() != behaviourVersion) {
       aboutToChange();
     }
@@ -194,7 +197,8 @@ public final class NaiveShard extends NaiveView {
   }
 
   private Outcome configure(ConfigureShard command) {
-    ModelRejection.when(command.requestCapacity() < 1, Rejection.MALFORMED_COMMAND, "requestCapacity");
+    ModelRejection.when(
+        command.requestCapacity() < 1, Rejection.MALFORMED_COMMAND, "requestCapacity");
     ModelRejection.when(
         command.requestWindowMillis() < 1000, Rejection.MALFORMED_COMMAND, "requestWindowMillis");
     if (command.requestCapacity() != requestCapacity

@@ -19,8 +19,8 @@ import java.util.List;
 
 /** Opening orders: who may, on what, and what it costs. */
 final class OpenOrderRules {
-  private static final int MOST_ITEMS = 100;
-  private static final int MOST_ORDERS_A_TOKEN = 10;
+  private static final int MAX_ITEMS = 100;
+  private static final int MAX_ORDERS_A_TOKEN = 10;
   private static final long AFTERWARDS_MILLIS = 60_000;
 
   private final NaiveShard shard;
@@ -84,7 +84,8 @@ final class OpenOrderRules {
     }
 
     shard.aboutToChange();
-    OrderView order = order(command, token, group, OrderMarkRules.reduced(command, lines), currency);
+    OrderView order =
+        order(command, token, group, OrderMarkRules.reduced(command, lines), currency);
     if (!command.code().equals(OrderCode.NONE)) {
       long saved = order(command, token, group, lines, currency).total() - order.total();
       String code = command.code().code();
@@ -117,7 +118,7 @@ final class OpenOrderRules {
             || note.metadata().length() > 2048,
         Rejection.MALFORMED_COMMAND,
         "note");
-    ModelRejection.when(command.items().size() > MOST_ITEMS, Rejection.TOO_MANY_OBJECTS, MOST_ITEMS);
+    ModelRejection.when(command.items().size() > MAX_ITEMS, Rejection.TOO_MANY_OBJECTS, MAX_ITEMS);
     for (OrderItem item : command.items()) {
       ModelRejection.when(item.quantity() < 1, Rejection.QUANTITY_INVALID, item.object());
     }
@@ -161,9 +162,9 @@ final class OpenOrderRules {
       ModelRejection.when(!together, Rejection.ORDER_STILL_OPEN, open.reference());
     }
     ModelRejection.when(
-        shard.openOrders(command.token()).isEmpty() && token.use.orders() >= MOST_ORDERS_A_TOKEN,
+        shard.openOrders(command.token()).isEmpty() && token.use.orders() >= MAX_ORDERS_A_TOKEN,
         Rejection.TOKEN_ORDERS_USED_UP,
-        MOST_ORDERS_A_TOKEN);
+        MAX_ORDERS_A_TOKEN);
     return token;
   }
 
@@ -179,14 +180,15 @@ final class OpenOrderRules {
 
   private void checkItems(List<OrderItem> items, OpenOrder command, String group) {
     ModelRejection.when(items.isEmpty(), Rejection.NOTHING_SELECTED, "");
-    ModelRejection.when(items.size() > MOST_ITEMS, Rejection.TOO_MANY_OBJECTS, MOST_ITEMS);
+    ModelRejection.when(items.size() > MAX_ITEMS, Rejection.TOO_MANY_OBJECTS, MAX_ITEMS);
     ModelRejection.when(
         items.stream().noneMatch(item -> item.event() == command.event()),
         Rejection.MALFORMED_COMMAND,
         "event");
     for (OrderItem item : items) {
       NaiveEvent event = selectionRules.event(item.event());
-      ModelRejection.when(!event.group().equals(group), Rejection.EVENTS_IN_DIFFERENT_GROUPS, event.key);
+      ModelRejection.when(
+          !event.group().equals(group), Rejection.EVENTS_IN_DIFFERENT_GROUPS, event.key);
       saleRules.checkOpen(event, command.caller());
     }
     for (int at = 0; at < items.size(); at++) {
@@ -222,7 +224,8 @@ final class OpenOrderRules {
       long amount = 0;
       long fee = 0;
       if (prices.currency().isEmpty()) {
-        ModelRejection.when(!type.isEmpty(), Rejection.TICKET_TYPE_NOT_OFFERED, object.drawn.label());
+        ModelRejection.when(
+            !type.isEmpty(), Rejection.TICKET_TYPE_NOT_OFFERED, object.drawn.label());
       } else {
         ModelRejection.when(
             !currency.isEmpty() && !currency.equals(prices.currency()),

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 
 /** Codes that make orders cheaper, more time to pay, receipts, and refunds that came back. */
 final class OrderMarkRules {
-  private static final long MOST_MONEY = 1_000_000_000_000L;
+  private static final long MAX_MONEY = 1_000_000_000_000L;
 
   private final NaiveShard shard;
 
@@ -37,7 +37,7 @@ final class OrderMarkRules {
             && code.percent() >= 0
             && code.percent() <= 100
             && code.amount() >= 0
-            && code.amount() <= MOST_MONEY
+            && code.amount() <= MAX_MONEY
             && (code.percent() == 0 || code.amount() == 0)
             && code.ticketTypes().size() <= 32;
     ModelRejection.when(!possible, Rejection.MALFORMED_COMMAND, "code");
@@ -103,10 +103,12 @@ final class OrderMarkRules {
     ModelRejection.when(order.state() != OrderState.OPEN, Rejection.ORDER_ENDED, order.state());
     long payBy = command.payByLogMillis();
     if (order.marks().prolonged()) {
-      ModelRejection.when(payBy != order.payByLogMillis(), Rejection.ORDER_PROLONGED, order.reference());
+      ModelRejection.when(
+          payBy != order.payByLogMillis(), Rejection.ORDER_PROLONGED, order.reference());
       return order;
     }
-    ModelRejection.when(payBy <= order.payByLogMillis(), Rejection.MALFORMED_COMMAND, "payByLogMillis");
+    ModelRejection.when(
+        payBy <= order.payByLogMillis(), Rejection.MALFORMED_COMMAND, "payByLogMillis");
     for (OrderLine line : order.lines()) {
       NaiveEvent event = shard.events.get(line.event());
       boolean tooLong = event != null && payBy - shard.now > event.settings.maxHoldMillis();
@@ -149,7 +151,8 @@ final class OrderMarkRules {
       return order;
     }
     boolean known = order.refunds().stream().anyMatch(refund -> refund.refund().equals(failed));
-    ModelRejection.when(!known && OrderRules.due(order) == 0, Rejection.REFUND_NOT_DUE, order.reference());
+    ModelRejection.when(
+        !known && OrderRules.due(order) == 0, Rejection.REFUND_NOT_DUE, order.reference());
     ModelRejection.when(
         marks.failedRefunds().size() >= 50, Rejection.TOO_MUCH_STATE, "refunds of an order");
     List<String> all = new ArrayList<>(marks.failedRefunds());

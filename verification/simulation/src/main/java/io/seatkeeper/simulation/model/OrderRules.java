@@ -111,7 +111,8 @@ final class OrderRules {
     boolean free = order.total() == 0;
     ModelRejection.when(
         free && !command.payment().isEmpty(), Rejection.PAYMENT_NOT_NEEDED, order.reference());
-    ModelRejection.when(!free && command.payment().isEmpty(), Rejection.PAYMENT_NEEDED, order.reference());
+    ModelRejection.when(
+        !free && command.payment().isEmpty(), Rejection.PAYMENT_NEEDED, order.reference());
 
     shard.aboutToChange();
     for (OrderLine line : order.lines()) {
@@ -479,7 +480,8 @@ final class OrderRules {
   }
 
   private static void checkText(String text, int least, String what) {
-    ModelRejection.when(text.length() < least || text.length() > 128, Rejection.MALFORMED_COMMAND, what);
+    ModelRejection.when(
+        text.length() < least || text.length() > 128, Rejection.MALFORMED_COMMAND, what);
   }
 
   private static void checkSame(String known, String given, OrderView order) {
@@ -492,6 +494,7 @@ final class OrderRules {
   }
 
   private static void checkNotEnded(OrderView order, OrderState... alive) {
-    ModelRejection.when(!List.of(alive).contains(order.state()), Rejection.ORDER_ENDED, order.state());
+    ModelRejection.when(
+        !List.of(alive).contains(order.state()), Rejection.ORDER_ENDED, order.state());
   }
 }

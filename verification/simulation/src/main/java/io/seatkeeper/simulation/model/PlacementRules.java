@@ -100,7 +100,8 @@ final class PlacementRules {
       shard.aboutToChange();
       placement.movingTo = null;
     }
-    ModelRejection.when(placement.epoch == command.epoch(), Rejection.MOVE_FINISHED, command.group());
+    ModelRejection.when(
+        placement.epoch == command.epoch(), Rejection.MOVE_FINISHED, command.group());
     ModelRejection.when(
         placement.movingTo != null || placement.lastEpoch != command.epoch(),
         Rejection.EPOCH_STALE,

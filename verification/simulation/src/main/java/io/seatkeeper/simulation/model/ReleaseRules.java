@@ -68,7 +68,8 @@ final class ReleaseRules {
     } else if (!command.order().isEmpty()) {
       ModelRejection.when(
           object.bookedBy(command.order()) < pick.quantity(), Rejection.NOT_BOOKED_BY_ORDER, label);
-      ModelRejection.when(shard.isOrder(pick.event(), command.order()), Rejection.OBJECT_IN_ORDER, label);
+      ModelRejection.when(
+          shard.isOrder(pick.event(), command.order()), Rejection.OBJECT_IN_ORDER, label);
     } else {
       ModelRejection.when(object.isArea(), Rejection.AREA_OWNER_NEEDED, label);
       ModelRejection.when(object.status.equals(FREE), Rejection.NOTHING_TO_RELEASE, label);

@@ -58,7 +58,8 @@ final class SaleRules {
   void checkLetIn(NaiveEvent event, Caller caller, long token) {
     if (event.room != null && event.room.plan.on() && caller instanceof Caller.Buyer buyer) {
       boolean code = !NaiveSale.windows(event, shard.wallMillis, buyer.codeHash()).isEmpty();
-      ModelRejection.when(!code && event.room.entryOf(token) == null, Rejection.ROOM_FIRST, event.key);
+      ModelRejection.when(
+          !code && event.room.entryOf(token) == null, Rejection.ROOM_FIRST, event.key);
     }
   }
 

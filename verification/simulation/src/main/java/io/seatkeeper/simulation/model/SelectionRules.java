@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** What all commands that name objects check in the same way. */
 final class SelectionRules {
-  private static final int MOST_OBJECTS = 100;
+  private static final int MAX_OBJECTS = 100;
 
   private final NaiveShard shard;
 
@@ -52,7 +52,7 @@ final class SelectionRules {
       total += selection.size();
     }
     ModelRejection.when(total == 0, Rejection.NOTHING_SELECTED, "");
-    ModelRejection.when(total > MOST_OBJECTS, Rejection.TOO_MANY_OBJECTS, MOST_OBJECTS);
+    ModelRejection.when(total > MAX_OBJECTS, Rejection.TOO_MANY_OBJECTS, MAX_OBJECTS);
     for (Selection selection : selections) {
       for (int position = 0; position < selection.size(); position++) {
         if (selection.quantity(position) < 1) {

@@ -27,7 +27,7 @@ import java.util.Set;
 /** Statuses that the organiser sets: one for many seats, or step by step, all or none. */
 final class StatusRules {
   static final String CUSTOM_STATUS = "[A-Za-z0-9_-]{1,32}";
-  static final int MOST_CUSTOM_STATUSES = 60;
+  static final int MAX_CUSTOM_STATUSES = 60;
 
   private final NaiveShard shard;
   private final SaleRules saleRules;
@@ -77,7 +77,7 @@ final class StatusRules {
     for (NaiveEvent event : selectionRules.eventsOf(command.selections())) {
       boolean another = !status.equals(FREE) && !event.customStatuses.contains(status);
       ModelRejection.when(
-          another && event.customStatuses.size() >= MOST_CUSTOM_STATUSES,
+          another && event.customStatuses.size() >= MAX_CUSTOM_STATUSES,
           Rejection.EVENT_NAMES_USED_UP,
           "custom statuses");
     }
@@ -99,7 +99,8 @@ final class StatusRules {
     String group = selectionRules.event(command.steps().getFirst().event()).group();
     for (ObjectStatusStep step : command.steps()) {
       NaiveEvent event = selectionRules.event(step.event());
-      ModelRejection.when(!event.group().equals(group), Rejection.EVENTS_IN_DIFFERENT_GROUPS, event.key);
+      ModelRejection.when(
+          !event.group().equals(group), Rejection.EVENTS_IN_DIFFERENT_GROUPS, event.key);
       NaiveObject object = pick(step).object();
       checkStep(step, object);
       if (object.isArea()) {
@@ -126,7 +127,8 @@ final class StatusRules {
         status);
     if (status.equals(BOOKED)) {
       String order = step.order();
-      ModelRejection.when(order.isEmpty() || order.length() > 64, Rejection.MALFORMED_COMMAND, "order");
+      ModelRejection.when(
+          order.isEmpty() || order.length() > 64, Rejection.MALFORMED_COMMAND, "order");
       ModelRejection.when(shard.isOrder(object.event, order), Rejection.ORDER_EXISTS, order);
     }
     ModelRejection.when(
@@ -161,7 +163,7 @@ final class StatusRules {
           custom.computeIfAbsent(object.event, event -> new HashSet<>(event.customStatuses));
       names.add(step.status());
       ModelRejection.when(
-          names.size() > MOST_CUSTOM_STATUSES, Rejection.EVENT_NAMES_USED_UP, "custom statuses");
+          names.size() > MAX_CUSTOM_STATUSES, Rejection.EVENT_NAMES_USED_UP, "custom statuses");
     }
   }
 
@@ -178,7 +180,8 @@ final class StatusRules {
     } else {
       ModelRejection.when(step.order().isEmpty(), Rejection.AREA_OWNER_NEEDED, label);
       ModelRejection.when(area.bookedBy(step.order()) < sum, Rejection.NOT_BOOKED_BY_ORDER, label);
-      ModelRejection.when(shard.isOrder(area.event, step.order()), Rejection.OBJECT_IN_ORDER, label);
+      ModelRejection.when(
+          shard.isOrder(area.event, step.order()), Rejection.OBJECT_IN_ORDER, label);
     }
   }
 

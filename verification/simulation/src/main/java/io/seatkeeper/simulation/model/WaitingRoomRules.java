@@ -254,7 +254,8 @@ final class WaitingRoomRules {
     }
     ModelRejection.when(position >= room.called, Rejection.NOT_YOUR_TURN, room.called);
     checkLease(room, command.lease());
-    ModelRejection.when(room.entries() - room.guests() >= room.admitted, Rejection.ROOM_FULL, event.key);
+    ModelRejection.when(
+        room.entries() - room.guests() >= room.admitted, Rejection.ROOM_FULL, event.key);
 
     shard.aboutToChange();
     AdmittedVisitor visitor =

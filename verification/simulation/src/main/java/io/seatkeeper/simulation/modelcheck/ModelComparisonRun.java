@@ -84,7 +84,8 @@ public final class ModelComparisonRun {
     names.add(step.request());
     faults.addAll(ViewComparison.differences(model, systemUnderTest.view(), names.known()));
     faults.addAll(invariants.check(step.request(), actual, systemUnderTest.view()));
-    faults.addAll(invariants.checkEverything(systemUnderTest.view(), systemUnderTest.computeStateHash()));
+    faults.addAll(
+        invariants.checkEverything(systemUnderTest.view(), systemUnderTest.computeStateHash()));
   }
 
   /** An exception with the place it came from. */

@@ -68,7 +68,8 @@ public final class ParallelSeedRunner {
     text.append("run it again: ").append(replay).append('\n');
     List<SimulationStep> steps = smallest.steps();
     text.append("shrunk to ").append(steps.size()).append(" steps; the last of them:\n");
-    for (SimulationStep step : steps.subList(Math.max(0, steps.size() - STEPS_SHOWN), steps.size())) {
+    for (SimulationStep step :
+        steps.subList(Math.max(0, steps.size() - STEPS_SHOWN), steps.size())) {
       text.append("  ").append(step).append('\n');
     }
     smallest.faults().forEach(fault -> text.append("  ").append(fault).append('\n'));

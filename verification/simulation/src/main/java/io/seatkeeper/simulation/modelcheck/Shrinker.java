@@ -20,7 +20,8 @@ public final class Shrinker {
    * @param attempt runs steps in a fresh trial
    * @param attempts how many times at most
    */
-  public Shrinker(Function<List<SimulationStep>, @Nullable ModelCheckFailure> attempt, int attempts) {
+  public Shrinker(
+      Function<List<SimulationStep>, @Nullable ModelCheckFailure> attempt, int attempts) {
     this.attempt = attempt;
     this.attemptsLeft = attempts;
   }

@@ -89,7 +89,8 @@ public record EngineMutant(String name, String what, int seeds, List<Edit> edits
    * Compiles the faulty classes. Whoever puts the folder in front of core's own classes has the
    * broken engine.
    *
-   * @param coreSources the folder with core's sources, {@code engine/core/src/main/java} of a checkout
+   * @param coreSources the folder with core's sources, {@code engine/core/src/main/java} of a
+   *     checkout
    * @param classPath what core is compiled against, and core itself
    * @param intoFolder where the classes go; made when it is not there
    * @return that folder

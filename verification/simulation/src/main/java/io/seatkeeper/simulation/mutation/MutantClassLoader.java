@@ -42,7 +42,9 @@ final class MutantClassLoader extends URLClassLoader {
 
   @Override
   protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-    boolean shared = name.equals(MutantSearch.class.getName()) || name.equals(MutantSearch.Catch.class.getName());
+    boolean shared =
+        name.equals(MutantSearch.class.getName())
+            || name.equals(MutantSearch.Catch.class.getName());
     boolean own = name.startsWith(OWN) && !shared;
     if (!own) {
       return super.loadClass(name, resolve);

@@ -31,7 +31,8 @@ public final class MutantRunner {
     return with(mutant, hunt -> hunt.explain(seed, replay));
   }
 
-  private static <T extends @Nullable Object> T with(EngineMutant mutant, Function<MutantSearch, T> use) {
+  private static <T extends @Nullable Object> T with(
+      EngineMutant mutant, Function<MutantSearch, T> use) {
     try {
       Path folder = Files.createTempDirectory("seatkeeper-broken-");
       try {

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Makes the commands of organisers: workspaces, charts, events and their objects. */
 final class EventCommandGenerator {
-  private static final int MOST_OBJECTS = 300;
+  private static final int MAX_OBJECTS = 300;
   private static final List<String> WORKSPACES = List.of("alpha", "beta");
   private static final List<String> CHARTS = List.of("hall", "Club_1");
   private static final List<String> KEYS =
@@ -53,7 +53,8 @@ final class EventCommandGenerator {
   private final SaleRuleCommandGenerator saleRuleCommandGenerator;
   private final int venueObjects;
 
-  EventCommandGenerator(SeededRandom random, GeneratorContext context, GeneratorClock clock, int venueObjects) {
+  EventCommandGenerator(
+      SeededRandom random, GeneratorContext context, GeneratorClock clock, int venueObjects) {
     this.random = random;
     this.context = context;
     this.selectionGenerator = new SelectionGenerator(random);
@@ -99,10 +100,11 @@ final class EventCommandGenerator {
       return List.of(workspace(random.oneOf("alpha", "beta", "Not Possible", "", "x".repeat(33))));
     }
     if (kind <= 6) {
-      return chart(random.chance(95) ? random.oneOf(WORKSPACES) : "gamma", random.oneOf(CHARTS), true);
+      return chart(
+          random.chance(95) ? random.oneOf(WORKSPACES) : "gamma", random.oneOf(CHARTS), true);
     }
     List<EventView> deleted = context.deletedEvents();
-    if (objects(deleted) > MOST_OBJECTS) {
+    if (objects(deleted) > MAX_OBJECTS) {
       return List.of(new ForgetEvent(deleted.getFirst().event()));
     }
     List<? extends EventView> events = context.events();
@@ -157,7 +159,9 @@ final class EventCommandGenerator {
     long revision = random.chance(80) ? PaperCommand.ANY_REVISION : random.oneOf(0L, 7L);
     Bytes bytes = Bytes.copyOf(new byte[random.between(0, 40)]);
     StorePaper store = new StorePaper(workspace, name, revision, bytes);
-    return random.chance(50) ? List.of(store) : List.of(store, new RemovePaper(workspace, name, -1));
+    return random.chance(50)
+        ? List.of(store)
+        : List.of(store, new RemovePaper(workspace, name, -1));
   }
 
   /** A further key, or one less. */
@@ -178,13 +182,14 @@ final class EventCommandGenerator {
   private List<Command> redraw(EventView event, int number) {
     ChartView newest = context.chart(event.workspace(), event.chart());
     int version = newest == null ? 1 : newest.version();
-    if (objects() - event.venue().objectCount() + mostObjects() > MOST_OBJECTS) {
+    if (objects() - event.venue().objectCount() + mostObjects() > MAX_OBJECTS) {
       return List.of(saleRuleCommandGenerator.next(event, number));
     }
     Venue drawing = ChartEditGenerator.of(random, event.venue());
     Venue next = random.chance(95) ? RenewedVenue.of(event.venue(), drawing) : drawing;
     if (random.chance(50) || next.objectCount() > mostObjects()) {
-      return List.of(new ChangeChart(number, random.between(random.chance(95) ? 1 : -1, version + 1)));
+      return List.of(
+          new ChangeChart(number, random.between(random.chance(95) ? 1 : -1, version + 1)));
     }
     return List.of(
         whole(event.workspace(), event.chart(), next), new ChangeChart(number, version + 1));
@@ -242,7 +247,7 @@ final class EventCommandGenerator {
 
   /** Whether the world stays small with one more event. */
   boolean hasRoom() {
-    return objects() + mostObjects() <= MOST_OBJECTS;
+    return objects() + mostObjects() <= MAX_OBJECTS;
   }
 
   private int objects() {
@@ -255,7 +260,7 @@ final class EventCommandGenerator {
 
   /** Objects of one event, however often its house is drawn again. */
   private int mostObjects() {
-    return venueObjects + VenueGenerator.MOST_ABOVE;
+    return venueObjects + VenueGenerator.MAX_ABOVE;
   }
 
   private List<Command> create() {
@@ -267,7 +272,9 @@ final class EventCommandGenerator {
           : List.of(new SetSaleState(number, SaleState.PAUSED), delete);
     }
     String key =
-        random.chance(92) ? random.oneOf(KEYS) : random.oneOf("", "Upper", "a.b.c", "a.", ".a", "a b");
+        random.chance(92)
+            ? random.oneOf(KEYS)
+            : random.oneOf("", "Upper", "a.b.c", "a.", ".a", "a b");
     return List.of(event(random.chance(97) ? random.oneOf(WORKSPACES) : "gamma", key));
   }
 
@@ -314,7 +321,8 @@ final class EventCommandGenerator {
       return updates;
     }
     boolean areas = random.chance(30);
-    Selection chosen = selectionGenerator.of(event, (at, object) -> ObjectOwners.isArea(at, object) || !areas);
+    Selection chosen =
+        selectionGenerator.of(event, (at, object) -> ObjectOwners.isArea(at, object) || !areas);
     for (int position = 0; position < chosen.size(); position++) {
       int index = chosen.object(position);
       boolean known = index >= 0 && index < event.venue().objectCount();
@@ -356,6 +364,7 @@ final class EventCommandGenerator {
   }
 
   private String extraData() {
-    return random.oneOf("", "{\"row\": 1}", "x".repeat(1024), "x".repeat(1025), "\u20ac".repeat(342));
+    return random.oneOf(
+        "", "{\"row\": 1}", "x".repeat(1024), "x".repeat(1025), "\u20ac".repeat(342));
   }
 }

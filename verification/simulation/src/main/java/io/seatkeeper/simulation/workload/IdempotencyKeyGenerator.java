@@ -22,7 +22,8 @@ final class IdempotencyKeyGenerator {
     if (random.chance(20)) {
       return Request.unkeyed(command);
     }
-    RequestKey key = new RequestKey(random.anyLong(), random.anyLong(), random.anyLong(), random.anyLong());
+    RequestKey key =
+        new RequestKey(random.anyLong(), random.anyLong(), random.anyLong(), random.anyLong());
     return remember(new Request(command, key, key.digestLow() % 4 == 0 ? "till 2" : ""));
   }
 

@@ -67,7 +67,8 @@ final class OrderCommandGenerator {
     }
     List<OrderView> open =
         known.stream().filter(order -> order.state() == OrderState.OPEN).toList();
-    OrderView order = !open.isEmpty() && random.chance(60) ? random.oneOf(open) : random.oneOf(known);
+    OrderView order =
+        !open.isEmpty() && random.chance(60) ? random.oneOf(open) : random.oneOf(known);
     return step(random.chance(97) ? event.event() : random.oneOf(0, event.event() + 1), order);
   }
 
@@ -84,7 +85,8 @@ final class OrderCommandGenerator {
       return again(random.oneOf(opened));
     }
     orders++;
-    String reference = random.chance(94) ? "paid-" + orders : random.oneOf("order-1", "order-2", "");
+    String reference =
+        random.chance(94) ? "paid-" + orders : random.oneOf("order-1", "order-2", "");
     long token = tokenOf(event);
     List<OrderItem> items = random.chance(35) ? List.of() : items(event, token);
     long payBy = clock.logMillis() + random.between(300, 15_000);
@@ -147,7 +149,8 @@ final class OrderCommandGenerator {
       events.add(random.oneOf(context.events()));
     } else if (random.chance(50)) {
       context.events().stream()
-          .filter(other -> other.event() != event.event() && ObjectOwners.tokens(other).contains(token))
+          .filter(
+              other -> other.event() != event.event() && ObjectOwners.tokens(other).contains(token))
           .forEach(events::add);
     }
     for (EventView each : events) {
@@ -214,9 +217,11 @@ final class OrderCommandGenerator {
     int failed = random.chance(80) ? order.marks().failedRefunds().size() : 0;
     String refund = "refund-" + order.reference() + (failed == 0 ? "" : "-" + failed);
     if (random.chance(60)) {
-      return new RecordRefund(event, reference, random.chance(93) ? refund : random.oneOf("", "other"));
+      return new RecordRefund(
+          event, reference, random.chance(93) ? refund : random.oneOf("", "other"));
     }
-    long part = random.chance(95) ? random.between(0, (int) order.total()) : random.oneOf(-1L, 1L << 40);
+    long part =
+        random.chance(95) ? random.between(0, (int) order.total()) : random.oneOf(-1L, 1L << 40);
     return new RecordRefund(
         event,
         reference,
@@ -237,6 +242,8 @@ final class OrderCommandGenerator {
   }
 
   private Caller caller() {
-    return random.chance(50) ? Caller.ORGANISER : new Caller.Buyer(SaleRuleCommandGenerator.codeHash(random));
+    return random.chance(50)
+        ? Caller.ORGANISER
+        : new Caller.Buyer(SaleRuleCommandGenerator.codeHash(random));
   }
 }

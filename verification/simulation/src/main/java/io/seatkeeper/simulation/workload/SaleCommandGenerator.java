@@ -78,7 +78,8 @@ final class SaleCommandGenerator {
     }
     String section = random.chance(75) ? null : random.chance(5) ? "unknown" : oneOfSections(event);
     String zone = random.chance(80) ? null : random.oneOf("zone0", "zone0", "zone1", "zone9");
-    int count = random.chance(80) ? random.between(1, 4) : random.oneOf(0, 5, 8, 12, 20, 50, 51, -1);
+    int count =
+        random.chance(80) ? random.between(1, 4) : random.oneOf(0, 5, 8, 12, 20, 50, 51, -1);
     return new HoldBestAvailable(
         lease(event),
         random.chance(1) ? 99 : event.event(),
@@ -121,7 +122,9 @@ final class SaleCommandGenerator {
               inOneOrTwoEvents(event, (at, object) -> ObjectOwners.heldBy(at, object, token) > 0),
               access());
     } else {
-      book = new BookObjects(0, order, buyer(), inOneOrTwoEvents(event, ObjectOwners::isFree), access());
+      book =
+          new BookObjects(
+              0, order, buyer(), inOneOrTwoEvents(event, ObjectOwners::isFree), access());
     }
     if (bookings.size() == 30) {
       bookings.remove(random.between(0, 29));
@@ -146,7 +149,8 @@ final class SaleCommandGenerator {
       EventView event = random.oneOf(context.events());
       List<Selection> more = new ArrayList<>(earlier.selections());
       more.add(
-          selectionGenerator.of(event, (at, object) -> ObjectOwners.bookedBy(at, object, earlier.order()) > 0));
+          selectionGenerator.of(
+              event, (at, object) -> ObjectOwners.bookedBy(at, object, earlier.order()) > 0));
       return new BookObjects(
           earlier.token(), earlier.order(), earlier.buyer(), more, earlier.access());
     }
@@ -173,7 +177,8 @@ final class SaleCommandGenerator {
         0,
         "",
         inOneOrTwoEvents(
-            event, (at, object) -> ObjectOwners.isArea(at, object) || !ObjectOwners.isFree(at, object)));
+            event,
+            (at, object) -> ObjectOwners.isArea(at, object) || !ObjectOwners.isFree(at, object)));
   }
 
   private Command changeStatus(EventView event) {
@@ -182,13 +187,16 @@ final class SaleCommandGenerator {
             ? "free"
             : random.chance(10)
                 ? random.oneOf("held", "booked", "", "not possible", "x".repeat(33))
-                : random.chance(90) ? random.oneOf("press", "house-seat", "Lost_1") : "own" + orders;
+                : random.chance(90)
+                    ? random.oneOf("press", "house-seat", "Lost_1")
+                    : "own" + orders;
     List<String> allowed =
         random.chance(70) ? List.of() : List.of(random.oneOf("free", "held", "press"), "booked");
     List<String> rejected =
         random.chance(70) ? List.of() : List.of(random.oneOf("booked", "held", "free", "Lost_1"));
     return new ChangeObjectStatus(
-        inOneOrTwoEvents(event, (at, object) -> !ObjectOwners.isArea(at, object) || random.onceIn(6)),
+        inOneOrTwoEvents(
+            event, (at, object) -> !ObjectOwners.isArea(at, object) || random.onceIn(6)),
         status,
         allowed,
         rejected);
@@ -198,7 +206,8 @@ final class SaleCommandGenerator {
   private Command changePlaces(EventView event) {
     List<ObjectStatusStep> steps = new ArrayList<>();
     long holder = isAnyHeld(event) && random.chance(35) ? tokenThatHolds(event) : 0;
-    ObjectOwners.Wanted wanted = (at, object) -> holder == 0 || ObjectOwners.heldBy(at, object, holder) > 0;
+    ObjectOwners.Wanted wanted =
+        (at, object) -> holder == 0 || ObjectOwners.heldBy(at, object, holder) > 0;
     for (Selection selection : inOneOrTwoEvents(event, wanted)) {
       for (int at = 0; at < selection.size(); at++) {
         for (int times = random.chance(70) ? 1 : 2; times > 0; times--) {
@@ -234,7 +243,8 @@ final class SaleCommandGenerator {
     int wanted = random.between(50, 70);
     List<Command> commands = new ArrayList<>();
     for (int status = 0; status < wanted; status++) {
-      Selection selection = selectionGenerator.of(event, (at, object) -> !ObjectOwners.isArea(at, object));
+      Selection selection =
+          selectionGenerator.of(event, (at, object) -> !ObjectOwners.isArea(at, object));
       commands.add(
           new ChangeObjectStatus(List.of(selection), "many" + status, List.of(), List.of()));
     }
@@ -281,8 +291,10 @@ final class SaleCommandGenerator {
     if (random.chance(40)) {
       deadline += 5000 - Math.floorMod(deadline, 5000L);
     }
-    long token = random.onceIn(200) ? 0 : random.chance(80) ? random.anyLong() : random.between(-9, 9);
-    String workspace = random.chance(97) ? event.workspace() : random.oneOf("alpha", "beta", "gamma");
+    long token =
+        random.onceIn(200) ? 0 : random.chance(80) ? random.anyLong() : random.between(-9, 9);
+    String workspace =
+        random.chance(97) ? event.workspace() : random.oneOf("alpha", "beta", "gamma");
     String buyer = random.chance(70) ? buyer() : "token-" + token;
     TokenLease lease = new TokenLease(token, workspace, deadline, buyer);
     if (leases.size() == LEASES_AT_ONCE) {
@@ -313,7 +325,10 @@ final class SaleCommandGenerator {
               lease.token(), lease.workspace(), lease.deadlineLogMillis(), buyer() + "-too");
       default ->
           new TokenLease(
-              lease.token(), random.oneOf("alpha", "beta"), lease.deadlineLogMillis(), lease.buyer());
+              lease.token(),
+              random.oneOf("alpha", "beta"),
+              lease.deadlineLogMillis(),
+              lease.buyer());
     };
   }
 
@@ -322,7 +337,9 @@ final class SaleCommandGenerator {
     if (!holding.isEmpty() && random.chance(90)) {
       return random.oneOf(holding);
     }
-    return leases.isEmpty() || random.chance(10) ? random.between(-9, 9) : random.oneOf(leases).token();
+    return leases.isEmpty() || random.chance(10)
+        ? random.between(-9, 9)
+        : random.oneOf(leases).token();
   }
 
   private static boolean isAnyHeld(EventView event) {
@@ -357,7 +374,8 @@ final class SaleCommandGenerator {
     }
     if (kind <= 8) {
       return ChannelAccess.ofBuyer(
-          random.chance(70) ? List.of() : List.of(random.oneOf(CHANNELS)), SaleRuleCommandGenerator.codeHash(random));
+          random.chance(70) ? List.of() : List.of(random.oneOf(CHANNELS)),
+          SaleRuleCommandGenerator.codeHash(random));
     }
     List<String> channels = new ArrayList<>();
     for (int named = random.between(1, 3); named > 0; named--) {

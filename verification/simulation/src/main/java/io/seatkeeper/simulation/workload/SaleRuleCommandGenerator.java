@@ -52,7 +52,8 @@ final class SaleRuleCommandGenerator {
         number,
         random.onceIn(8)
             ? SaleState.CLOSED
-            : random.oneOf(SaleState.PAUSED, SaleState.PAUSED, SaleState.SCHEDULED, SaleState.DRAFT));
+            : random.oneOf(
+                SaleState.PAUSED, SaleState.PAUSED, SaleState.SCHEDULED, SaleState.DRAFT));
   }
 
   /** Prices for most of an event's categories. */

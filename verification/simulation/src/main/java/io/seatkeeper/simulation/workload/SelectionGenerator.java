@@ -50,7 +50,9 @@ final class SelectionGenerator {
       return 1;
     }
     int capacity = Math.max(1, object.capacity());
-    return random.chance(80) ? random.between(1, Math.min(4, capacity)) : random.between(1, capacity + 1);
+    return random.chance(80)
+        ? random.between(1, Math.min(4, capacity))
+        : random.between(1, capacity + 1);
   }
 
   private Selection malformed(EventView event, List<Integer> objects) {

@@ -17,7 +17,7 @@ import java.util.List;
  */
 final class VenueGenerator {
   /** The last row may be two runs of nine, begun when one object was missing. */
-  static final int MOST_ABOVE = 17;
+  static final int MAX_ABOVE = 17;
 
   private final SeededRandom random;
   private final VenueBuilder venue;
@@ -36,7 +36,7 @@ final class VenueGenerator {
   }
 
   /**
-   * A venue with about {@code objects} objects, never more than {@link #MOST_ABOVE} above.
+   * A venue with about {@code objects} objects, never more than {@link #MAX_ABOVE} above.
    *
    * @param newest whether the seat after a wheelchair place in a row is a companion's, and some
    *     seats have a restricted view

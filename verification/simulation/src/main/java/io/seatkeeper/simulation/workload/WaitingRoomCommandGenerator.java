@@ -42,7 +42,11 @@ final class WaitingRoomCommandGenerator {
   /** People who joined together. */
   private record Batch(int event, List<byte[]> slips, MerkleTree tree) {}
 
-  WaitingRoomCommandGenerator(SeededRandom random, GeneratorContext context, GeneratorClock clock, SaleCommandGenerator buyers) {
+  WaitingRoomCommandGenerator(
+      SeededRandom random,
+      GeneratorContext context,
+      GeneratorClock clock,
+      SaleCommandGenerator buyers) {
     this.random = random;
     this.context = context;
     this.clock = clock;
@@ -73,7 +77,8 @@ final class WaitingRoomCommandGenerator {
       return seed(undrawn == null ? room.draw() : undrawn, room.plan(), number);
     }
     if (room.draw().closed() && !event.sale().opened() && random.chance(60)) {
-      long later = clock.announcedMillis() + room.plan().drawBeforeMillis() + random.between(0, 3000);
+      long later =
+          clock.announcedMillis() + room.plan().drawBeforeMillis() + random.between(0, 3000);
       return new Command.ScheduleSale(number, new SaleSchedule(later, List.of()));
     }
     if (kind <= 43) {
@@ -137,7 +142,8 @@ final class WaitingRoomCommandGenerator {
     }
     long steps = random.chance(95) ? settings.chainSteps() : settings.chainSteps() + 1;
     byte[] value =
-        new byte[random.chance(draw.beacon().isEmpty() ? 5 : 80) ? random.oneOf(48, 48, 48, 1001) : 0];
+        new byte
+            [random.chance(draw.beacon().isEmpty() ? 5 : 80) ? random.oneOf(48, 48, 48, 1001) : 0];
     byte[] milestones =
         DrawSeedChain.milestones(
             DrawSeedChain.start(draw.line().toArray(), value), steps, () -> true);
@@ -147,7 +153,8 @@ final class WaitingRoomCommandGenerator {
 
   private Command enter(EventView event, int number, TokenLease lease) {
     List<Batch> ofEvent = batches.stream().filter(batch -> batch.event() == event.event()).toList();
-    Batch batch = ofEvent.isEmpty() || random.chance(3) ? random.oneOf(batches) : random.oneOf(ofEvent);
+    Batch batch =
+        ofEvent.isEmpty() || random.chance(3) ? random.oneOf(batches) : random.oneOf(ofEvent);
     int leaf = random.position(batch.slips().size());
     Bytes path = Bytes.copyOf(batch.tree().path(leaf));
     return new Enter(

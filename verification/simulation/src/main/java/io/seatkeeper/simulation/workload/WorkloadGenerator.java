@@ -59,7 +59,8 @@ public final class WorkloadGenerator {
     this.eventCommandGenerator = new EventCommandGenerator(random, context, clock, objects);
     this.saleCommandGenerator = new SaleCommandGenerator(random, context, clock);
     this.orderCommandGenerator = new OrderCommandGenerator(random, context, clock);
-    this.waitingRoomCommandGenerator = new WaitingRoomCommandGenerator(random, context, clock, saleCommandGenerator);
+    this.waitingRoomCommandGenerator =
+        new WaitingRoomCommandGenerator(random, context, clock, saleCommandGenerator);
     this.placements = new PlacementCommandGenerator(random, context);
   }
 
@@ -68,7 +69,8 @@ public final class WorkloadGenerator {
    *
    * @param objects about how many objects each event has
    */
-  public WorkloadGenerator(SeededRandom random, GeneratorContext context, GeneratorClock time, int objects) {
+  public WorkloadGenerator(
+      SeededRandom random, GeneratorContext context, GeneratorClock time, int objects) {
     this.random = random;
     this.context = context;
     this.clock = null;
@@ -76,7 +78,8 @@ public final class WorkloadGenerator {
     this.eventCommandGenerator = new EventCommandGenerator(random, context, time, objects);
     this.saleCommandGenerator = new SaleCommandGenerator(random, context, time);
     this.orderCommandGenerator = new OrderCommandGenerator(random, context, time);
-    this.waitingRoomCommandGenerator = new WaitingRoomCommandGenerator(random, context, time, saleCommandGenerator);
+    this.waitingRoomCommandGenerator =
+        new WaitingRoomCommandGenerator(random, context, time, saleCommandGenerator);
     this.placements = new PlacementCommandGenerator(random, context);
   }
 
@@ -95,7 +98,8 @@ public final class WorkloadGenerator {
       throw new IllegalStateException("this world's time is somebody else's");
     }
     clock.pass();
-    return new SimulationStep(clock.index(), clock.statedLogMillis(), clock.wallMillis(), nextRequest());
+    return new SimulationStep(
+        clock.index(), clock.statedLogMillis(), clock.wallMillis(), nextRequest());
   }
 
   /** What somebody asks for next. */
@@ -122,7 +126,9 @@ public final class WorkloadGenerator {
         return generator.fresh(commands.getFirst());
       }
       waiting.addAll(commands);
-      return waiting.isEmpty() ? Request.unkeyed(new Tick()) : generator.fresh(waiting.removeFirst());
+      return waiting.isEmpty()
+          ? Request.unkeyed(new Tick())
+          : generator.fresh(waiting.removeFirst());
     }
     if (kind <= 190 && generator.anySent()) {
       Request again = generator.again();
@@ -137,7 +143,8 @@ public final class WorkloadGenerator {
       waiting.addAll(saleCommandGenerator.manyStatuses());
       return generator.fresh(waiting.removeFirst());
     }
-    Command command = random.chance(35) ? orderCommandGenerator.next() : saleCommandGenerator.next();
+    Command command =
+        random.chance(35) ? orderCommandGenerator.next() : saleCommandGenerator.next();
     if (kind <= 205 && generator.anySent()) {
       return random.chance(70) ? generator.misused(command) : generator.nearlySame(command);
     }

@@ -8,7 +8,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A few whole seeds, as {@code simulate} runs them. {@link SimulatedClusterTest} runs many more. */
+/**
+ * A few whole seeds, as {@code simulate} runs them. {@link SimulatedClusterTest} runs many more.
+ */
 class WorldSmokeTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 3})

@@ -13,7 +13,8 @@ class ModelInvariantsTest {
   @ParameterizedTest
   @ValueSource(longs = {1001, 1002, 1003, 1004, 1005, 1006, 1007, 1008, 1009, 1010})
   void shouldKeepEveryPromise(long seed) {
-    ModelComparisonRun modelComparisonRun = new ModelComparisonRun(new ModelSubject(), new NaiveShard());
+    ModelComparisonRun modelComparisonRun =
+        new ModelComparisonRun(new ModelSubject(), new NaiveShard());
 
     ModelCheckFailure failure = modelComparisonRun.run(seed, 2000);
 

@@ -112,7 +112,8 @@ class MovingGroupTest {
   private static void assertFound(String fault, Supplier<SystemUnderTest> spoiled) {
     List<String> found = new ArrayList<>();
     for (long seed = 1; seed <= SABOTAGED_SEEDS; seed++) {
-      ModelCheckFailure failure = new SeedRun(seed, spoiled).run(OneGroupWorld.steps(seed, COMMANDS));
+      ModelCheckFailure failure =
+          new SeedRun(seed, spoiled).run(OneGroupWorld.steps(seed, COMMANDS));
       if (failure != null) {
         found.addAll(failure.faults());
       }

@@ -234,7 +234,8 @@ class SabotageTest {
 
   @Test
   void shouldShrinkAFailureToAFewSteps() throws InterruptedException {
-    FailedSeed failed = requireNonNull(new ParallelSeedRunner(COMMANDS, IgnoringChannels::new).run(1, 5));
+    FailedSeed failed =
+        requireNonNull(new ParallelSeedRunner(COMMANDS, IgnoringChannels::new).run(1, 5));
     SeedRun run = new SeedRun(failed.seed(), IgnoringChannels::new);
     ModelCheckFailure failure = failed.failure();
 

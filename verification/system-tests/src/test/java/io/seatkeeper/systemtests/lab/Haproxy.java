@@ -1,7 +1,7 @@
 package io.seatkeeper.systemtests.lab;
 
-import io.seatkeeper.testsupport.Repository;
 import io.seatkeeper.replication.peer.FreePort;
+import io.seatkeeper.testsupport.Repository;
 import io.seatkeeper.testsupport.RequiredProgram;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;

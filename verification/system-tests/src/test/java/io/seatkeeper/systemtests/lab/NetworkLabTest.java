@@ -48,7 +48,8 @@ class NetworkLabTest {
     injector = Labs.network(3);
     client =
         new DatagramSocket(
-            new InetSocketAddress(injector.address(NetworkFaultInjector.CLIENT), NetworkProbe.PORT));
+            new InetSocketAddress(
+                injector.address(NetworkFaultInjector.CLIENT), NetworkProbe.PORT));
     Thread.ofVirtual().start(this::hearAsClient);
     for (String node : injector.nodes()) {
       startProbe(node);

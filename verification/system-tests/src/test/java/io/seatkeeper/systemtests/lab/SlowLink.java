@@ -27,7 +27,7 @@ import java.util.concurrent.locks.ReentrantLock;
 public final class SlowLink implements AutoCloseable {
   private static final int BACKLOG = 1024;
   private static final int CHUNK_BYTES = 16 * 1024;
-  private static final int MOST_CHUNKS = 256;
+  private static final int MAX_CHUNKS = 256;
   private static final int CONNECT_MILLIS = 5_000;
 
   private final InetSocketAddress target;
@@ -152,7 +152,7 @@ public final class SlowLink implements AutoCloseable {
   }
 
   private void pump(Socket from, Socket to, Wire wire) {
-    BlockingQueue<Chunk> underWay = new ArrayBlockingQueue<>(MOST_CHUNKS);
+    BlockingQueue<Chunk> underWay = new ArrayBlockingQueue<>(MAX_CHUNKS);
     Thread writer = Thread.ofVirtual().name("slow link out").start(() -> write(underWay, from, to));
     Thread.ofVirtual().name("slow link in").start(() -> read(from, to, wire, underWay, writer));
   }

@@ -1,9 +1,9 @@
 package io.seatkeeper.systemtests.monitoring;
 
-import io.seatkeeper.testsupport.Repository;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.testsupport.Repository;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

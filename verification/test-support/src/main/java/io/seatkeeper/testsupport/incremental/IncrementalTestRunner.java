@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * runs these tests. The script {@code try} starts it after Maven has found the libraries.
  */
 final class IncrementalTestRunner {
-  private static final int MOST_ERRORS = 10;
+  private static final int MAX_ERRORS = 10;
   private static final int USAGE = 2;
   private static final PrintStream OUT = System.out;
 
@@ -47,7 +47,8 @@ final class IncrementalTestRunner {
 
   /** The project's folder, then the tests, separated by commas. */
   public static void main(String[] arguments) throws IOException, InterruptedException {
-    IncrementalTestRunner testRunner = new IncrementalTestRunner(Path.of(arguments[0]).toRealPath());
+    IncrementalTestRunner testRunner =
+        new IncrementalTestRunner(Path.of(arguments[0]).toRealPath());
     System.exit(testRunner.run(List.of(arguments[1].split(",", -1))));
   }
 
@@ -82,7 +83,8 @@ final class IncrementalTestRunner {
       return 1;
     }
     StaleJarWarning warning =
-        new StaleJarWarning(root, modules.values().stream().map(IncrementalModule::folder).toList());
+        new StaleJarWarning(
+            root, modules.values().stream().map(IncrementalModule::folder).toList());
     boolean right = true;
     for (Map.Entry<IncrementalModule, List<Named>> some : tests.entrySet()) {
       for (Named one : some.getValue()) {
@@ -141,10 +143,10 @@ final class IncrementalTestRunner {
     } catch (IncrementalSourceSet.Refused e) {
       List<String> errors = e.errors();
       errors.stream()
-          .limit(MOST_ERRORS)
+          .limit(MAX_ERRORS)
           .forEach(error -> OUT.println(error.replace(root + File.separator, "")));
       OUT.println(
-          errors.size() > MOST_ERRORS
+          errors.size() > MAX_ERRORS
               ? "Does not compile: " + errors.size() + " errors, of which these are the first."
               : "Does not compile.");
       return false;
@@ -221,7 +223,8 @@ final class IncrementalTestRunner {
 
   /** What starts tests: not every module has it. */
   private Stream<Path> launcher() throws IOException {
-    IncrementalModule own = new IncrementalModule("test-support", root.resolve("verification/test-support"));
+    IncrementalModule own =
+        new IncrementalModule("test-support", root.resolve("verification/test-support"));
     return Stream.concat(
         Stream.of(work.resolve("program")),
         own.libraries().stream().filter(jar -> jar.toString().contains("junit-platform-launcher")));

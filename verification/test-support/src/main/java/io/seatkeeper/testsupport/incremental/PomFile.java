@@ -119,9 +119,7 @@ final class PomFile {
 
   /** The elements in the project's element of that name. */
   private static Stream<Element> below(Element parent, String name) {
-    return children(parent)
-        .filter(one -> one.getTagName().equals(name))
-        .flatMap(PomFile::children);
+    return children(parent).filter(one -> one.getTagName().equals(name)).flatMap(PomFile::children);
   }
 
   private static String text(Element parent, String name) {

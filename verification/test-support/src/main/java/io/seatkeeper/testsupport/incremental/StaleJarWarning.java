@@ -16,8 +16,7 @@ import java.util.stream.Stream;
  * which are up to date.
  */
 record StaleJarWarning(Path root, List<Path> modules) {
-  private static final Pattern STARTED =
-      Pattern.compile("\"(?:server|distribution)/target");
+  private static final Pattern STARTED = Pattern.compile("\"(?:server|distribution)/target");
 
   /** What is to be said before a test that starts it. */
   Optional<String> warning(Path test) throws IOException {

@@ -15,8 +15,8 @@ import org.junit.platform.launcher.TestPlan;
 final class TestResults implements TestExecutionListener {
   private static final int FIRST_LINES = 15;
   private static final int LAST_LINES = 10;
-  private static final int MOST_LETTERS = 2000;
-  private static final int MOST_FRAMES = 3;
+  private static final int MAX_LETTERS = 2000;
+  private static final int MAX_FRAMES = 3;
   private static final String OURS = "io.seatkeeper.";
 
   private final List<String> failures = new ArrayList<>();
@@ -90,14 +90,14 @@ final class TestResults implements TestExecutionListener {
           .filter(frame -> frame.getClassName().startsWith(OURS))
           .map(frame -> "at " + frame.getFileName() + ":" + frame.getLineNumber())
           .distinct()
-          .limit(MOST_FRAMES)
+          .limit(MAX_FRAMES)
           .forEach(lines::add);
     }
     return String.join("\n", lines).indent(4).stripTrailing();
   }
 
   private static String inShort(String line) {
-    return line.length() <= MOST_LETTERS ? line : line.substring(0, MOST_LETTERS) + "…";
+    return line.length() <= MAX_LETTERS ? line : line.substring(0, MAX_LETTERS) + "…";
   }
 
   boolean areRight() {

@@ -1,13 +1,13 @@
 package io.seatkeeper.testbed.bench;
 
-import io.seatkeeper.testbed.cluster.LocalClusterStatus;
 import io.seatkeeper.testbed.cluster.LocalCluster;
+import io.seatkeeper.testbed.cluster.LocalClusterStatus;
 import io.seatkeeper.testbed.load.EventSetup;
 import io.seatkeeper.testbed.load.LoadReport;
+import io.seatkeeper.testbed.load.MultiEventLoadRun;
 import io.seatkeeper.testbed.load.OnSaleException;
 import io.seatkeeper.testbed.load.OnSaleOptions;
 import io.seatkeeper.testbed.load.SaleProgress;
-import io.seatkeeper.testbed.load.MultiEventLoadRun;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -97,7 +97,8 @@ final class ClusterSizeBench {
         turns.add(measured);
       }
     }
-    return new ClusterSizeReport(Runtime.getRuntime().availableProcessors(), diskWritesPerSecond, turns);
+    return new ClusterSizeReport(
+        Runtime.getRuntime().availableProcessors(), diskWritesPerSecond, turns);
   }
 
   private void warm(LocalCluster cluster)
@@ -147,8 +148,10 @@ final class ClusterSizeBench {
       after.forEach(
           (name, time) ->
               spent.put(name, seconds(time.minus(before.getOrDefault(name, Duration.ZERO)))));
-      String leader = cluster.view().leader(SHARD).map(LocalClusterStatus.Member::name).orElse("nobody");
-      return new ClusterSizeReport.Turn(cluster.urls().size(), leader, report, spent, seconds(idle));
+      String leader =
+          cluster.view().leader(SHARD).map(LocalClusterStatus.Member::name).orElse("nobody");
+      return new ClusterSizeReport.Turn(
+          cluster.urls().size(), leader, report, spent, seconds(idle));
     } catch (ExecutionException e) {
       throw new OnSaleException("The sale broke off: " + e.getCause(), e);
     }

@@ -1,9 +1,9 @@
 package io.seatkeeper.testbed.bench;
 
+import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.charts.DemoArena;
 import io.seatkeeper.server.cli.CommandException;
 import io.seatkeeper.server.cli.ExitCode;
-import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.cli.NumberBounds;
 import io.seatkeeper.testbed.cluster.LocalCluster;
 import io.seatkeeper.testbed.cluster.ShutdownCleanup;
@@ -82,13 +82,15 @@ public final class ClusterSizeBenchCommand implements Callable<Integer> {
     NumberBounds.check("--seconds", seconds, 1, 86_400);
     try (ShutdownCleanup cleanup = ShutdownCleanup.atExit()) {
       byte[] drawing = drawing();
-      ClusterSizeBench.Options options = new ClusterSizeBench.Options(fans, turns, warmSeconds, seconds);
+      ClusterSizeBench.Options options =
+          new ClusterSizeBench.Options(fans, turns, warmSeconds, seconds);
       TemporaryFolder folder = cleanup.add(TemporaryFolder.create("seatkeeper-nodes-"));
       long diskWritesPerSecond = FsyncProbe.durableWritesPerSecond(folder.path());
       List<LocalCluster> clusters =
           List.of(start(cleanup, folder.path(), 1), start(cleanup, folder.path(), nodes));
       ClusterSizeReport report =
-          new ClusterSizeBench(clusters, drawing, options, ClusterSizeBench::processorTime, System.out::println)
+          new ClusterSizeBench(
+                  clusters, drawing, options, ClusterSizeBench::processorTime, System.out::println)
               .measure(diskWritesPerSecond);
       System.out.println(report.text());
       System.out.println(report.json());

@@ -8,11 +8,11 @@ import io.seatkeeper.server.cli.NumberBounds;
 import io.seatkeeper.server.cli.ProgramBuild;
 import io.seatkeeper.testbed.cluster.ShutdownCleanup;
 import io.seatkeeper.testbed.cluster.TemporaryFolder;
-import io.seatkeeper.testbed.load.OnSaleException;
+import io.seatkeeper.testbed.comparison.BenchWorkload;
 import io.seatkeeper.testbed.comparison.BenchmarkedSystemKind;
 import io.seatkeeper.testbed.comparison.ComparisonBench;
 import io.seatkeeper.testbed.comparison.ComparisonReport;
-import io.seatkeeper.testbed.comparison.BenchWorkload;
+import io.seatkeeper.testbed.load.OnSaleException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +41,7 @@ import picocli.CommandLine.Option;
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {"0:measured", "2:the command was not called right, or a system did not work"})
 public final class ComparisonBenchCommand implements Callable<Integer> {
-  private static final int MOST_CLIENTS = 5_000;
+  private static final int MAX_CLIENTS = 5_000;
 
   @Option(
       names = "--work",
@@ -115,11 +115,13 @@ public final class ComparisonBenchCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    clients.forEach(number -> NumberBounds.check("--clients", number, 1, MOST_CLIENTS));
+    clients.forEach(number -> NumberBounds.check("--clients", number, 1, MAX_CLIENTS));
     NumberBounds.check("--seconds", seconds, 1, 3_600);
     NumberBounds.check("--windows", windows, 1, 1_000);
     NumberBounds.check("--warm", warmSeconds, 0, 3_600);
-    boolean named = systems.contains(BenchmarkedSystemKind.EARLIER) || systems.contains(BenchmarkedSystemKind.EARLIER3);
+    boolean named =
+        systems.contains(BenchmarkedSystemKind.EARLIER)
+            || systems.contains(BenchmarkedSystemKind.EARLIER3);
     if (earlier != null && !named) {
       systems.add(BenchmarkedSystemKind.EARLIER);
     } else if (earlier == null && named) {

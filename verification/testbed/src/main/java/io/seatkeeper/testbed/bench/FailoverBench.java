@@ -3,8 +3,8 @@ package io.seatkeeper.testbed.bench;
 import io.seatkeeper.server.charts.BenchmarkVenue;
 import io.seatkeeper.server.cli.NodeReadiness;
 import io.seatkeeper.server.cli.ProcessSupervisor;
-import io.seatkeeper.testbed.cluster.LocalClusterStatus;
 import io.seatkeeper.testbed.cluster.LocalCluster;
+import io.seatkeeper.testbed.cluster.LocalClusterStatus;
 import io.seatkeeper.testbed.faults.PausedProcess;
 import io.seatkeeper.testbed.load.EventSetup;
 import io.seatkeeper.testbed.load.OnSaleException;
@@ -124,7 +124,8 @@ final class FailoverBench {
     double gapMillis = gap(workload);
     boolean moved =
         cluster.await(
-            BACK_MILLIS, status -> status.leader(SHARD).filter(m -> m.name().equals(to)).isPresent());
+            BACK_MILLIS,
+            status -> status.leader(SHARD).filter(m -> m.name().equals(to)).isPresent());
     if (!moved) {
       throw new IOException("The leadership of " + SHARD + " did not move to " + to + ".");
     }
@@ -133,7 +134,8 @@ final class FailoverBench {
   }
 
   /** The longest time without a hold, once all clients get some again and have for a while. */
-  private static double gap(SteadyHoldWorkload workload) throws OnSaleException, InterruptedException {
+  private static double gap(SteadyHoldWorkload workload)
+      throws OnSaleException, InterruptedException {
     workload.awaitEveryClient(BACK_MILLIS);
     Thread.sleep(CALM_MILLIS);
     workload.awaitEveryClient(BACK_MILLIS);
@@ -167,7 +169,8 @@ final class FailoverBench {
             .map(NodeReadiness.ShardHealth::index)
             .orElse(0L);
     boolean caughtUp =
-        cluster.await(CAUGHT_UP_MILLIS, status -> status.ready() && hasComeTo(status, name, wanted));
+        cluster.await(
+            CAUGHT_UP_MILLIS, status -> status.ready() && hasComeTo(status, name, wanted));
     if (!caughtUp) {
       throw new IOException(
           name + " did not catch up. " + cluster.supervisor(name).status().lastWords());
@@ -175,7 +178,8 @@ final class FailoverBench {
   }
 
   private static boolean hasComeTo(LocalClusterStatus status, String name, long index) {
-    return status.member(name)
+    return status
+        .member(name)
         .flatMap(member -> member.replica(SHARD))
         .filter(replica -> replica.ready() && replica.index() >= index)
         .isPresent();

@@ -1,8 +1,8 @@
 package io.seatkeeper.testbed.bench;
 
+import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.cli.CommandException;
 import io.seatkeeper.server.cli.ExitCode;
-import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.cli.NumberBounds;
 import io.seatkeeper.testbed.cluster.LocalCluster;
 import io.seatkeeper.testbed.cluster.ShutdownCleanup;

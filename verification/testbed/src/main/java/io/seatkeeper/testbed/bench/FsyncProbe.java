@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class FsyncProbe {
   private static final int BLOCK_BYTES = 4096;
-  private static final int MOST_BLOCKS = 10_000;
+  private static final int MAX_BLOCKS = 10_000;
   private static final long PROBE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
   private FsyncProbe() {}
@@ -31,7 +31,7 @@ public final class FsyncProbe {
       long startNanos = System.nanoTime();
       long elapsedNanos = 0;
       int blocks = 0;
-      while (elapsedNanos < PROBE_NANOS && blocks < MOST_BLOCKS) {
+      while (elapsedNanos < PROBE_NANOS && blocks < MAX_BLOCKS) {
         channel.write(ByteBuffer.allocate(BLOCK_BYTES));
         channel.force(false);
         blocks++;

@@ -17,7 +17,7 @@ record MetricsReport(int cores, long diskWritesPerSecond, List<Pair> pairs) {
   /** The fewest pairs that say anything. */
   static final int FEWEST_PAIRS = 3;
 
-  private static final double MOST_COST = 0.05;
+  private static final double MAX_COST = 0.05;
 
   /** Student's t, one-sided 95 %, for 1 to 30 degrees of freedom; beyond, the last is too large. */
   private static final double[] STUDENT = {
@@ -73,7 +73,7 @@ record MetricsReport(int cores, long diskWritesPerSecond, List<Pair> pairs) {
 
   /** Whether the meters cost at most what they may, as far as these runs can tell. */
   boolean ok() {
-    return upperCost() <= MOST_COST;
+    return upperCost() <= MAX_COST;
   }
 
   /** The end of a measurement, in a few lines. */
@@ -88,7 +88,7 @@ record MetricsReport(int cores, long diskWritesPerSecond, List<Pair> pairs) {
         Median.of(pairs.stream().map(Pair::offPerSecond).toList()),
         100 * cost(),
         100 * upperCost(),
-        100 * MOST_COST,
+        100 * MAX_COST,
         cores,
         diskWritesPerSecond,
         ok() ? "as promised" : "NOT AS PROMISED");

@@ -70,7 +70,8 @@ final class OverloadBench {
    * @param cleanup ends what this starts when the program is told to stop
    * @throws OnSaleException when the node does not do what it is told
    */
-  OverloadReport measure(ShutdownCleanup cleanup) throws OnSaleException, IOException, InterruptedException {
+  OverloadReport measure(ShutdownCleanup cleanup)
+      throws OnSaleException, IOException, InterruptedException {
     int cores = Runtime.getRuntime().availableProcessors();
     new PinnedCpuCore(options.loadCore()).keepThisProcess();
     try (NodeProcess node = start()) {
@@ -91,7 +92,8 @@ final class OverloadBench {
     try (EventSetup setup = new EventSetup(node.url(), key)) {
       setup.importDrawing(CHART, BenchmarkVenue.drawing("House", PLACES));
     }
-    try (OpenLoopLoadGenerator generator = OpenLoopLoadGenerator.open(node.url(), CHART, key, options.connections())) {
+    try (OpenLoopLoadGenerator generator =
+        OpenLoopLoadGenerator.open(node.url(), CHART, key, options.connections())) {
       progress.accept("Warming up for " + options.warmSeconds() + " s ...");
       generator.serve(WARM_AT_ONCE, options.warmSeconds());
       int atOnce = 0;
@@ -114,11 +116,13 @@ final class OverloadBench {
   }
 
   /** The most is measured before and after: machines, too, are quicker at one time than another. */
-  private OverloadReport.Storm storm(NodeProcess node, OpenLoopLoadGenerator generator, int atOnce, int times)
+  private OverloadReport.Storm storm(
+      NodeProcess node, OpenLoopLoadGenerator generator, int atOnce, int times)
       throws OnSaleException, IOException, InterruptedException {
     double best = best(generator, atOnce);
     double people = best / SEATS_EACH;
-    OpenLoopStatistics before = generator.come(people * CALM, CALM_SECONDS, seats(best * CALM, CALM_SECONDS));
+    OpenLoopStatistics before =
+        generator.come(people * CALM, CALM_SECONDS, seats(best * CALM, CALM_SECONDS));
     generator.settle();
     generator.endShows();
     long heapBefore = NodeMemoryProbe.liveHeapBytes(node.pid());

@@ -36,7 +36,11 @@ record OverloadReport(int cores, double competingShare, Storm three, Storm ten) 
    * @param after the same calm time right after it
    */
   record Storm(
-      double best, OpenLoopStatistics before, OpenLoopStatistics during, OpenLoopStatistics after, Memory memory) {
+      double best,
+      OpenLoopStatistics before,
+      OpenLoopStatistics during,
+      OpenLoopStatistics after,
+      Memory memory) {
     /** Seconds in a row that must be as before: a single one may be so by chance. */
     private static final int IN_A_ROW = 3;
 

@@ -3,8 +3,8 @@ package io.seatkeeper.testbed.bench;
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.testbed.cluster.AttachedProcess;
 import io.seatkeeper.testbed.cluster.ShutdownCleanup;
-import io.seatkeeper.testbed.load.OnSaleException;
 import io.seatkeeper.testbed.comparison.BaselineHttpPeer;
+import io.seatkeeper.testbed.load.OnSaleException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,7 +84,8 @@ final class QueueBench {
     }
   }
 
-  private QueueBenchReport measure(QueueBenchNode node, QueueLoadGenerator atNode, QueueLoadGenerator atBare)
+  private QueueBenchReport measure(
+      QueueBenchNode node, QueueLoadGenerator atNode, QueueLoadGenerator atBare)
       throws IOException, InterruptedException {
     long heapBytes = node.heapBytes();
     long logEntries = node.logEntries();
@@ -103,7 +104,8 @@ final class QueueBench {
             node.logEntries() - logEntries));
   }
 
-  private QueueBenchReport.Pair inTurn(String what, boolean join, QueueLoadGenerator atNode, QueueLoadGenerator atBare)
+  private QueueBenchReport.Pair inTurn(
+      String what, boolean join, QueueLoadGenerator atNode, QueueLoadGenerator atBare)
       throws IOException {
     progress.accept("People " + what + " ...");
     List<QueueLoadGenerator.Window> ofNode = new ArrayList<>();

@@ -33,7 +33,8 @@ record QueueBenchNode(NodeProcess process) implements ShutdownCleanup.Part {
       Pattern.compile("(?m)^seatkeeper_log_index\\{[^}]*} ([0-9.E+]+)$");
 
   /** Starts it on an empty folder. */
-  static QueueBenchNode start(Path folder) throws OnSaleException, IOException, InterruptedException {
+  static QueueBenchNode start(Path folder)
+      throws OnSaleException, IOException, InterruptedException {
     Path config = folder.resolve("node.yaml");
     // Everybody comes from this machine's one address.
     Files.writeString(config, "http:\n  live-address-requests: 0\n", UTF_8);

@@ -19,7 +19,8 @@ record QueueBenchReport(int clients, Pair joins, Pair looks, Growth growth) {
     }
 
     double share() {
-      return median(node, QueueLoadGenerator.Window::perSecond) / median(bare, QueueLoadGenerator.Window::perSecond);
+      return median(node, QueueLoadGenerator.Window::perSecond)
+          / median(bare, QueueLoadGenerator.Window::perSecond);
     }
   }
 

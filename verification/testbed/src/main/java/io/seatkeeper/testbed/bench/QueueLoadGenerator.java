@@ -2,10 +2,10 @@ package io.seatkeeper.testbed.bench;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.seatkeeper.testbed.load.RawHttpResponse;
+import io.seatkeeper.testbed.comparison.ProcessorTime;
 import io.seatkeeper.testbed.load.NonBlockingConnectionPool;
 import io.seatkeeper.testbed.load.PaddedNumber;
-import io.seatkeeper.testbed.comparison.ProcessorTime;
+import io.seatkeeper.testbed.load.RawHttpResponse;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * People who join one line or look at it, each on a connection that stays, all on the thread that
  * calls: whoever is answered asks again.
  */
-final class QueueLoadGenerator implements AutoCloseable, NonBlockingConnectionPool.Listener<QueueLoadGenerator.Person> {
+final class QueueLoadGenerator
+    implements AutoCloseable, NonBlockingConnectionPool.Listener<QueueLoadGenerator.Person> {
   /** People join several at a time: until all are under way nothing counts. */
   private static final long RAMP_NANOS = TimeUnit.SECONDS.toNanos(1);
 

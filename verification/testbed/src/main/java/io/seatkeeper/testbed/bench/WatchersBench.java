@@ -2,8 +2,8 @@ package io.seatkeeper.testbed.bench;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.seatkeeper.server.charts.DemoArena;
 import io.seatkeeper.replication.peer.FreePort;
+import io.seatkeeper.server.charts.DemoArena;
 import io.seatkeeper.server.cli.LocalNode;
 import io.seatkeeper.server.cli.NodeProcess;
 import io.seatkeeper.server.cli.ProgramBuild;
@@ -11,8 +11,8 @@ import io.seatkeeper.testbed.cluster.AdminCommandResult;
 import io.seatkeeper.testbed.cluster.KeysFile;
 import io.seatkeeper.testbed.load.EventSetup;
 import io.seatkeeper.testbed.load.OnSaleException;
-import io.seatkeeper.testbed.load.SteadyHoldWorkload;
 import io.seatkeeper.testbed.load.SimulatedMapWatchers;
+import io.seatkeeper.testbed.load.SteadyHoldWorkload;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
@@ -143,7 +143,8 @@ final class WatchersBench {
   }
 
   /** Waits until it is true of everybody, or for long enough; of how many it is. */
-  private int await(SimulatedMapWatchers watchers, long version, ToIntFunction<SimulatedMapWatchers.Count> what)
+  private int await(
+      SimulatedMapWatchers watchers, long version, ToIntFunction<SimulatedMapWatchers.Count> what)
       throws InterruptedException {
     long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(PATIENCE_MILLIS);
     int count = 0;

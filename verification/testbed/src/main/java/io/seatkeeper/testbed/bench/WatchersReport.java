@@ -10,7 +10,7 @@ import java.util.Locale;
  * @param alive whether it still ran afterwards
  */
 record WatchersReport(Shown shown, long logBytes, boolean alive) {
-  private static final long MOST_BYTES = 15 * 1024;
+  private static final long MAX_BYTES = 15 * 1024;
 
   /**
    * While they watched.
@@ -29,7 +29,7 @@ record WatchersReport(Shown shown, long logBytes, boolean alive) {
   boolean ok() {
     return alive
         && shown.told() == shown.people()
-        && shown.heapBytesEach() <= MOST_BYTES
+        && shown.heapBytesEach() <= MAX_BYTES
         && logBytes == 0;
   }
 

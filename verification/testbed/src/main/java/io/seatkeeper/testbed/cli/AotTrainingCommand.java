@@ -3,19 +3,19 @@ package io.seatkeeper.testbed.cli;
 import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.cluster.ClusterSetup;
+import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.charts.BenchmarkVenue;
 import io.seatkeeper.server.cli.CommandException;
 import io.seatkeeper.server.cli.ExitCode;
-import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.http.SeatkeeperServer;
 import io.seatkeeper.server.http.ServerConfig;
 import io.seatkeeper.testbed.cluster.TemporaryFolder;
 import io.seatkeeper.testbed.load.EventSetup;
 import io.seatkeeper.testbed.load.LoadReport;
+import io.seatkeeper.testbed.load.MultiEventLoadRun;
 import io.seatkeeper.testbed.load.OnSaleException;
 import io.seatkeeper.testbed.load.OnSaleOptions;
-import io.seatkeeper.testbed.load.MultiEventLoadRun;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -36,7 +36,7 @@ import picocli.CommandLine.Command;
 public final class AotTrainingCommand implements Callable<Integer> {
   private static final String NAME = "training";
   private static final int FANS = 50;
-  private static final int MOST_SECONDS = 60;
+  private static final int MAX_SECONDS = 60;
   private static final int CONNECTIONS = 16;
   private static final int NODES = 3;
   private static final int SHARDS = 2;
@@ -111,8 +111,7 @@ public final class AotTrainingCommand implements Callable<Integer> {
       }
     }
     OnSaleOptions options =
-        new OnSaleOptions(
-            urls, NAME, keys.secretKey(), FANS, MOST_SECONDS, 0, CONNECTIONS, 1, null);
+        new OnSaleOptions(urls, NAME, keys.secretKey(), FANS, MAX_SECONDS, 0, CONNECTIONS, 1, null);
     try (MultiEventLoadRun multiEventLoadRun = MultiEventLoadRun.open(options, events)) {
       LoadReport report = multiEventLoadRun.run().total();
       System.out.println(LoadReportFormatter.of(report));

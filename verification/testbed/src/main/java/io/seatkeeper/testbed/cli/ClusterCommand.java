@@ -7,8 +7,8 @@ import io.seatkeeper.server.cli.NumberBounds;
 import io.seatkeeper.server.cli.ProgramBuild;
 import io.seatkeeper.testbed.cluster.AlertReceiver;
 import io.seatkeeper.testbed.cluster.ClusterStatusFormatter;
-import io.seatkeeper.testbed.cluster.LocalClusterStatus;
 import io.seatkeeper.testbed.cluster.LocalCluster;
+import io.seatkeeper.testbed.cluster.LocalClusterStatus;
 import io.seatkeeper.testbed.cluster.LocalMonitoring;
 import io.seatkeeper.testbed.cluster.ShutdownCleanup;
 import io.seatkeeper.testbed.cluster.TemporaryFolder;
@@ -42,7 +42,7 @@ import picocli.CommandLine.Option;
     })
 public final class ClusterCommand implements Callable<Integer> {
   private static final long REDRAW_MILLIS = 500;
-  private static final int MOST_RESTART_SECONDS = 3_600;
+  private static final int MAX_RESTART_SECONDS = 3_600;
 
   @Option(
       names = "--nodes",
@@ -104,7 +104,7 @@ public final class ClusterCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     ClusterOptions.check(nodes, shards);
     NumberBounds.check("--port", port, 1, 65_000);
-    NumberBounds.check("--restart-after", restartAfter, 0, MOST_RESTART_SECONDS);
+    NumberBounds.check("--restart-after", restartAfter, 0, MAX_RESTART_SECONDS);
     checkWebhook();
     // Whatever is missing is said before anything starts.
     LocalMonitoring.@Nullable Programs programs =
@@ -184,7 +184,8 @@ public final class ClusterCommand implements Callable<Integer> {
   /** Shows how the nodes fare, and what alerts come, until somebody wants it to end. */
   private static void show(LocalCluster cluster, Supplier<List<String>> alerts)
       throws InterruptedException {
-    TerminalDisplay terminalDisplay = new TerminalDisplay(System.out, TerminalKeyReader.onTerminal());
+    TerminalDisplay terminalDisplay =
+        new TerminalDisplay(System.out, TerminalKeyReader.onTerminal());
     String last = "";
     try (TerminalKeyReader keys = TerminalKeyReader.read()) {
       while (keys.next(REDRAW_MILLIS) != 'q') {

@@ -4,18 +4,18 @@ import io.seatkeeper.server.cli.CommandException;
 import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.testbed.bench.FsyncProbe;
 import io.seatkeeper.testbed.cluster.ClusterStatusFormatter;
+import io.seatkeeper.testbed.cluster.LocalCluster;
 import io.seatkeeper.testbed.cluster.LocalClusterStatus;
 import io.seatkeeper.testbed.cluster.NodeKillSchedule;
-import io.seatkeeper.testbed.cluster.LocalCluster;
 import io.seatkeeper.testbed.cluster.ShutdownCleanup;
 import io.seatkeeper.testbed.cluster.TemporaryFolder;
 import io.seatkeeper.testbed.load.EventSetup;
 import io.seatkeeper.testbed.load.LoadReport;
+import io.seatkeeper.testbed.load.MultiEventLoadRun;
 import io.seatkeeper.testbed.load.OnSaleException;
 import io.seatkeeper.testbed.load.OnSaleOptions;
 import io.seatkeeper.testbed.load.SaleConsistencyCount;
 import io.seatkeeper.testbed.load.SaleProgress;
-import io.seatkeeper.testbed.load.MultiEventLoadRun;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -83,12 +83,14 @@ final class ClusterDemo {
   }
 
   /** A demonstration on a cluster that was started. */
-  ClusterDemo(byte[] drawing, Options options, LocalCluster cluster, TerminalDisplay terminalDisplay) {
+  ClusterDemo(
+      byte[] drawing, Options options, LocalCluster cluster, TerminalDisplay terminalDisplay) {
     this.drawing = drawing;
     this.options = options;
     this.cluster = cluster;
     this.terminalDisplay = terminalDisplay;
-    this.schedule = new NodeKillSchedule(TimeUnit.SECONDS.toMillis(options.killEverySeconds()), options.seed());
+    this.schedule =
+        new NodeKillSchedule(TimeUnit.SECONDS.toMillis(options.killEverySeconds()), options.seed());
   }
 
   /**
@@ -107,7 +109,8 @@ final class ClusterDemo {
                   new LocalCluster.Options(
                       place.nodes(), options.shards(), true, place.port(), folder),
                   System.out::println));
-      TerminalDisplay terminalDisplay = new TerminalDisplay(System.out, TerminalKeyReader.onTerminal());
+      TerminalDisplay terminalDisplay =
+          new TerminalDisplay(System.out, TerminalKeyReader.onTerminal());
       terminalDisplay.say(
           String.format(
               Locale.ROOT,
@@ -169,7 +172,8 @@ final class ClusterDemo {
       if (options.exitWhenSoldOut()) {
         terminalDisplay.say(report.jsonWith("kills", kills));
       } else if (!quit) {
-        terminalDisplay.say("The cluster keeps serving " + cluster.front() + "/e/" + events.getFirst());
+        terminalDisplay.say(
+            "The cluster keeps serving " + cluster.front() + "/e/" + events.getFirst());
         terminalDisplay.say("k kills the leader of a shard, q quits.");
         keepServing(multiEventLoadRun, keys);
       }
@@ -202,15 +206,18 @@ final class ClusterDemo {
   }
 
   /** Shows the sales until they have been counted, doing what keys and the plan say. */
-  private MultiEventLoadRun.Result watch(MultiEventLoadRun multiEventLoadRun, Keys keys) throws OnSaleException, InterruptedException {
+  private MultiEventLoadRun.Result watch(MultiEventLoadRun multiEventLoadRun, Keys keys)
+      throws OnSaleException, InterruptedException {
     CompletableFuture<MultiEventLoadRun.Result> result = multiEventLoadRun.start();
     String help = "k kills the leader of a shard   q quits";
     while (!result.isDone()) {
       SaleProgress progress = multiEventLoadRun.progress();
-      terminalDisplay.show(progress, options.fans(), ClusterStatusFormatter.lines(cluster.view()), help);
+      terminalDisplay.show(
+          progress, options.fans(), ClusterStatusFormatter.lines(cluster.view()), help);
       boolean selling = progress.free() + progress.held() > 0;
       act(keys.next(REDRAW_MILLIS), multiEventLoadRun);
-      int due = selling && !quit ? schedule.due(progress.elapsedMillis(), cluster.urls().size()) : -1;
+      int due =
+          selling && !quit ? schedule.due(progress.elapsedMillis(), cluster.urls().size()) : -1;
       if (due >= 0) {
         kill(cluster.view().members().get(due), "");
       }
@@ -225,13 +232,15 @@ final class ClusterDemo {
     }
   }
 
-  private void keepServing(MultiEventLoadRun multiEventLoadRun, Keys keys) throws OnSaleException, InterruptedException {
+  private void keepServing(MultiEventLoadRun multiEventLoadRun, Keys keys)
+      throws OnSaleException, InterruptedException {
     while (!quit) {
       act(keys.next(REDRAW_MILLIS), multiEventLoadRun);
     }
   }
 
-  private void act(char key, MultiEventLoadRun multiEventLoadRun) throws OnSaleException, InterruptedException {
+  private void act(char key, MultiEventLoadRun multiEventLoadRun)
+      throws OnSaleException, InterruptedException {
     if (key == 'q') {
       quit = true;
     } else if (key == 'k') {
@@ -274,10 +283,12 @@ final class ClusterDemo {
     return true;
   }
 
-  private void tellBack(Killed gone, MultiEventLoadRun multiEventLoadRun) throws OnSaleException, InterruptedException {
+  private void tellBack(Killed gone, MultiEventLoadRun multiEventLoadRun)
+      throws OnSaleException, InterruptedException {
     double seconds = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - gone.nanos()) / 1000.0;
     if (options.killEverySeconds() > 0) {
-      terminalDisplay.say(String.format(Locale.ROOT, "%s is back after %.1f s.", gone.name(), seconds));
+      terminalDisplay.say(
+          String.format(Locale.ROOT, "%s is back after %.1f s.", gone.name(), seconds));
       return;
     }
     SaleConsistencyCount count = multiEventLoadRun.check();

@@ -5,8 +5,8 @@ import io.seatkeeper.server.cli.NumberBounds;
 
 /** NumberBounds of a cluster on one machine. */
 final class ClusterOptions {
-  private static final int MOST_NODES = 9;
-  private static final int MOST_SHARDS = 16;
+  private static final int MAX_NODES = 9;
+  private static final int MAX_SHARDS = 16;
 
   private ClusterOptions() {}
 
@@ -16,7 +16,7 @@ final class ClusterOptions {
    * @throws CommandException naming option and bounds
    */
   static void check(int nodes, int shards) {
-    NumberBounds.check("--nodes", nodes, 1, MOST_NODES);
-    NumberBounds.check("--shards", shards, 1, MOST_SHARDS);
+    NumberBounds.check("--nodes", nodes, 1, MAX_NODES);
+    NumberBounds.check("--shards", shards, 1, MAX_SHARDS);
   }
 }

@@ -3,14 +3,14 @@ package io.seatkeeper.testbed.cli;
 import io.seatkeeper.server.cli.CommandException;
 import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.NodeProcess;
-import io.seatkeeper.testbed.bench.FsyncProbe;
 import io.seatkeeper.testbed.bench.ContinuousSaleVerifier;
+import io.seatkeeper.testbed.bench.FsyncProbe;
 import io.seatkeeper.testbed.cluster.KeysFile;
 import io.seatkeeper.testbed.cluster.TemporaryFolder;
 import io.seatkeeper.testbed.load.EventSetup;
 import io.seatkeeper.testbed.load.LoadReport;
-import io.seatkeeper.testbed.load.OnSaleLoadRun;
 import io.seatkeeper.testbed.load.OnSaleException;
+import io.seatkeeper.testbed.load.OnSaleLoadRun;
 import io.seatkeeper.testbed.load.OnSaleOptions;
 import io.seatkeeper.testbed.load.SaleConsistencyCount;
 import java.io.IOException;
@@ -39,7 +39,8 @@ final class Demo {
   private final Path data;
   private final Path keysFile;
   private final Path log;
-  private final TerminalDisplay terminalDisplay = new TerminalDisplay(System.out, TerminalKeyReader.onTerminal());
+  private final TerminalDisplay terminalDisplay =
+      new TerminalDisplay(System.out, TerminalKeyReader.onTerminal());
   private volatile @Nullable NodeProcess node;
   private boolean quit;
 
@@ -174,7 +175,8 @@ final class Demo {
             "The doors open in %d seconds: can you win two seats against %,d fans?",
             DOORS_CLOSED.toSeconds(),
             options.fans()));
-    terminalDisplay.say("The box office: " + url + "/admin (the secret key is in " + keysFile + ")");
+    terminalDisplay.say(
+        "The box office: " + url + "/admin (the secret key is in " + keysFile + ")");
     setup.announce(event, Instant.now().plus(DOORS_CLOSED));
     while (!quit && !setup.onSale(event)) {
       quit = keys.next(REDRAW_MILLIS) == 'q';
@@ -185,7 +187,8 @@ final class Demo {
   private LoadReport watch(OnSaleLoadRun sale, TerminalKeyReader keys)
       throws OnSaleException, IOException, InterruptedException {
     CompletableFuture<LoadReport> result = sale.start();
-    String help = TerminalKeyReader.onTerminal() ? "k kills the node and starts it again   q quits" : "";
+    String help =
+        TerminalKeyReader.onTerminal() ? "k kills the node and starts it again   q quits" : "";
     ContinuousSaleVerifier count = new ContinuousSaleVerifier(sale::check);
     while (!result.isDone()) {
       terminalDisplay.show(sale.progress(), options.fans(), lines(sale, count), help);

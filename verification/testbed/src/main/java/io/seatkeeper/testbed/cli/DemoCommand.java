@@ -1,9 +1,9 @@
 package io.seatkeeper.testbed.cli;
 
+import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.charts.DemoArena;
 import io.seatkeeper.server.cli.CommandException;
 import io.seatkeeper.server.cli.ExitCode;
-import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.cli.NumberBounds;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,9 +4,9 @@ import io.seatkeeper.server.cli.CommandException;
 import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.NumberBounds;
 import io.seatkeeper.testbed.load.LoadReport;
+import io.seatkeeper.testbed.load.MultiEventLoadRun;
 import io.seatkeeper.testbed.load.OnSaleException;
 import io.seatkeeper.testbed.load.OnSaleOptions;
-import io.seatkeeper.testbed.load.MultiEventLoadRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -122,7 +122,8 @@ public final class OnsaleCommand implements Callable<Integer> {
     }
   }
 
-  private static MultiEventLoadRun.Result run(MultiEventLoadRun multiEventLoadRun) throws OnSaleException, InterruptedException {
+  private static MultiEventLoadRun.Result run(MultiEventLoadRun multiEventLoadRun)
+      throws OnSaleException, InterruptedException {
     try (SaleProgressPrinter _ = SaleProgressPrinter.start(multiEventLoadRun)) {
       return multiEventLoadRun.run();
     }

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
  * @param words what it said, on one line
  */
 public record AdminCommandResult(int exitCode, String words) {
-  private static final long MOST_SECONDS = 60;
+  private static final long MAX_SECONDS = 60;
   private static final int WORDS_TAIL = 5;
 
   /**
@@ -41,9 +41,9 @@ public record AdminCommandResult(int exitCode, String words) {
             .redirectOutput(output.toFile())
             .start();
     try {
-      if (!process.waitFor(MOST_SECONDS, TimeUnit.SECONDS)) {
+      if (!process.waitFor(MAX_SECONDS, TimeUnit.SECONDS)) {
         throw new IOException(
-            "'admin " + arguments.getFirst() + "' did not end within " + MOST_SECONDS + " s.");
+            "'admin " + arguments.getFirst() + "' did not end within " + MAX_SECONDS + " s.");
       }
       List<String> lines = Files.readAllLines(output, UTF_8);
       return new AdminCommandResult(

@@ -18,11 +18,11 @@ import java.util.concurrent.ArrayBlockingQueue;
 
 /** Takes what Alertmanager sends to a webhook, and puts it into words. */
 public final class AlertReceiver implements ShutdownCleanup.Part {
-  private static final int MOST_BYTES = 1 << 20;
-  private static final int MOST_LINES = 1_000;
+  private static final int MAX_BYTES = 1 << 20;
+  private static final int MAX_LINES = 1_000;
 
   private final HttpServer server;
-  private final Queue<String> lines = new ArrayBlockingQueue<>(MOST_LINES);
+  private final Queue<String> lines = new ArrayBlockingQueue<>(MAX_LINES);
 
   private AlertReceiver(HttpServer server) {
     this.server = server;
@@ -52,7 +52,7 @@ public final class AlertReceiver implements ShutdownCleanup.Part {
 
   private void receive(HttpExchange exchange) throws IOException {
     try (exchange) {
-      byte[] body = exchange.getRequestBody().readNBytes(MOST_BYTES);
+      byte[] body = exchange.getRequestBody().readNBytes(MAX_BYTES);
       List<String> said = words(new String(body, UTF_8));
       said.forEach(lines::offer);
       exchange.sendResponseHeaders(said.isEmpty() ? 400 : 200, -1);

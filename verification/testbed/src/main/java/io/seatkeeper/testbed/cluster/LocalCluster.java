@@ -86,8 +86,8 @@ public final class LocalCluster implements ShutdownCleanup.Part {
   }
 
   /** {@link #in(Options, Consumer)}, made of something else. */
-  public static LocalCluster in(Options options, ClusterProcessFactory factory, Consumer<String> log)
-      throws IOException {
+  public static LocalCluster in(
+      Options options, ClusterProcessFactory factory, Consumer<String> log) throws IOException {
     return new LocalCluster(options, factory, log);
   }
 
@@ -173,7 +173,12 @@ public final class LocalCluster implements ShutdownCleanup.Part {
     AdminCommandResult result = call(node, verb, rest);
     if (!result.ok()) {
       throw new IOException(
-          "'admin " + verb + "' failed with exit code " + result.exitCode() + ". " + result.words());
+          "'admin "
+              + verb
+              + "' failed with exit code "
+              + result.exitCode()
+              + ". "
+              + result.words());
     }
   }
 
@@ -262,7 +267,8 @@ public final class LocalCluster implements ShutdownCleanup.Part {
   }
 
   /** Waits until it looks as wanted; false when it does not in time. */
-  public boolean await(long millis, Predicate<LocalClusterStatus> wanted) throws InterruptedException {
+  public boolean await(long millis, Predicate<LocalClusterStatus> wanted)
+      throws InterruptedException {
     return poller.await(millis, wanted);
   }
 

@@ -1,9 +1,9 @@
 package io.seatkeeper.testbed.cluster;
 
+import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.cli.Backoff;
 import io.seatkeeper.server.cli.CommandException;
 import io.seatkeeper.server.cli.ExitCode;
-import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.cli.LocalNode;
 import io.seatkeeper.server.cli.NodeReadiness;
 import io.seatkeeper.server.cli.ProcessSupervisor;

@@ -40,7 +40,8 @@ final class BaselineHttpServer {
     TemporaryFolder folder = TemporaryFolder.create("seatkeeper-bare-");
     try {
       AttachedProcess server =
-          BaselineHttpPeer.startProcess(BaselineHttpServer.class, port, folder.path().resolve("log"));
+          BaselineHttpPeer.startProcess(
+              BaselineHttpServer.class, port, folder.path().resolve("log"));
       InetSocketAddress address = BaselineHttpPeer.addressOf(port);
       return new BenchmarkedServer(
           BenchmarkedSystemKind.BARE,

@@ -18,7 +18,7 @@ import java.util.List;
 
 /** Nodes as {@code serve} starts them: with both of the JVM's compilers, however many they are. */
 final class BenchmarkedSeatkeeper implements BenchmarkedSystem {
-  private static final int MOST_OBJECTS = 100;
+  private static final int MAX_OBJECTS = 100;
 
   private final BenchmarkedSystemKind kind;
   private final TemporaryFolder folder;
@@ -48,7 +48,8 @@ final class BenchmarkedSeatkeeper implements BenchmarkedSystem {
    * @throws IOException when they do not start
    * @throws OnSaleException when the houses cannot be put on sale
    */
-  static BenchmarkedSeatkeeper start(BenchmarkedSystemKind kind, int nodes, ProgramBuild build, boolean askLeader)
+  static BenchmarkedSeatkeeper start(
+      BenchmarkedSystemKind kind, int nodes, ProgramBuild build, boolean askLeader)
       throws IOException, OnSaleException, InterruptedException {
     TemporaryFolder folder = TemporaryFolder.create("seatkeeper-nodes-");
     LocalCluster cluster =
@@ -82,7 +83,7 @@ final class BenchmarkedSeatkeeper implements BenchmarkedSystem {
     List<String> seats = new ArrayList<>();
     for (int seat = 0; seat < BenchVenueLayout.SEATS; seat++) {
       seats.add(BenchVenueLayout.label(seat));
-      if (seats.size() == MOST_OBJECTS) {
+      if (seats.size() == MAX_OBJECTS) {
         setup.book(BenchVenueLayout.GONE.key(), seats, "order-" + seat);
         seats.clear();
       }

@@ -3,8 +3,8 @@ package io.seatkeeper.testbed.comparison;
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.cli.ProgramBuild;
 import io.seatkeeper.testbed.cluster.ShutdownCleanup;
-import io.seatkeeper.testbed.load.OnSaleException;
 import io.seatkeeper.testbed.comparison.ComparisonLoadGenerator.Window;
+import io.seatkeeper.testbed.load.OnSaleException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +38,8 @@ public final class ComparisonBench {
    * @param onSchedule whether each system is also measured at half of what it did at most, with
    *     requests that come whatever it does
    * @param askLeader whether clients ask only the node that leads
-   * @param earlier what {@link BenchmarkedSystemKind#EARLIER} and {@link BenchmarkedSystemKind#EARLIER3} run
+   * @param earlier what {@link BenchmarkedSystemKind#EARLIER} and {@link
+   *     BenchmarkedSystemKind#EARLIER3} run
    */
   public record Options(
       List<BenchWorkload> works,
@@ -93,7 +94,8 @@ public final class ComparisonBench {
         for (int window = 0; window < options.windows(); window++) {
           for (BenchmarkedSystem benchmarkedSystem : peers) {
             Window measured = run(benchmarkedSystem, workload, clients, options.seconds(), 0);
-            report.add(new ComparisonReport.Run(workload, benchmarkedSystem.kind(), clients, 0), measured);
+            report.add(
+                new ComparisonReport.Run(workload, benchmarkedSystem.kind(), clients, 0), measured);
           }
         }
       }
@@ -105,7 +107,8 @@ public final class ComparisonBench {
   }
 
   /** A JVM that still compiles would be measured with its compilers. */
-  private void warm(BenchmarkedSystem benchmarkedSystem, int clients) throws IOException, InterruptedException {
+  private void warm(BenchmarkedSystem benchmarkedSystem, int clients)
+      throws IOException, InterruptedException {
     progress.accept("Warming up " + benchmarkedSystem.kind() + " ...");
     long roundSeconds = Math.min(ROUND_SECONDS, options.warmSeconds());
     long eachSeconds = Math.ceilDiv(roundSeconds, options.works().size());
@@ -118,7 +121,8 @@ public final class ComparisonBench {
         run(benchmarkedSystem, workload, clients, eachSeconds, 0);
         seconds += eachSeconds;
       }
-      long compilingNanos = new ThreadStatistics(benchmarkedSystem.processes()).compilingSince(before).toNanos();
+      long compilingNanos =
+          new ThreadStatistics(benchmarkedSystem.processes()).compilingSince(before).toNanos();
       compilingPercent = 100 * compilingNanos / (System.nanoTime() - beforeNanos);
     } while (seconds < options.warmSeconds()
         || (compilingPercent > CALM_PERCENT && seconds < LONGEST_WARM * options.warmSeconds()));
@@ -129,37 +133,52 @@ public final class ComparisonBench {
     }
   }
 
-  private void measureOnSchedule(List<BenchmarkedSystem> peers, BenchWorkload workload, int clients, ComparisonReport report)
+  private void measureOnSchedule(
+      List<BenchmarkedSystem> peers, BenchWorkload workload, int clients, ComparisonReport report)
       throws IOException, InterruptedException {
     progress.accept(workload + ", on schedule at half of the most ...");
     for (int window = 0; window < options.windows(); window++) {
       for (BenchmarkedSystem benchmarkedSystem : peers) {
         double half = Math.round(report.mostPerSecond(workload, benchmarkedSystem.kind()) / 2);
         Window measured = run(benchmarkedSystem, workload, clients, options.seconds(), half);
-        report.add(new ComparisonReport.Run(workload, benchmarkedSystem.kind(), clients, half), measured);
+        report.add(
+            new ComparisonReport.Run(workload, benchmarkedSystem.kind(), clients, half), measured);
       }
     }
   }
 
-  private Window run(BenchmarkedSystem benchmarkedSystem, BenchWorkload workload, int clients, long seconds, double perSecond)
+  private Window run(
+      BenchmarkedSystem benchmarkedSystem,
+      BenchWorkload workload,
+      int clients,
+      long seconds,
+      double perSecond)
       throws IOException, InterruptedException {
     long firstNumber = nextNumber;
     nextNumber += clients;
     try {
-      return ComparisonLoadGenerator.measure(benchmarkedSystem, workload, clients, firstNumber, seconds, perSecond);
+      return ComparisonLoadGenerator.measure(
+          benchmarkedSystem, workload, clients, firstNumber, seconds, perSecond);
     } catch (IOException e) {
       throw new IOException(
-          benchmarkedSystem.kind() + " could not be measured with " + workload + ": " + e.getMessage(), e);
+          benchmarkedSystem.kind()
+              + " could not be measured with "
+              + workload
+              + ": "
+              + e.getMessage(),
+          e);
     }
   }
 
-  private BenchmarkedSystem start(BenchmarkedSystemKind kind) throws IOException, OnSaleException, InterruptedException {
+  private BenchmarkedSystem start(BenchmarkedSystemKind kind)
+      throws IOException, OnSaleException, InterruptedException {
     return switch (kind) {
       case POSTGRES -> PostgresServer.start(kind, 0);
       case POSTGRES3 -> PostgresServer.start(kind, 2);
       case REDIS -> RedisServer.start(FreePort.any());
       case SEATKEEPER1 -> BenchmarkedSeatkeeper.start(kind, 1, ProgramBuild.STARTERS, false);
-      case SEATKEEPER3 -> BenchmarkedSeatkeeper.start(kind, 3, ProgramBuild.STARTERS, options.askLeader());
+      case SEATKEEPER3 ->
+          BenchmarkedSeatkeeper.start(kind, 3, ProgramBuild.STARTERS, options.askLeader());
       case BARE -> BaselineHttpServer.startProcess(FreePort.any());
       case EARLIER -> BenchmarkedSeatkeeper.start(kind, 1, options.earlier(), false);
       case EARLIER3 -> BenchmarkedSeatkeeper.start(kind, 3, options.earlier(), options.askLeader());

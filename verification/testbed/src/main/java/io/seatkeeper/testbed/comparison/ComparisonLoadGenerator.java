@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Where there are fewer connections than clients, they wait in line for one, first come, first
  * served; this wait counts.
  */
-final class ComparisonLoadGenerator implements AutoCloseable, NonBlockingConnectionPool.Listener<BenchClient> {
+final class ComparisonLoadGenerator
+    implements AutoCloseable, NonBlockingConnectionPool.Listener<BenchClient> {
   /** At the start of a window, when not all clients are under way. */
   private static final long RAMP_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
 
@@ -56,12 +57,15 @@ final class ComparisonLoadGenerator implements AutoCloseable, NonBlockingConnect
       double loadMicros,
       LogEntryCost entry) {}
 
-  private ComparisonLoadGenerator(BenchmarkedSystem benchmarkedSystem, double perSecond) throws IOException {
+  private ComparisonLoadGenerator(BenchmarkedSystem benchmarkedSystem, double perSecond)
+      throws IOException {
     this.benchmarkedSystem = benchmarkedSystem;
     this.dialect = benchmarkedSystem.dialect();
     this.perSecond = perSecond;
     this.processorTime = new ProcessorTime(benchmarkedSystem.processes());
-    this.connections = new NonBlockingConnectionPool<>(benchmarkedSystem.addresses(), dialect::greet, dialect, this);
+    this.connections =
+        new NonBlockingConnectionPool<>(
+            benchmarkedSystem.addresses(), dialect::greet, dialect, this);
   }
 
   /**
@@ -72,9 +76,15 @@ final class ComparisonLoadGenerator implements AutoCloseable, NonBlockingConnect
    * @throws IOException when the system does something else than it is asked for
    */
   static Window measure(
-      BenchmarkedSystem benchmarkedSystem, BenchWorkload workload, int clients, long firstNumber, long seconds, double perSecond)
+      BenchmarkedSystem benchmarkedSystem,
+      BenchWorkload workload,
+      int clients,
+      long firstNumber,
+      long seconds,
+      double perSecond)
       throws IOException, InterruptedException {
-    try (ComparisonLoadGenerator generator = new ComparisonLoadGenerator(benchmarkedSystem, perSecond)) {
+    try (ComparisonLoadGenerator generator =
+        new ComparisonLoadGenerator(benchmarkedSystem, perSecond)) {
       generator.connections.open(benchmarkedSystem.connections(clients));
       for (int client = 0; client < clients; client++) {
         generator.resting.add(new BenchClient(firstNumber + client, workload, generator.dialect));

@@ -1,7 +1,7 @@
 package io.seatkeeper.testbed.comparison;
 
-import io.seatkeeper.testbed.load.Median;
 import io.seatkeeper.testbed.comparison.ComparisonLoadGenerator.Window;
+import io.seatkeeper.testbed.load.Median;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -21,7 +21,8 @@ public final class ComparisonReport {
    * @param onSchedulePerSecond how many requests came a second; 0 when clients asked as fast as
    *     they were answered
    */
-  record Run(BenchWorkload work, BenchmarkedSystemKind system, int clients, double onSchedulePerSecond) {
+  record Run(
+      BenchWorkload work, BenchmarkedSystemKind system, int clients, double onSchedulePerSecond) {
     boolean onSchedule() {
       return onSchedulePerSecond > 0;
     }

@@ -21,16 +21,16 @@ final class PostgresBenchProtocol implements BenchProtocol {
   private static final int VERSION = 3 << 16;
   private static final int INT = 23;
   private static final int BIGINT = 20;
-  private static final int MOST_BYTES = 16 * 1024;
+  private static final int MAX_BYTES = 16 * 1024;
 
   /** A message's kind and length. */
   private static final int HEAD = 5;
 
   private static final String LOOK = "look";
 
-  private final byte[] bytes = new byte[MOST_BYTES];
+  private final byte[] bytes = new byte[MAX_BYTES];
   private final ByteBuffer answer = ByteBuffer.wrap(bytes);
-  private final ByteBuffer buffer = ByteBuffer.allocateDirect(MOST_BYTES);
+  private final ByteBuffer buffer = ByteBuffer.allocateDirect(MAX_BYTES);
   private final Map<BenchVenueLayout, byte[]> holds = new EnumMap<>(BenchVenueLayout.class);
   private final Map<BenchVenueLayout, byte[]> bestHolds = new EnumMap<>(BenchVenueLayout.class);
   private final Map<BenchVenueLayout, byte[]> releases = new EnumMap<>(BenchVenueLayout.class);

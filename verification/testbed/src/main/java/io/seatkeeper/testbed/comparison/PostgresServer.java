@@ -41,7 +41,8 @@ final class PostgresServer {
    * @param standbys how many more servers keep a copy; one of them must have each change on disk
    * @throws IOException when it is not installed or does not start
    */
-  static BenchmarkedSystem start(BenchmarkedSystemKind kind, int standbys) throws IOException, InterruptedException {
+  static BenchmarkedSystem start(BenchmarkedSystemKind kind, int standbys)
+      throws IOException, InterruptedException {
     Path programs = programs();
     TemporaryFolder folder = TemporaryFolder.create("seatkeeper-postgres-");
     List<AttachedProcess> servers = new ArrayList<>();
@@ -78,7 +79,8 @@ final class PostgresServer {
       Path log = Path.of(data + LOG);
       PortWaiter.await(
           "PostgreSQL", servers.getFirst(), local(port), _ -> requireStandbys(log, standbys));
-      return new BenchmarkedServer(kind, folder, servers, local(port), PostgresBenchProtocol::new, POOL);
+      return new BenchmarkedServer(
+          kind, folder, servers, local(port), PostgresBenchProtocol::new, POOL);
     } catch (IOException | InterruptedException | RuntimeException e) {
       servers.forEach(AttachedProcess::close);
       folder.close();

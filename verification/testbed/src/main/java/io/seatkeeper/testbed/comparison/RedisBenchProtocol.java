@@ -31,12 +31,12 @@ final class RedisBenchProtocol implements BenchProtocol {
           + " return 0 end redis.call('DEL', first, second) "
           + "redis.call('ZADD', KEYS[1], ARGV[2], ARGV[2], ARGV[3], ARGV[3]) return 1";
 
-  private static final int MOST_BYTES = 4 * 1024;
+  private static final int MAX_BYTES = 4 * 1024;
   private static final byte[] PING = "*1\r\n$4\r\nPING\r\n".getBytes(ISO_8859_1);
 
-  private final byte[] bytes = new byte[MOST_BYTES];
+  private final byte[] bytes = new byte[MAX_BYTES];
   private final ByteBuffer answer = ByteBuffer.wrap(bytes);
-  private final ByteBuffer buffer = ByteBuffer.allocateDirect(MOST_BYTES);
+  private final ByteBuffer buffer = ByteBuffer.allocateDirect(MAX_BYTES);
   private final Scripts scripts;
 
   /** The digests by which Redis knows the scripts. */

@@ -20,7 +20,7 @@ final class RedisServer {
       "for seat = 0, ARGV[1] - 1 do redis.call('ZADD', ARGV[2], seat, seat) "
           + "redis.call('SET', ARGV[3] .. seat, 'sold') end return 1";
 
-  private static final int MOST_BYTES = 4 * 1024;
+  private static final int MAX_BYTES = 4 * 1024;
 
   private RedisServer() {}
 
@@ -76,7 +76,14 @@ final class RedisServer {
   private static RedisBenchProtocol.Scripts prepare(InetSocketAddress address) throws IOException {
     try (SocketChannel channel = SocketChannel.open(address)) {
       String seats = String.valueOf(BenchVenueLayout.SEATS);
-      ask(channel, "EVAL", FILL, "0", seats, BenchVenueLayout.HOT.key(), BenchVenueLayout.GONE.key());
+      ask(
+          channel,
+          "EVAL",
+          FILL,
+          "0",
+          seats,
+          BenchVenueLayout.HOT.key(),
+          BenchVenueLayout.GONE.key());
       return new RedisBenchProtocol.Scripts(
           load(channel, RedisBenchProtocol.HOLD),
           load(channel, RedisBenchProtocol.RELEASE),
@@ -91,7 +98,7 @@ final class RedisServer {
 
   private static String ask(SocketChannel channel, String command, String first, String... others)
       throws IOException {
-    ByteBuffer buffer = ByteBuffer.allocate(MOST_BYTES);
+    ByteBuffer buffer = ByteBuffer.allocate(MAX_BYTES);
     RedisBenchProtocol.write(buffer, command, first, others);
     channel.write(buffer.flip());
     buffer.clear();

@@ -2,8 +2,8 @@ package io.seatkeeper.testbed.comparison;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.seatkeeper.testbed.load.RawHttpResponse;
 import io.seatkeeper.testbed.load.PaddedNumber;
+import io.seatkeeper.testbed.load.RawHttpResponse;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Seatkeeper's API, as a shop's server uses it. */
 final class SeatkeeperBenchProtocol implements BenchProtocol {
-  private static final int MOST_BYTES = 8 * 1024;
+  private static final int MAX_BYTES = 8 * 1024;
   private static final int NUMBER_DIGITS = 10;
   private static final int LENGTH_DIGITS = 4;
   private static final int CONFLICT = 409;
@@ -43,7 +43,7 @@ final class SeatkeeperBenchProtocol implements BenchProtocol {
   }
 
   private final RawHttpResponse answer = new RawHttpResponse();
-  private final ByteBuffer buffer = ByteBuffer.allocateDirect(MOST_BYTES);
+  private final ByteBuffer buffer = ByteBuffer.allocateDirect(MAX_BYTES);
   private final byte[] enter;
   private final byte[] look;
   private final Map<BenchVenueLayout, byte[]> holds = new EnumMap<>(BenchVenueLayout.class);
@@ -112,11 +112,16 @@ final class SeatkeeperBenchProtocol implements BenchProtocol {
   }
 
   private ByteBuffer chosen(
-      Map<BenchVenueLayout, byte[]> requested, BenchVenueLayout layout, BenchClient benchClient, byte[] end) {
+      Map<BenchVenueLayout, byte[]> requested,
+      BenchVenueLayout layout,
+      BenchClient benchClient,
+      byte[] end) {
     byte[] first = LABELS[benchClient.firstSeat()];
     byte[] second = LABELS[benchClient.secondSeat()];
     int objects = OBJECTS.length + first.length + BETWEEN.length + second.length;
-    begin(request(requested, layout), TOKEN.length + benchClient.pass().length + objects + end.length);
+    begin(
+        request(requested, layout),
+        TOKEN.length + benchClient.pass().length + objects + end.length);
     buffer.put(TOKEN).put(benchClient.pass());
     return buffer.put(OBJECTS).put(first).put(BETWEEN).put(second).put(end).flip();
   }

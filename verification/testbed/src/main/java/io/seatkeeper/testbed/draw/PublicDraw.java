@@ -168,7 +168,8 @@ record PublicDraw(
         hash(draw, "line"),
         draw.getValue("milestones") == null
             ? Bytes.EMPTY
-            : HashEncoding.bytes(text(draw, "milestones"), DrawSeedChain.MILESTONES * DrawHashes.BYTES),
+            : HashEncoding.bytes(
+                text(draw, "milestones"), DrawSeedChain.MILESTONES * DrawHashes.BYTES),
         draw.getValue("closedAtMillis") == null ? 0 : millis(draw, "closedAtMillis"),
         draw.getValue("mixed") == null ? null : mixed(object(draw, "mixed")));
   }

@@ -21,7 +21,7 @@ public final class NetworkFaultInjector implements AutoCloseable {
 
   private static final AtomicInteger LABS = new AtomicInteger();
   private static final int CLIENT_HOST = 254;
-  private static final int MOST_NODES = 9;
+  private static final int MAX_NODES = 9;
 
   private final NetworkCommands commands;
   private final String id;
@@ -41,8 +41,8 @@ public final class NetworkFaultInjector implements AutoCloseable {
    * @throws LabUnavailableException where this user or this machine cannot have one
    */
   public static NetworkFaultInjector open(int nodes) throws LabUnavailableException {
-    if (nodes < 1 || nodes > MOST_NODES) {
-      throw new IllegalArgumentException("a lab has 1 to " + MOST_NODES + " nodes");
+    if (nodes < 1 || nodes > MAX_NODES) {
+      throw new IllegalArgumentException("a lab has 1 to " + MAX_NODES + " nodes");
     }
     NetworkCommands commands =
         new NetworkCommands(

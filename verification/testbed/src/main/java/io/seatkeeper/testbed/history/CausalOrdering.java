@@ -10,7 +10,8 @@ final class CausalOrdering {
   private CausalOrdering() {}
 
   /** The same steps; reads that are linearizable by themselves need nothing but their times. */
-  static List<ObjectOperation> ordered(List<ObjectOperation> steps, CausalDependencies causalDependencies) {
+  static List<ObjectOperation> ordered(
+      List<ObjectOperation> steps, CausalDependencies causalDependencies) {
     IdentityHashMap<ObjectOperation, ObjectOperation> ordered = new IdentityHashMap<>();
     List<ObjectOperation> result = new ArrayList<>(steps.size());
     List<ObjectOperation> sources = new ArrayList<>();
@@ -42,7 +43,9 @@ final class CausalOrdering {
 
   private static List<ObjectOperation> byLine(List<ObjectOperation> steps) {
     return steps.stream()
-        .sorted(Comparator.comparingInt(operation -> operation.entry() == null ? 0 : operation.entry().line()))
+        .sorted(
+            Comparator.comparingInt(
+                operation -> operation.entry() == null ? 0 : operation.entry().line()))
         .toList();
   }
 }

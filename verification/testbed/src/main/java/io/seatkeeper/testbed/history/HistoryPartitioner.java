@@ -31,7 +31,9 @@ final class HistoryPartitioner {
     HistoryPartitioner historyPartitioner = new HistoryPartitioner(file, lifetimes);
     historyPartitioner.unfold();
     CausalDependencies causalDependencies = new CausalDependencies(file.entries());
-    return historyPartitioner.places.values().stream().map(place -> place.build(causalDependencies)).toList();
+    return historyPartitioner.places.values().stream()
+        .map(place -> place.build(causalDependencies))
+        .toList();
   }
 
   private void unfold() {
@@ -53,7 +55,8 @@ final class HistoryPartitioner {
 
   private ObjectHistoryBuilder place(String label) {
     return places.computeIfAbsent(
-        label, name -> new ObjectHistoryBuilder(name, file.capacity(name), file.isArea(name), lifetimes));
+        label,
+        name -> new ObjectHistoryBuilder(name, file.capacity(name), file.isArea(name), lifetimes));
   }
 
   private void unfold(HistoryEntry entry) {

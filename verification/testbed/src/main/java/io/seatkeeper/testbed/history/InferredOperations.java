@@ -62,7 +62,9 @@ final class InferredOperations {
     return seen.status().equals("held") && !token.isEmpty() ? "token " + token : "";
   }
 
-  /** Before this moment a request was carried out; {@link ObjectOperation#NEVER} when nobody knows. */
+  /**
+   * Before this moment a request was carried out; {@link ObjectOperation#NEVER} when nobody knows.
+   */
   long doneMicros(HistoryEntry entry) {
     return entry.ok()
         ? entry.endMicros()

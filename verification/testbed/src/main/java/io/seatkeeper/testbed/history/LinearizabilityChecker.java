@@ -8,10 +8,11 @@ import java.util.List;
 
 /**
  * Decides whether histories could have come from a house in which each change happened at one
- * moment, one after the other; {@code docs/internals/testing.md} says what is decided and what is not.
+ * moment, one after the other; {@code docs/internals/testing.md} says what is decided and what is
+ * not.
  */
 public final class LinearizabilityChecker {
-  private static final int MOST_CLASHES = 100;
+  private static final int MAX_CLASHES = 100;
 
   private final LinearizationSearch.Bounds bounds;
   private final List<String> clashes = new ArrayList<>();
@@ -35,7 +36,8 @@ public final class LinearizabilityChecker {
     return check(files, LinearizationSearch.Bounds.USUAL);
   }
 
-  static LinearizabilityResult check(List<Path> files, LinearizationSearch.Bounds bounds) throws HistoryException {
+  static LinearizabilityResult check(List<Path> files, LinearizationSearch.Bounds bounds)
+      throws HistoryException {
     LinearizabilityChecker checker = new LinearizabilityChecker(bounds);
     for (Path file : files) {
       checker.check(HistoryFile.read(file), files.size() > 1);
@@ -78,7 +80,7 @@ public final class LinearizabilityChecker {
 
   private void tell(String clash) {
     clashCount++;
-    if (clashes.size() < MOST_CLASHES) {
+    if (clashes.size() < MAX_CLASHES) {
       clashes.add(clash);
     }
   }
@@ -87,6 +89,7 @@ public final class LinearizabilityChecker {
     if (clashCount > clashes.size()) {
       clashes.add("and " + (clashCount - clashes.size()) + " more");
     }
-    return new LinearizabilityResult(linearizable, sessionsHold, operations, objects, undecided, clashes);
+    return new LinearizabilityResult(
+        linearizable, sessionsHold, operations, objects, undecided, clashes);
   }
 }

@@ -61,7 +61,8 @@ final class LinearizationSearch {
    * @param owner by which step somebody had the object then; null for nobody
    * @param before the step that changed it last; null for none
    */
-  record Stuck(ObjectOperation step, @Nullable ObjectOperation owner, @Nullable ObjectOperation before)
+  record Stuck(
+      ObjectOperation step, @Nullable ObjectOperation owner, @Nullable ObjectOperation before)
       implements Result {}
 
   /** The bounds were reached: nobody knows. */
@@ -88,7 +89,9 @@ final class LinearizationSearch {
   LinearizationSearch(ObjectHistory place, Bounds bounds) {
     this.bounds = bounds;
     this.steps =
-        place.steps().stream().sorted(Comparator.comparingLong(ObjectOperation::startMicros)).toList();
+        place.steps().stream()
+            .sorted(Comparator.comparingLong(ObjectOperation::startMicros))
+            .toList();
     this.state = new ObjectOwnershipState(place);
     IdentityHashMap<ObjectOperation, Integer> numbers = new IdentityHashMap<>();
     for (int number = 0; number < steps.size(); number++) {
@@ -103,7 +106,15 @@ final class LinearizationSearch {
 
   private static ObjectOperation phantom(ObjectOperation.Kind kind, long startMicros) {
     return new ObjectOperation(
-        kind, ObjectHistory.PHANTOM, -1, 1, startMicros, ObjectOperation.NEVER, null, null, List.of());
+        kind,
+        ObjectHistory.PHANTOM,
+        -1,
+        1,
+        startMicros,
+        ObjectOperation.NEVER,
+        null,
+        null,
+        List.of());
   }
 
   /** Searches to the end, or to the bounds. */
@@ -130,9 +141,13 @@ final class LinearizationSearch {
     boolean again = true;
     while (again) {
       again = false;
-      for (int step = pendingOperations.first(); pendingOperations.mayComeNext(step); step = pendingOperations.after(step)) {
+      for (int step = pendingOperations.first();
+          pendingOperations.mayComeNext(step);
+          step = pendingOperations.after(step)) {
         ObjectOperation candidate = steps.get(step);
-        if (candidate.kind().isObservation() && pendingOperations.isFree(step) && state.allows(candidate)) {
+        if (candidate.kind().isObservation()
+            && pendingOperations.isFree(step)
+            && state.allows(candidate)) {
           carryOut(step);
           again = true;
         }
@@ -190,19 +205,23 @@ final class LinearizationSearch {
   /** All steps that change something and may come next, the most promising first. */
   private int[] choices() {
     ObjectOperation goal = steps.get(pendingOperations.endsFirst());
-    boolean possible = state.allows(goal) && pendingOperations.isFree(pendingOperations.endsFirst());
+    boolean possible =
+        state.allows(goal) && pendingOperations.isFree(pendingOperations.endsFirst());
     if (!possible || !searchHeuristic.isOfUse(goal)) {
       noteStuck(goal);
     }
     record Ranked(int step, int rank, long endMicros) {}
     List<Ranked> ranked = new ArrayList<>();
-    for (int step = pendingOperations.first(); pendingOperations.mayComeNext(step); step = pendingOperations.after(step)) {
+    for (int step = pendingOperations.first();
+        pendingOperations.mayComeNext(step);
+        step = pendingOperations.after(step)) {
       ObjectOperation candidate = steps.get(step);
       if (!candidate.kind().isObservation()
           && pendingOperations.isFree(step)
           && state.allows(candidate)
           && searchHeuristic.isOfUse(candidate)) {
-        int rank = searchHeuristic.rank(candidate, goal, possible, step == pendingOperations.endsFirst());
+        int rank =
+            searchHeuristic.rank(candidate, goal, possible, step == pendingOperations.endsFirst());
         ranked.add(new Ranked(step, rank, candidate.endMicros()));
       }
     }
@@ -240,7 +259,9 @@ final class LinearizationSearch {
   /** What a token has to do yet that cannot end for that; the goal itself when it is no end. */
   private ObjectOperation whatIsLeftOf(ObjectOperation goal) {
     if (goal.kind() == ObjectOperation.Kind.END) {
-      for (int step = pendingOperations.first(); pendingOperations.exists(step); step = pendingOperations.after(step)) {
+      for (int step = pendingOperations.first();
+          pendingOperations.exists(step);
+          step = pendingOperations.after(step)) {
         if (steps.get(step).mustHappen() && SearchHeuristic.needs(steps.get(step), goal.token())) {
           return steps.get(step);
         }

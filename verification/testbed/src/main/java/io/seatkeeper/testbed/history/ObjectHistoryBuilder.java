@@ -1,8 +1,8 @@
 package io.seatkeeper.testbed.history;
 
 import io.seatkeeper.testbed.history.HistoryEntry.Seen;
-import io.seatkeeper.testbed.history.ObjectOperation.Kind;
 import io.seatkeeper.testbed.history.ObjectObservation.Share;
+import io.seatkeeper.testbed.history.ObjectOperation.Kind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -76,7 +76,8 @@ final class ObjectHistoryBuilder {
    * @param complete whether nobody has anything but those whom it names
    * @param known the orders of the history
    */
-  void see(HistoryEntry entry, List<Seen> seen, boolean complete, HistoryFile file, Set<String> known) {
+  void see(
+      HistoryEntry entry, List<Seen> seen, boolean complete, HistoryFile file, Set<String> known) {
     Map<Integer, Integer> held = new LinkedHashMap<>();
     Map<Integer, Integer> booked = new LinkedHashMap<>();
     int heldTotal = 0;
@@ -113,12 +114,16 @@ final class ObjectHistoryBuilder {
     held.forEach((token, quantity) -> shares.add(new Share(false, token, quantity)));
     booked.forEach((order, quantity) -> shares.add(new Share(true, order, quantity)));
     boolean whole = complete || !area;
-    ObjectObservation objectObservation = new ObjectObservation(whole ? heldTotal : -1, whole ? bookedTotal : -1, shares);
+    ObjectObservation objectObservation =
+        new ObjectObservation(whole ? heldTotal : -1, whole ? bookedTotal : -1, shares);
     if (whole || !shares.isEmpty()) {
       long start =
-          entry.reading() == HistoryEntry.Reading.LINEARIZABLE ? entry.startMicros() : ObjectOperation.EVER;
+          entry.reading() == HistoryEntry.Reading.LINEARIZABLE
+              ? entry.startMicros()
+              : ObjectOperation.EVER;
       steps.add(
-          new ObjectOperation(Kind.SEE, -1, -1, 0, start, entry.endMicros(), entry, objectObservation, List.of()));
+          new ObjectOperation(
+              Kind.SEE, -1, -1, 0, start, entry.endMicros(), entry, objectObservation, List.of()));
     }
   }
 
@@ -175,6 +180,7 @@ final class ObjectHistoryBuilder {
 
   private static ObjectOperation end(
       int token, long fromMicros, long untilMicros, @Nullable HistoryEntry entry) {
-    return new ObjectOperation(Kind.END, token, -1, 0, fromMicros, untilMicros, entry, null, List.of());
+    return new ObjectOperation(
+        Kind.END, token, -1, 0, fromMicros, untilMicros, entry, null, List.of());
   }
 }

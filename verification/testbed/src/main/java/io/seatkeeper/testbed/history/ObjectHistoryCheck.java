@@ -18,7 +18,10 @@ final class ObjectHistoryCheck {
   private final LinearizationSearch.Bounds bounds;
   private final ViolationFormatter violationFormatter;
 
-  ObjectHistoryCheck(ObjectHistory place, LinearizationSearch.Bounds bounds, ViolationFormatter violationFormatter) {
+  ObjectHistoryCheck(
+      ObjectHistory place,
+      LinearizationSearch.Bounds bounds,
+      ViolationFormatter violationFormatter) {
     this.place = place;
     this.bounds = bounds;
     this.violationFormatter = violationFormatter;

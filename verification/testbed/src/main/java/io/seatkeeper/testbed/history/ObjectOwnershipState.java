@@ -74,12 +74,15 @@ final class ObjectOwnershipState {
   }
 
   private boolean canBook(ObjectOperation operation) {
-    return operation.token() < 0 ? room() >= operation.quantity() : held[operation.token()] >= operation.quantity();
+    return operation.token() < 0
+        ? room() >= operation.quantity()
+        : held[operation.token()] >= operation.quantity();
   }
 
   private boolean shows(ObjectObservation objectObservation) {
     if ((objectObservation.heldTotal() >= 0 && objectObservation.heldTotal() != heldTotal)
-        || (objectObservation.bookedTotal() >= 0 && objectObservation.bookedTotal() != bookedTotal)) {
+        || (objectObservation.bookedTotal() >= 0
+            && objectObservation.bookedTotal() != bookedTotal)) {
       return false;
     }
     for (Share share : objectObservation.shares()) {

@@ -32,7 +32,8 @@ final class PendingOperations {
    * @param steps in the order of their starts
    * @param numbers each step's place among them
    */
-  PendingOperations(List<ObjectOperation> steps, IdentityHashMap<ObjectOperation, Integer> numbers) {
+  PendingOperations(
+      List<ObjectOperation> steps, IdentityHashMap<ObjectOperation, Integer> numbers) {
     this.steps = steps;
     this.end = steps.size();
     this.next = new int[end + 1];

@@ -71,7 +71,8 @@ final class SearchHeuristic {
    */
   boolean isOfUse(ObjectOperation operation) {
     return operation.kind() != ObjectOperation.Kind.END
-        || (needed[operation.token()] == 0 && (operation.mustHappen() || state.heldBy(operation.token()) > 0));
+        || (needed[operation.token()] == 0
+            && (operation.mustHappen() || state.heldBy(operation.token()) > 0));
   }
 
   /**
@@ -104,14 +105,19 @@ final class SearchHeuristic {
   private boolean helps(ObjectOperation operation, ObjectOperation goal) {
     return switch (goal.kind()) {
       case HOLD -> frees(operation);
-      case NO_ROOM -> operation.kind() == ObjectOperation.Kind.HOLD || operation.kind() == ObjectOperation.Kind.BOOK;
+      case NO_ROOM ->
+          operation.kind() == ObjectOperation.Kind.HOLD
+              || operation.kind() == ObjectOperation.Kind.BOOK;
       case BOOK ->
           goal.token() < 0
               ? frees(operation)
               : operation.kind() == ObjectOperation.Kind.HOLD && operation.token() == goal.token();
-      case GIVE_BACK -> operation.kind() == ObjectOperation.Kind.HOLD && operation.token() == goal.token();
-      case UNBOOK -> operation.kind() == ObjectOperation.Kind.BOOK && operation.order() == goal.order();
-      case NOT_HELD -> operation.token() == goal.token() && operation.kind() != ObjectOperation.Kind.HOLD;
+      case GIVE_BACK ->
+          operation.kind() == ObjectOperation.Kind.HOLD && operation.token() == goal.token();
+      case UNBOOK ->
+          operation.kind() == ObjectOperation.Kind.BOOK && operation.order() == goal.order();
+      case NOT_HELD ->
+          operation.token() == goal.token() && operation.kind() != ObjectOperation.Kind.HOLD;
       case NOT_BOOKED -> operation.kind() == ObjectOperation.Kind.UNBOOK;
       case SEE -> goal.sight() != null && leadsTo(operation, goal.sight());
       case END -> false;

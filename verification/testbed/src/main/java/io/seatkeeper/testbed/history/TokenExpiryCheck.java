@@ -92,7 +92,8 @@ final class TokenExpiryCheck {
       boolean held = entry.ok() && (entry.action() == Action.HOLD || entry.action() == Action.BEST);
       if (held
           && (longest == null
-              || HoldExpiryBounds.earliestEndMicros(entry) > HoldExpiryBounds.earliestEndMicros(longest))) {
+              || HoldExpiryBounds.earliestEndMicros(entry)
+                  > HoldExpiryBounds.earliestEndMicros(longest))) {
         longest = entry;
       }
     }

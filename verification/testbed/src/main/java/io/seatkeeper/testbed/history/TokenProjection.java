@@ -42,7 +42,8 @@ final class TokenProjection {
     for (ObjectOperation operation : place.steps()) {
       if (operation.sight() != null) {
         see(operation, groups);
-      } else if (operation.kind() != ObjectOperation.Kind.NO_ROOM && operation.token() != ObjectHistory.STRANGER) {
+      } else if (operation.kind() != ObjectOperation.Kind.NO_ROOM
+          && operation.token() != ObjectHistory.STRANGER) {
         int group = operation.order() >= 0 ? group(operation.order()) : operation.token();
         groups.computeIfAbsent(group, _ -> new ArrayList<>()).add(operation);
       }
@@ -96,7 +97,9 @@ final class TokenProjection {
   }
 
   private static ObjectObservation renumber(
-      ObjectObservation objectObservation, Map<Integer, Integer> tokens, Map<Integer, Integer> orders) {
+      ObjectObservation objectObservation,
+      Map<Integer, Integer> tokens,
+      Map<Integer, Integer> orders) {
     List<Share> shares = new ArrayList<>();
     for (Share share : objectObservation.shares()) {
       int owner = number(share.booked() ? orders : tokens, share.owner());

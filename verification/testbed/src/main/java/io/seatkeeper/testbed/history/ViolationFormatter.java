@@ -11,7 +11,7 @@ final class ViolationFormatter {
   private static final int TOKEN_CHARACTERS = 16;
 
   /** Shares of an area that a read names. */
-  private static final int MOST_SHARES = 6;
+  private static final int MAX_SHARES = 6;
 
   private final HistoryFile file;
   private final boolean naming;
@@ -61,7 +61,8 @@ final class ViolationFormatter {
     };
   }
 
-  private static @Nullable HistoryEntry other(LinearizationSearch.Stuck stuck, @Nullable HistoryEntry entry) {
+  private static @Nullable HistoryEntry other(
+      LinearizationSearch.Stuck stuck, @Nullable HistoryEntry entry) {
     int line = entry == null ? 0 : entry.line();
     HistoryEntry owner = stuck.owner() == null ? null : stuck.owner().entry();
     if (owner != null && owner.line() != line) {
@@ -177,13 +178,13 @@ final class ViolationFormatter {
                 ? " by order " + seen.order()
                 : !seen.token().isEmpty() ? " by token " + seen.token() : "";
         String quantity = file.isArea(label) ? seen.quantity() + " " : "";
-        if (++told <= MOST_SHARES) {
+        if (++told <= MAX_SHARES) {
           shares.add(quantity + seen.status() + owner);
         }
       }
     }
-    if (told > MOST_SHARES) {
-      shares.add("and " + (told - MOST_SHARES) + " other shares");
+    if (told > MAX_SHARES) {
+      shares.add("and " + (told - MAX_SHARES) + " other shares");
     }
     return shares.length() == 0 ? "free" : shares.toString();
   }

@@ -3,8 +3,8 @@
  * object by object, and whether every client saw its own changes and nothing older than it had
  * seen.
  *
- * <p>It knows nothing of the server but what {@code docs/internals/testing.md} says: the lines that clients
- * write, and what holding, booking and giving back mean.
+ * <p>It knows nothing of the server but what {@code docs/internals/testing.md} says: the lines that
+ * clients write, and what holding, booking and giving back mean.
  */
 @NullMarked
 package io.seatkeeper.testbed.history;

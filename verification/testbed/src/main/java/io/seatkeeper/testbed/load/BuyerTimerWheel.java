@@ -22,9 +22,12 @@ final class BuyerTimerWheel {
     slot = Math.floorDiv(nowNanos, SLOT_NANOS);
   }
 
-  /** Notes when somebody comes back: at {@link OpenLoopBuyer#backNanos}, or as late as can be noted. */
+  /**
+   * Notes when somebody comes back: at {@link OpenLoopBuyer#backNanos}, or as late as can be noted.
+   */
   void add(OpenLoopBuyer openLoopBuyer) {
-    long due = Math.clamp(Math.ceilDiv(openLoopBuyer.backNanos, SLOT_NANOS), slot + 1, slot + SLOTS - 1);
+    long due =
+        Math.clamp(Math.ceilDiv(openLoopBuyer.backNanos, SLOT_NANOS), slot + 1, slot + SLOTS - 1);
     int at = (int) Math.floorMod(due, (long) SLOTS);
     openLoopBuyer.next = slots[at];
     slots[at] = openLoopBuyer;

@@ -72,7 +72,10 @@ public record CardPaymentAudit(
    * @param patienceMillis how long that may take
    */
   public static CardPaymentAudit of(
-      SimulatedCardBuyers buyers, List<String> orders, Function<String, Money> provider, long patienceMillis)
+      SimulatedCardBuyers buyers,
+      List<String> orders,
+      Function<String, Money> provider,
+      long patienceMillis)
       throws InterruptedException {
     long startNanos = System.nanoTime();
     Map<String, JsonObject> settled = new HashMap<>();

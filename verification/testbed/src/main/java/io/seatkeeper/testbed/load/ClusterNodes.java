@@ -45,7 +45,10 @@ final class ClusterNodes {
   /** A request as it goes over the wire. */
   byte[] wire(LoadHttpRequest loadHttpRequest, String host) {
     StringBuilder text = new StringBuilder(256 + loadHttpRequest.body().length());
-    text.append(loadHttpRequest.method()).append(' ').append(loadHttpRequest.path()).append(" HTTP/1.1\r\nhost: ");
+    text.append(loadHttpRequest.method())
+        .append(' ')
+        .append(loadHttpRequest.path())
+        .append(" HTTP/1.1\r\nhost: ");
     text.append(host).append("\r\n");
     if (!key.isEmpty()) {
       text.append("authorization: Bearer ").append(key).append("\r\n");

@@ -24,7 +24,8 @@ final class ConsistencyReadProbe {
   private final SplittableRandom random;
   private String newest = "";
 
-  ConsistencyReadProbe(int fan, String event, RetryingCaller caller, HistoryRecorder history, long seed) {
+  ConsistencyReadProbe(
+      int fan, String event, RetryingCaller caller, HistoryRecorder history, long seed) {
     this.fan = fan;
     this.event = event;
     this.caller = caller;
@@ -40,7 +41,8 @@ final class ConsistencyReadProbe {
   }
 
   /** Perhaps looks at one of the places that the fan just changed, or wanted to. */
-  void lookAt(List<ObjectQuantity> places, String holdToken, String order) throws InterruptedException {
+  void lookAt(List<ObjectQuantity> places, String holdToken, String order)
+      throws InterruptedException {
     if (!history.isKept() || places.isEmpty()) {
       return;
     }

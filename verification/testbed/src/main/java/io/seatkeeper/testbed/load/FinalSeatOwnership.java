@@ -16,7 +16,8 @@ import java.util.concurrent.TimeUnit;
  * @param quiet whether the map and every page of owners show one version of the event, so that they
  *     may be compared
  */
-record FinalSeatOwnership(ClientVenueModel house, SeatMapSnapshot map, List<Owned> owned, boolean quiet) {
+record FinalSeatOwnership(
+    ClientVenueModel house, SeatMapSnapshot map, List<Owned> owned, boolean quiet) {
   private static final int PAGE = 1_000;
 
   /** Longer than a node hands out one map to everyone who asks. */
@@ -46,7 +47,11 @@ record FinalSeatOwnership(ClientVenueModel house, SeatMapSnapshot map, List<Owne
    * @throws IOException when the server does not give them
    */
   static FinalSeatOwnership read(
-      RetryingCaller caller, ClientVenueModel house, String event, NewestCausalToken newest, long patienceMillis)
+      RetryingCaller caller,
+      ClientVenueModel house,
+      String event,
+      NewestCausalToken newest,
+      long patienceMillis)
       throws IOException, InterruptedException {
     long startNanos = System.nanoTime();
     String path = "/v1/events/" + event;
@@ -94,7 +99,8 @@ record FinalSeatOwnership(ClientVenueModel house, SeatMapSnapshot map, List<Owne
     history.read(SeatMapHistory.WATCHER, "owners", "newest", token, "", saw, reply);
   }
 
-  private static SeatMapSnapshot readMap(RetryingCaller caller, ClientVenueModel house, String path, String token)
+  private static SeatMapSnapshot readMap(
+      RetryingCaller caller, ClientVenueModel house, String path, String token)
       throws IOException, InterruptedException {
     return SeatMapSnapshot.parse(house, get(caller, path + "/objects", token));
   }

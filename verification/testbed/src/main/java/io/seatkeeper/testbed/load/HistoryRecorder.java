@@ -20,8 +20,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What each fan asked and saw, written to a file as JSON lines; {@code docs/internals/testing.md} describes
- * them.
+ * What each fan asked and saw, written to a file as JSON lines; {@code docs/internals/testing.md}
+ * describes them.
  *
  * <p>A history without a file swallows everything. Fans wait when the disk cannot keep up.
  */
@@ -57,7 +57,12 @@ final class HistoryRecorder implements AutoCloseable {
    * @param places the places named in the request; for {@code best} none
    */
   record Asked(
-      int fan, String operation, String key, String subject, String holdToken, List<ObjectQuantity> places) {
+      int fan,
+      String operation,
+      String key,
+      String subject,
+      String holdToken,
+      List<ObjectQuantity> places) {
     Asked {
       places = List.copyOf(places);
     }
@@ -73,7 +78,8 @@ final class HistoryRecorder implements AutoCloseable {
    *
    * @throws IOException when the file cannot be written
    */
-  static HistoryRecorder to(Path file, String event, int fans, ClientVenueModel venue) throws IOException {
+  static HistoryRecorder to(Path file, String event, int fans, ClientVenueModel venue)
+      throws IOException {
     JsonObject areas = new JsonObject();
     for (int object = 0; object < venue.objectCount(); object++) {
       if (venue.area(object)) {

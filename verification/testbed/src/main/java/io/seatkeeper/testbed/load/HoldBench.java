@@ -117,8 +117,10 @@ public final class HoldBench {
 
   private List<String> freeSeats(ConnectionPool pool)
       throws IOException, OnSaleException, InterruptedException {
-    ClientVenueModel venue = ChartResponseParser.read(body(pool, LoadHttpRequest.get(event + "/chart")));
-    SeatMapSnapshot map = SeatMapSnapshot.parse(venue, body(pool, LoadHttpRequest.get(event + "/objects")));
+    ClientVenueModel venue =
+        ChartResponseParser.read(body(pool, LoadHttpRequest.get(event + "/chart")));
+    SeatMapSnapshot map =
+        SeatMapSnapshot.parse(venue, body(pool, LoadHttpRequest.get(event + "/objects")));
     List<String> seats = new ArrayList<>();
     for (int rank = 0; rank < map.freeObjects(); rank++) {
       seats.add(venue.label(map.freeObject(rank)));
@@ -163,7 +165,9 @@ public final class HoldBench {
             new JsonObject()
                 .put("holdToken", token)
                 .put(
-                    "objects", ObjectQuantity.json(seats.stream().map(seat -> new ObjectQuantity(seat, 1)).toList()));
+                    "objects",
+                    ObjectQuantity.json(
+                        seats.stream().map(seat -> new ObjectQuantity(seat, 1)).toList()));
         String release = body.encode();
         String hold = body.put("ignoreChannels", true).encode();
         while (failure.get() == null && System.nanoTime() < endNanos) {

@@ -21,8 +21,8 @@ import java.util.Locale;
  * is asked for), no upgrade.
  */
 final class HttpConnection implements AutoCloseable {
-  private static final int MOST_HEAD_BYTES = 64 * 1024;
-  private static final int MOST_BODY_BYTES = 256 * 1024 * 1024;
+  private static final int MAX_HEAD_BYTES = 64 * 1024;
+  private static final int MAX_BODY_BYTES = 256 * 1024 * 1024;
 
   private final Socket socket;
   private final InputStream input;
@@ -135,7 +135,7 @@ final class HttpConnection implements AutoCloseable {
     if (chunked) {
       return readChunks();
     }
-    if (length < 0 || length > MOST_BODY_BYTES) {
+    if (length < 0 || length > MAX_BODY_BYTES) {
       throw new IOException("an answer of length " + length + " cannot be read");
     }
     return readExactly((int) length);
@@ -147,8 +147,8 @@ final class HttpConnection implements AutoCloseable {
       String size = readLine();
       int extension = size.indexOf(';');
       long length = number(extension < 0 ? size : size.substring(0, extension), 16);
-      if (length > MOST_BODY_BYTES - body.size()) {
-        throw new IOException("an answer longer than " + MOST_BODY_BYTES + " bytes is not read");
+      if (length > MAX_BODY_BYTES - body.size()) {
+        throw new IOException("an answer longer than " + MAX_BODY_BYTES + " bytes is not read");
       }
       body.writeBytes(readExactly((int) length));
       if (!readLine().isEmpty()) {
@@ -171,8 +171,8 @@ final class HttpConnection implements AutoCloseable {
         }
       }
       int offset = end - start;
-      if (offset > MOST_HEAD_BYTES) {
-        throw new IOException("an answer's head is longer than " + MOST_HEAD_BYTES + " bytes");
+      if (offset > MAX_HEAD_BYTES) {
+        throw new IOException("an answer's head is longer than " + MAX_HEAD_BYTES + " bytes");
       }
       fill();
       scanned = start + offset;
@@ -190,8 +190,8 @@ final class HttpConnection implements AutoCloseable {
         }
       }
       scanned = end - start;
-      if (scanned > MOST_HEAD_BYTES) {
-        throw new IOException("a chunk's head is longer than " + MOST_HEAD_BYTES + " bytes");
+      if (scanned > MAX_HEAD_BYTES) {
+        throw new IOException("a chunk's head is longer than " + MAX_HEAD_BYTES + " bytes");
       }
       fill();
     }

@@ -66,7 +66,9 @@ final class LoadEventSupply implements AutoCloseable {
     RetryingCaller caller = new RetryingCaller(pool, RetryPolicy.PATIENT, new LoadStatistics());
     try {
       String first = create(caller, chart, run, 0);
-      ClientVenueModel venue = ChartResponseParser.read(ok(caller, LoadHttpRequest.get("/v1/events/" + first + "/chart")));
+      ClientVenueModel venue =
+          ChartResponseParser.read(
+              ok(caller, LoadHttpRequest.get("/v1/events/" + first + "/chart")));
       LoadEventSupply shows = new LoadEventSupply(pool, caller, chart, run, pairs(venue));
       shows.ahead.add(new LoadEvent(first, shows.pairs));
       shows.created = 1;
@@ -88,7 +90,9 @@ final class LoadEventSupply implements AutoCloseable {
     for (int seat = 0; seat + 1 < venue.objectCount(); seat++) {
       if (!venue.area(seat) && seat + 1 < venue.runEnd(seat)) {
         List<ObjectQuantity> two =
-            List.of(new ObjectQuantity(venue.label(seat), 1), new ObjectQuantity(venue.label(++seat), 1));
+            List.of(
+                new ObjectQuantity(venue.label(seat), 1),
+                new ObjectQuantity(venue.label(++seat), 1));
         String json = ObjectQuantity.json(two).encode();
         pairs.add(json.substring(1, json.length() - 1).getBytes(UTF_8));
       }
@@ -113,7 +117,13 @@ final class LoadEventSupply implements AutoCloseable {
     FinalReply reply = caller.call(request, () -> 0.5);
     if (!reply.ok()) {
       throw new OnSaleException(
-          request.method() + " " + request.path() + " was answered " + reply.status() + " " + reply.code());
+          request.method()
+              + " "
+              + request.path()
+              + " was answered "
+              + reply.status()
+              + " "
+              + reply.code());
     }
     return reply.body();
   }

@@ -5,7 +5,10 @@ import java.lang.management.ManagementFactory;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
-/** Measures the {@link LoadGeneratorUsage} of this process and its machine, from its start until it is read. */
+/**
+ * Measures the {@link LoadGeneratorUsage} of this process and its machine, from its start until it
+ * is read.
+ */
 final class LoadGeneratorMonitor {
   private static final long WAKE_MILLIS = 10;
   private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(500);

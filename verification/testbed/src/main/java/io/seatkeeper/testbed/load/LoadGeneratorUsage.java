@@ -11,7 +11,8 @@ import java.util.List;
  * @param lateP99Millis how much later than wanted a fan wakes, 99th percentile
  * @param machineBusy how busy its processors were with whatever, 0 to 1
  */
-public record LoadGeneratorUsage(double cpuSeconds, double share, double lateP99Millis, double machineBusy) {
+public record LoadGeneratorUsage(
+    double cpuSeconds, double share, double lateP99Millis, double machineBusy) {
   /** That of sales which went on at once in one process: the highest of each. */
   static LoadGeneratorUsage highest(List<LoadGeneratorUsage> strains) {
     LoadGeneratorUsage highest = new LoadGeneratorUsage(0, 0, 0, 0);

@@ -39,7 +39,8 @@ public final class MultiEventLoadRun implements AutoCloseable {
     MultiEventLoadRun opened = new MultiEventLoadRun(new LinkedHashMap<>());
     try {
       // All events' fans together open no more than one process can.
-      OnSaleOptions possible = options.within(SimulatedBuyerPool.mostConnections(options.urls().size()));
+      OnSaleOptions possible =
+          options.within(SimulatedBuyerPool.mostConnections(options.urls().size()));
       for (OnSaleOptions each : possible.each(events)) {
         if (opened.sales.containsKey(each.event())) {
           throw new OnSaleException("The event " + each.event() + " is named twice. Name it once.");
@@ -61,7 +62,8 @@ public final class MultiEventLoadRun implements AutoCloseable {
   public Result run() throws OnSaleException, InterruptedException {
     Map<String, CompletableFuture<SaleResult>> running = new LinkedHashMap<>();
     sales.forEach(
-        (event, onSaleLoadRun) -> running.put(event, BackgroundTask.start("sale of " + event, onSaleLoadRun::end)));
+        (event, onSaleLoadRun) ->
+            running.put(event, BackgroundTask.start("sale of " + event, onSaleLoadRun::end)));
     List<SaleResult> endings = new ArrayList<>();
     Map<String, LoadReport> byEvent = new LinkedHashMap<>();
     for (Map.Entry<String, CompletableFuture<SaleResult>> each : running.entrySet()) {
@@ -109,7 +111,8 @@ public final class MultiEventLoadRun implements AutoCloseable {
   public SaleProgress progress() {
     LoadStatistics statistics = new LoadStatistics();
     sales.values().forEach(onSaleLoadRun -> statistics.add(onSaleLoadRun.figures()));
-    return SaleProgress.sum(sales.values().stream().map(OnSaleLoadRun::progress).toList(), statistics);
+    return SaleProgress.sum(
+        sales.values().stream().map(OnSaleLoadRun::progress).toList(), statistics);
   }
 
   /** Ends the sales early; {@link #run} then counts. */

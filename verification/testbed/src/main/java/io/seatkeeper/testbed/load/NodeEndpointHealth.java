@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class NodeEndpointHealth {
   private static final long FIRST_AVOIDED_MILLIS = 100;
-  private static final int MOST_DOUBLINGS = 4;
+  private static final int MAX_DOUBLINGS = 4;
 
   private final String host;
   private final InetSocketAddress address;
@@ -83,7 +83,7 @@ final class NodeEndpointHealth {
       return;
     }
     generation++;
-    long millis = FIRST_AVOIDED_MILLIS << Math.min(failures++, MOST_DOUBLINGS);
+    long millis = FIRST_AVOIDED_MILLIS << Math.min(failures++, MAX_DOUBLINGS);
     avoidedUntilNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
   }
 }

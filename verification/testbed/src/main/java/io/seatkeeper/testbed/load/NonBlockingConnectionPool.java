@@ -61,7 +61,10 @@ public final class NonBlockingConnectionPool<P> implements AutoCloseable {
    * @param parser reads every answer
    */
   public NonBlockingConnectionPool(
-      List<InetSocketAddress> addresses, Greeting greeting, ResponseParser parser, Listener<P> listener)
+      List<InetSocketAddress> addresses,
+      Greeting greeting,
+      ResponseParser parser,
+      Listener<P> listener)
       throws IOException {
     this.addresses = List.copyOf(addresses);
     this.greeting = greeting;
@@ -79,7 +82,8 @@ public final class NonBlockingConnectionPool<P> implements AutoCloseable {
   }
 
   private NonBlockingConnection<P> openOne() throws IOException {
-    return NonBlockingConnection.open(addresses.get(opened++ % addresses.size()), greeting, selector);
+    return NonBlockingConnection.open(
+        addresses.get(opened++ % addresses.size()), greeting, selector);
   }
 
   /** Whether somebody can ask now. */

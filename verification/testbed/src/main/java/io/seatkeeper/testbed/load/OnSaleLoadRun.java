@@ -88,7 +88,8 @@ public final class OnSaleLoadRun implements AutoCloseable {
    *
    * @throws OnSaleException when the server, the event, the key or the history's file is not right
    */
-  public static OnSaleLoadRun open(OnSaleOptions options) throws OnSaleException, InterruptedException {
+  public static OnSaleLoadRun open(OnSaleOptions options)
+      throws OnSaleException, InterruptedException {
     if (!options.secretKey().startsWith("sk_test_")) {
       throw new OnSaleException(
           "Simulated fans need the secret key of a test workspace: it begins with sk_test_.");
@@ -97,7 +98,8 @@ public final class OnSaleLoadRun implements AutoCloseable {
       throw new OnSaleException("'" + options.event() + "' is no event key. Check its spelling.");
     }
     try {
-      return new OnSaleLoadRun(options.within(SimulatedBuyerPool.mostConnections(options.urls().size())));
+      return new OnSaleLoadRun(
+          options.within(SimulatedBuyerPool.mostConnections(options.urls().size())));
     } catch (IOException | IllegalArgumentException e) {
       throw new OnSaleException(String.valueOf(e.getMessage()), e);
     } catch (DecodeException | ClassCastException | NullPointerException e) {
@@ -202,7 +204,8 @@ public final class OnSaleLoadRun implements AutoCloseable {
 
   private SimulatedBuyer.Sale sale() {
     SeatChooser chooser = new SeatChooser(poller.house(), options.favour());
-    return new SimulatedBuyer.Sale(poller, chooser, buyerPacer, habits(), ledger, newest, statistics, history, line);
+    return new SimulatedBuyer.Sale(
+        poller, chooser, buyerPacer, habits(), ledger, newest, statistics, history, line);
   }
 
   private long holdMillis() {
@@ -261,7 +264,8 @@ public final class OnSaleLoadRun implements AutoCloseable {
       FinalSeatOwnership ownership =
           FinalSeatOwnership.read(caller, poller.house(), options.event(), newest, patienceMillis);
       ownership.tell(told, token, countNanos);
-      SaleVerifier.Verdict verdict = SaleVerifier.verify(before, ledger.snapshot(), runName, ownership);
+      SaleVerifier.Verdict verdict =
+          SaleVerifier.verify(before, ledger.snapshot(), runName, ownership);
       return new SaleConsistencyCount(
           before.acknowledged().size(),
           verdict.sold(),

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
  * stays at home because a shop is slow.
  *
  * <p>Each gets a hold token, holds two seats, thinks for a moment, books them and is gone. Who is
- * turned away comes back as the shop's page does, and goes home after {@value #MOST_REFUSALS}
+ * turned away comes back as the shop's page does, and goes home after {@value #MAX_REFUSALS}
  * refusals in a row.
  *
  * <p>A request needs a connection until it is answered. People who find all of them busy wait in
@@ -25,20 +25,20 @@ import java.util.concurrent.TimeUnit;
  * <p>One thread does it all, the one that calls.
  */
 public final class OpenLoopLoadGenerator implements AutoCloseable {
-  static final int MOST_REFUSALS = 8;
+  static final int MAX_REFUSALS = 8;
 
   /** Longer than a storm; whoever waits longer than that for a hold gets another token. */
   private static final long HOLD_MILLIS = 30_000;
 
   private static final long LEAST_THINKING_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-  private static final long MOST_THINKING_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
+  private static final long MAX_THINKING_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
 
   /** The patience of the page (patience.js). */
   private static final long FIRST_WAIT_MILLIS = 500;
 
   private static final long LONGEST_WAIT_MILLIS = 30_000;
 
-  private static final long MOST_LATE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+  private static final long MAX_LATE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
   private static final long SETTLE_NANOS = TimeUnit.SECONDS.toNanos(60);
   private static final int CONFLICT = 409;
   private static final int GONE = 410;
@@ -63,7 +63,8 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
   /** How people come: a number a second, or always another as soon as one of so many is served. */
   private record Arrivals(double perSecond, int atOnce) {}
 
-  private OpenLoopLoadGenerator(InetSocketAddress address, String secretKey, String run, LoadEventSupply loadEventSupply)
+  private OpenLoopLoadGenerator(
+      InetSocketAddress address, String secretKey, String run, LoadEventSupply loadEventSupply)
       throws IOException {
     this.requests = new PurchaseRequestEncoder(address, secretKey, run, HOLD_MILLIS);
     this.loadEventSupply = loadEventSupply;
@@ -83,7 +84,9 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
     String run = HexFormat.of().formatHex(name);
     LoadEventSupply loadEventSupply = LoadEventSupply.open(url, secretKey, chart, run);
     try {
-      OpenLoopLoadGenerator generator = new OpenLoopLoadGenerator(new NodeEndpointHealth(url).address(), secretKey, run, loadEventSupply);
+      OpenLoopLoadGenerator generator =
+          new OpenLoopLoadGenerator(
+              new NodeEndpointHealth(url).address(), secretKey, run, loadEventSupply);
       try {
         generator.connections.open(connections);
         return generator;
@@ -160,7 +163,7 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
     long due = (long) (sinceNanos * perSecond / 1e9) + 1;
     if (due > before) {
       recorder.late(sinceNanos - (long) (before * 1e9 / perSecond), due - before);
-      long most = (long) Math.ceil(MOST_LATE_NANOS * perSecond / 1e9);
+      long most = (long) Math.ceil(MAX_LATE_NANOS * perSecond / 1e9);
       long nowNanos = System.nanoTime();
       for (long more = Math.min(due - before, most); more > 0; more--) {
         queue.add(newcomer(nowNanos));
@@ -195,7 +198,8 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
       connections.ask(openLoopBuyer, requests.token());
       return;
     }
-    LoadEvent.Pair seats = openLoopBuyer.seats == null ? loadEventSupply.take() : openLoopBuyer.seats;
+    LoadEvent.Pair seats =
+        openLoopBuyer.seats == null ? loadEventSupply.take() : openLoopBuyer.seats;
     if (seats == null) {
       // The next show is about to go on sale.
       later(openLoopBuyer, 0);
@@ -219,7 +223,7 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
     if (openLoopBuyer.step != OpenLoopBuyer.Step.BOOKING && openLoopBuyer.number < firstOfRun) {
       return;
     }
-    if (++openLoopBuyer.refusals == MOST_REFUSALS) {
+    if (++openLoopBuyer.refusals == MAX_REFUSALS) {
       recorder.gaveUp();
       return;
     }
@@ -287,7 +291,7 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
             openLoopBuyer.wantedNanos = nowNanos;
             ask(openLoopBuyer);
           } else {
-            later(openLoopBuyer, random.nextLong(LEAST_THINKING_NANOS, MOST_THINKING_NANOS));
+            later(openLoopBuyer, random.nextLong(LEAST_THINKING_NANOS, MAX_THINKING_NANOS));
           }
         }
         case BOOKING -> recorder.booked(takenNanos);

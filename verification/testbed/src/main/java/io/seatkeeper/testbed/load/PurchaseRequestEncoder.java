@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 
 /** Writes the three requests of a purchase into one buffer, from pieces made beforehand. */
 final class PurchaseRequestEncoder {
-  private static final int MOST_BYTES = 8 * 1024;
+  private static final int MAX_BYTES = 8 * 1024;
   private static final int NUMBER_DIGITS = 10;
 
   private static final byte[] POST = ascii("POST ");
@@ -23,7 +23,7 @@ final class PurchaseRequestEncoder {
   private static final byte[] ORDER = ascii("],\"order\":\"");
   private static final byte[] ORDER_END = ascii("\"}");
 
-  private final ByteBuffer buffer = ByteBuffer.allocateDirect(MOST_BYTES);
+  private final ByteBuffer buffer = ByteBuffer.allocateDirect(MAX_BYTES);
   private final byte[] headers;
   private final byte[] tokenBody;
   private final byte[] run;
@@ -87,6 +87,11 @@ final class PurchaseRequestEncoder {
   }
 
   private ByteBuffer objects(OpenLoopBuyer openLoopBuyer, LoadEvent.Pair seats) {
-    return buffer.put(BODY).put(HOLD_TOKEN).put(openLoopBuyer.holdToken).put(OBJECTS).put(seats.labels());
+    return buffer
+        .put(BODY)
+        .put(HOLD_TOKEN)
+        .put(openLoopBuyer.holdToken)
+        .put(OBJECTS)
+        .put(seats.labels());
   }
 }

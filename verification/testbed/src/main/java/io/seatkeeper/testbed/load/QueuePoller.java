@@ -60,7 +60,8 @@ final class QueuePoller implements AutoCloseable {
   /** Watches the line of an event; null when it has no waiting room, or that is off. */
   static @Nullable QueuePoller ifOn(ConnectionPool pool, String event)
       throws IOException, InterruptedException {
-    LoadHttpResponse response = pool.exchange(LoadHttpRequest.get(event + "/waiting-room")).answer();
+    LoadHttpResponse response =
+        pool.exchange(LoadHttpRequest.get(event + "/waiting-room")).answer();
     if (response.status() == UNKNOWN) {
       // A build from before waiting rooms.
       return null;

@@ -14,14 +14,14 @@ import java.util.List;
  * second are read by one thread, and making objects of them would take most of its time.
  */
 public final class RawHttpResponse implements ResponseParser {
-  private static final int MOST_BYTES = 64 * 1024;
+  private static final int MAX_BYTES = 64 * 1024;
   private static final int STATUS_AT = "HTTP/1.1 ".length();
   private static final byte[] CONTENT_LENGTH = "content-length:".getBytes(ISO_8859_1);
   private static final byte[] RETRY_AFTER = "retry-after:".getBytes(ISO_8859_1);
   private static final byte[] LABEL = "\"label\":\"".getBytes(ISO_8859_1);
   private static final byte[] HOLD_TOKEN = "\"holdToken\":\"".getBytes(ISO_8859_1);
 
-  private final byte[] bytes = new byte[MOST_BYTES];
+  private final byte[] bytes = new byte[MAX_BYTES];
   private final ByteBuffer buffer = ByteBuffer.wrap(bytes);
   private int status;
   private int retryAfterSeconds;
@@ -72,8 +72,8 @@ public final class RawHttpResponse implements ResponseParser {
   }
 
   private static boolean more(int end) throws IOException {
-    if (end == MOST_BYTES) {
-      throw new IOException("an answer of more than " + MOST_BYTES + " bytes");
+    if (end == MAX_BYTES) {
+      throw new IOException("an answer of more than " + MAX_BYTES + " bytes");
     }
     return false;
   }

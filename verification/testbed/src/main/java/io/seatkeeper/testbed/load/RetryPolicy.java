@@ -10,7 +10,7 @@ record RetryPolicy(long firstMillis, long longestMillis, long patienceMillis) {
   static final RetryPolicy PATIENT = new RetryPolicy(20, 1_000, 60_000);
 
   /** The event's page takes nobody for longer who names a longer time. */
-  private static final long MOST_TOLD_MILLIS = 30_000;
+  private static final long MAX_TOLD_MILLIS = 30_000;
 
   /** Whether time is left for a retry. */
   boolean allows(long elapsedMillis) {
@@ -39,7 +39,7 @@ record RetryPolicy(long firstMillis, long longestMillis, long patienceMillis) {
    */
   long toldMillis(int sends, long askedMillis, double random) {
     long own = Math.min(longestMillis, firstMillis << Math.min(sends - 1, 20));
-    long least = Math.max(own, Math.min(MOST_TOLD_MILLIS, askedMillis));
+    long least = Math.max(own, Math.min(MAX_TOLD_MILLIS, askedMillis));
     return Math.round(least * (1 + random / 2));
   }
 }

@@ -44,7 +44,8 @@ final class RetryingCaller {
         });
   }
 
-  RetryingCaller(ClusterTransport transport, RetryPolicy retries, LoadStatistics statistics, Pause pause) {
+  RetryingCaller(
+      ClusterTransport transport, RetryPolicy retries, LoadStatistics statistics, Pause pause) {
     this.transport = transport;
     this.retries = retries;
     this.statistics = statistics;
@@ -110,7 +111,11 @@ final class RetryingCaller {
   }
 
   private static FinalReply givenUp(
-      @Nullable LoadHttpResponse response, boolean maybeDone, int sends, long startNanos, long wireNanos) {
+      @Nullable LoadHttpResponse response,
+      boolean maybeDone,
+      int sends,
+      long startNanos,
+      long wireNanos) {
     return new FinalReply(
         maybeDone ? FinalReply.Verdict.UNKNOWN : FinalReply.Verdict.FAILED,
         response == null ? 0 : response.status(),

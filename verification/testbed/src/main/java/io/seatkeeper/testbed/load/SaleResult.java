@@ -32,7 +32,8 @@ record SaleResult(
     for (SaleResult saleResult : endings) {
       figures.add(saleResult.figures());
       firstNanos = saleResult.startNanos() - firstNanos < 0 ? saleResult.startNanos() : firstNanos;
-      lastNanos = saleResult.lastSaleNanos() - lastNanos > 0 ? saleResult.lastSaleNanos() : lastNanos;
+      lastNanos =
+          saleResult.lastSaleNanos() - lastNanos > 0 ? saleResult.lastSaleNanos() : lastNanos;
     }
     return new SaleResult(
         endings.stream().mapToLong(SaleResult::seats).sum(),

@@ -28,7 +28,10 @@ final class SaleVerifier {
   private long oversold;
 
   private SaleVerifier(
-      BookingLedger.Snapshot before, BookingLedger.Snapshot after, String run, FinalSeatOwnership ownership) {
+      BookingLedger.Snapshot before,
+      BookingLedger.Snapshot after,
+      String run,
+      FinalSeatOwnership ownership) {
     this.before = before;
     this.after = after;
     this.run = run;
@@ -63,7 +66,10 @@ final class SaleVerifier {
    * @param run what the fans' orders begin with
    */
   static Verdict verify(
-      BookingLedger.Snapshot before, BookingLedger.Snapshot after, String run, FinalSeatOwnership ownership) {
+      BookingLedger.Snapshot before,
+      BookingLedger.Snapshot after,
+      String run,
+      FinalSeatOwnership ownership) {
     return new SaleVerifier(before, after, run, ownership).verdict();
   }
 

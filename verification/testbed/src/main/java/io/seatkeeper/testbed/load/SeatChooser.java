@@ -32,13 +32,15 @@ final class SeatChooser {
    * @param choosy true: good places are liked better, and so fans collide; false: anything will do
    * @return empty when the map shows nothing
    */
-  List<ObjectQuantity> choose(SeatMapSnapshot snapshot, RandomGenerator random, int party, boolean choosy) {
+  List<ObjectQuantity> choose(
+      SeatMapSnapshot snapshot, RandomGenerator random, int party, boolean choosy) {
     List<ObjectQuantity> best = List.of();
     if (snapshot.freeObjects() == 0) {
       return chooseArea(snapshot, random, party);
     }
     for (int look = 0; look < LOOKS && best.size() < party; look++) {
-      List<ObjectQuantity> seen = around(snapshot, startingPoint(snapshot, random, choosy), party, random);
+      List<ObjectQuantity> seen =
+          around(snapshot, startingPoint(snapshot, random, choosy), party, random);
       if (seen.size() > best.size()) {
         best = seen;
       }
@@ -64,7 +66,8 @@ final class SeatChooser {
   }
 
   /** The free neighbours around an object, it included: as many as the party needs, in a row. */
-  private List<ObjectQuantity> around(SeatMapSnapshot snapshot, int start, int party, RandomGenerator random) {
+  private List<ObjectQuantity> around(
+      SeatMapSnapshot snapshot, int start, int party, RandomGenerator random) {
     int first = start;
     int last = start;
     boolean leftwards = random.nextBoolean();

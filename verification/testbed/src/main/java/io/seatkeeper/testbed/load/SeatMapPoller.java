@@ -61,7 +61,8 @@ final class SeatMapPoller implements AutoCloseable {
     try {
       while (!closing.await(pollMillis, TimeUnit.MILLISECONDS)) {
         try {
-          LoadHttpRequest request = LoadHttpRequest.getUnlessSame(path, entityTag).notBefore(seen.token());
+          LoadHttpRequest request =
+              LoadHttpRequest.getUnlessSame(path, entityTag).notBefore(seen.token());
           long startNanos = System.nanoTime();
           LoadHttpResponse response = pool.exchange(request).answer();
           if (response.status() == 200) {

@@ -34,7 +34,11 @@ final class SeatMapSnapshot {
   record AreaCount(int capacity, int held, int booked, int free) {}
 
   private SeatMapSnapshot(
-      ClientVenueModel venue, long version, boolean fenced, byte[] states, Map<Integer, AreaCount> areas) {
+      ClientVenueModel venue,
+      long version,
+      boolean fenced,
+      byte[] states,
+      Map<Integer, AreaCount> areas) {
     this.version = version;
     this.fenced = fenced;
     this.states = states;

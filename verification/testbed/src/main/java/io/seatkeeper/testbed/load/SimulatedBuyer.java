@@ -58,7 +58,8 @@ final class SimulatedBuyer implements Runnable {
    *
    * @param line what the fan asks over
    */
-  SimulatedBuyer(int number, String run, String event, Sale sale, ClusterTransport line, long seed) {
+  SimulatedBuyer(
+      int number, String run, String event, Sale sale, ClusterTransport line, long seed) {
     this.number = number;
     this.run = run;
     this.event = event;
@@ -71,7 +72,8 @@ final class SimulatedBuyer implements Runnable {
     this.inLine =
         watched == null
             ? null
-            : new SimulatedQueueVisitor(event, sale.turnstile(), watched, caller, buyerBackoff, random.nextLong());
+            : new SimulatedQueueVisitor(
+                event, sale.turnstile(), watched, caller, buyerBackoff, random.nextLong());
   }
 
   @Override
@@ -158,7 +160,8 @@ final class SimulatedBuyer implements Runnable {
     return List.of();
   }
 
-  private List<ObjectQuantity> holdChosen(String token, List<ObjectQuantity> wanted) throws InterruptedException {
+  private List<ObjectQuantity> holdChosen(String token, List<ObjectQuantity> wanted)
+      throws InterruptedException {
     JsonObject body =
         new JsonObject()
             .put("holdToken", token)
@@ -180,14 +183,17 @@ final class SimulatedBuyer implements Runnable {
     return hold("best", token, List.of(), body);
   }
 
-  private List<ObjectQuantity> hold(String operation, String token, List<ObjectQuantity> asked, JsonObject body)
+  private List<ObjectQuantity> hold(
+      String operation, String token, List<ObjectQuantity> asked, JsonObject body)
       throws InterruptedException {
     String key = nextKey();
     FinalReply reply = change("/holds", key, body);
     sale.figures().holdEnded(reply);
     tokenEnded = reply.status() == GONE;
     List<ObjectQuantity> held =
-        reply.ok() ? ObjectQuantity.parse(json(reply).getJsonArray("objects", new JsonArray())) : List.of();
+        reply.ok()
+            ? ObjectQuantity.parse(json(reply).getJsonArray("objects", new JsonArray()))
+            : List.of();
     sale.history().end(asked(operation, key, token, "", asked), held, reply);
     onlooker.lookAt(held.isEmpty() ? asked : held, token, "");
     return held;
@@ -249,7 +255,9 @@ final class SimulatedBuyer implements Runnable {
   private void release(Held held) throws InterruptedException {
     String key = nextKey();
     JsonObject body =
-        new JsonObject().put("objects", ObjectQuantity.json(held.places())).put("holdToken", held.token());
+        new JsonObject()
+            .put("objects", ObjectQuantity.json(held.places()))
+            .put("holdToken", held.token());
     FinalReply reply = change("/releases", key, body);
     sale.figures().ended(reply);
     sale.history().end(asked("release", key, held.token(), "", held.places()), List.of(), reply);

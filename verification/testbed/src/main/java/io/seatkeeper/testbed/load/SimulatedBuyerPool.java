@@ -14,7 +14,7 @@ final class SimulatedBuyerPool implements AutoCloseable {
   private static final int CONNECT_MILLIS = 10_000;
 
   /** One address has no more ports for connections to another one. */
-  private static final int MOST_TO_ONE_NODE = 20_000;
+  private static final int MAX_TO_ONE_NODE = 20_000;
 
   private static final long GOING_HOME_MILLIS = RetryPolicy.PATIENT.patienceMillis() + 30_000;
 
@@ -38,7 +38,7 @@ final class SimulatedBuyerPool implements AutoCloseable {
    * the same machine most likely no more.
    */
   static int mostConnections(int nodes) {
-    long most = (long) MOST_TO_ONE_NODE * nodes;
+    long most = (long) MAX_TO_ONE_NODE * nodes;
     if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix) {
       most = Math.min(most, unix.getMaxFileDescriptorCount() * 3 / 4);
     }

@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class SimulatedCardBuyers {
   private static final long HOLD_MILLIS = 20_000;
-  private static final int MOST_PLACES = 3;
+  private static final int MAX_PLACES = 3;
   private static final long LOOK_MILLIS = 250;
   private static final long REST_MILLIS = 100;
 
@@ -97,7 +97,7 @@ public final class SimulatedCardBuyers {
     }
     JsonObject held =
         new JsonObject().put("holdToken", new JsonObject(token.body()).getString("holdToken"));
-    JsonObject best = new JsonObject().put("count", 1 + random.nextInt(MOST_PLACES));
+    JsonObject best = new JsonObject().put("count", 1 + random.nextInt(MAX_PLACES));
     FinalReply hold = post(event + "/holds", held.copy().put("bestAvailable", best), random);
     FinalReply opened = hold.ok() ? post(event + "/orders", held, random) : hold;
     if (!opened.ok()) {

@@ -37,7 +37,8 @@ public final class SimulatedMapWatchers implements AutoCloseable {
    */
   public record Count(int shown, int upToDate) {}
 
-  private SimulatedMapWatchers(InetSocketAddress address, byte[] request, int people) throws IOException {
+  private SimulatedMapWatchers(InetSocketAddress address, byte[] request, int people)
+      throws IOException {
     this.selector = Selector.open();
     this.thread = Thread.ofPlatform().name("crowd").unstarted(() -> run(address, request, people));
   }

@@ -70,7 +70,8 @@ public final class SteadyHoldWorkload implements AutoCloseable {
    *
    * @throws OnSaleException when the event cannot be read or is too small
    */
-  public static SteadyHoldWorkload start(Options options) throws OnSaleException, InterruptedException {
+  public static SteadyHoldWorkload start(Options options)
+      throws OnSaleException, InterruptedException {
     SteadyHoldWorkload workload = new SteadyHoldWorkload(options);
     try {
       workload.start();

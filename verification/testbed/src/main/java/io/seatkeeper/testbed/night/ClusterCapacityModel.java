@@ -61,7 +61,9 @@ record ClusterCapacityModel(int looks, int joins, int handshakes, int gigabits, 
   }
 
   private static Load load(
-      String what, List<QueueTrafficModel.Second> seconds, ToDoubleFunction<QueueTrafficModel.Second> share) {
+      String what,
+      List<QueueTrafficModel.Second> seconds,
+      ToDoubleFunction<QueueTrafficModel.Second> share) {
     int over =
         IntStream.range(0, seconds.size())
             .filter(at -> share.applyAsDouble(seconds.get(at)) > 1)

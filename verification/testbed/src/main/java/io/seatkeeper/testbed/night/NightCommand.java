@@ -96,10 +96,12 @@ public final class NightCommand implements Callable<Integer> {
     NumberBounds.check("--handshakes", handshakes, 1, 100_000_000);
     NumberBounds.check("--gigabits", gigabits, 1, 10_000);
     NumberBounds.check("--payments", payments, 1, 1_000_000);
-    ClusterCapacityModel capacityModel = new ClusterCapacityModel(looks, joins, handshakes, gigabits, payments);
+    ClusterCapacityModel capacityModel =
+        new ClusterCapacityModel(looks, joins, handshakes, gigabits, payments);
     OnSaleNightSimulation simulation =
         new OnSaleNightSimulation(
-            new OnSaleNightSimulation.Options(people, seats, answers, nodes, seed, capacityModel), System.out::println);
+            new OnSaleNightSimulation.Options(people, seats, answers, nodes, seed, capacityModel),
+            System.out::println);
     NightReport report = simulation.run();
     System.out.println(report.text());
     System.out.println(report.json());

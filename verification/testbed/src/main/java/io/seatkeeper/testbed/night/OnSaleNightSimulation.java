@@ -56,7 +56,12 @@ final class OnSaleNightSimulation {
    * @param nodes how many nodes take people into the line
    */
   record Options(
-      int people, int seats, int answersPerSecond, int nodes, long seed, ClusterCapacityModel machines) {}
+      int people,
+      int seats,
+      int answersPerSecond,
+      int nodes,
+      long seed,
+      ClusterCapacityModel machines) {}
 
   OnSaleNightSimulation(Options options, Consumer<String> progress) {
     this.options = options;
@@ -66,8 +71,10 @@ final class OnSaleNightSimulation {
     this.event = new SimulatedNightEvent(options.seats(), START_WALL_MILLIS, doors);
     this.members = new SimulatedQueueMembers(options.seed());
     this.responseTimeModel = new ResponseTimeModel(options.answersPerSecond());
-    this.visitors = new SimulatedAdmittedVisitors(event, members, responseTimeModel, random.nextLong());
-    this.arrivalDistribution = new ArrivalDistribution(options.people(), SimulatedNightEvent.OPENS_BEFORE_MILLIS);
+    this.visitors =
+        new SimulatedAdmittedVisitors(event, members, responseTimeModel, random.nextLong());
+    this.arrivalDistribution =
+        new ArrivalDistribution(options.people(), SimulatedNightEvent.OPENS_BEFORE_MILLIS);
   }
 
   NightReport run() {
@@ -76,7 +83,10 @@ final class OnSaleNightSimulation {
       now += TICK_MILLIS;
       if (now % 1000 == 0) {
         model.pass(
-            arrivalDistribution.until(now), members.people(), visitors.payments(), event.room().isDrawn());
+            arrivalDistribution.until(now),
+            members.people(),
+            visitors.payments(),
+            event.room().isDrawn());
       }
       if (now % KILL_EVERY_MILLIS == 0) {
         kill(now);

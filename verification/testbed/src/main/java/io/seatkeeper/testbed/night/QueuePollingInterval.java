@@ -1,6 +1,9 @@
 package io.seatkeeper.testbed.night;
 
-/** How often the line's page looks at a long line; {@code QueuePollingIntervalTest} holds it to the page. */
+/**
+ * How often the line's page looks at a long line; {@code QueuePollingIntervalTest} holds it to the
+ * page.
+ */
 public final class QueuePollingInterval {
 
   /** Near the head of the line. */

@@ -48,7 +48,11 @@ final class QueueTrafficModel {
     open = open * stay + fresh;
     double reloads = open * RELOADS_A_MINUTE / 60;
     double near =
-        drawn ? Math.min(open, QueuePollingInterval.NEAR * DEVICES) * 1000 / QueuePollingInterval.OFTEN_MILLIS : 0;
+        drawn
+            ? Math.min(open, QueuePollingInterval.NEAR * DEVICES)
+                * 1000
+                / QueuePollingInterval.OFTEN_MILLIS
+            : 0;
     double looks =
         look(seen, fresh * (1 - HIDDEN_SHARE), 1, stay)
             + look(hidden, fresh * HIDDEN_SHARE, QueuePollingInterval.HIDDEN, stay);

@@ -40,7 +40,11 @@ final class SimulatedAdmittedVisitors {
   private long bought;
   private long payments;
 
-  SimulatedAdmittedVisitors(SimulatedNightEvent event, SimulatedQueueMembers members, ResponseTimeModel responseTimeModel, long seed) {
+  SimulatedAdmittedVisitors(
+      SimulatedNightEvent event,
+      SimulatedQueueMembers members,
+      ResponseTimeModel responseTimeModel,
+      long seed) {
     this.event = event;
     this.members = members;
     this.responseTimeModel = responseTimeModel;
@@ -66,7 +70,9 @@ final class SimulatedAdmittedVisitors {
   /** Calls everybody whose place the door has passed; who stands next tries to come in too. */
   void call(long nowMillis) {
     long called = event.room().called();
-    for (int person = members.nextCalled(called); person >= 0; person = members.nextCalled(called)) {
+    for (int person = members.nextCalled(called);
+        person >= 0;
+        person = members.nextCalled(called)) {
       int mood = random.nextInt(100);
       if (mood >= NEVER_PERCENT + ASLEEP_PERCENT) {
         add(nowMillis + random.nextInt(500, 5000), Kind.ENTER, person, 0, 0);

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param gaveUp who closed the page before being called
  */
-record TrafficReport(List<QueueTrafficModel.Second> seconds, long gaveUp, ClusterCapacityModel machines, int nodes) {
+record TrafficReport(
+    List<QueueTrafficModel.Second> seconds, long gaveUp, ClusterCapacityModel machines, int nodes) {
 
   /** The most in one second. */
   long most(ToDoubleFunction<QueueTrafficModel.Second> what) {

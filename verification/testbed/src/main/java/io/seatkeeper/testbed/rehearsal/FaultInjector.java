@@ -1,9 +1,9 @@
 package io.seatkeeper.testbed.rehearsal;
 
 import io.seatkeeper.testbed.faults.FullDiskInjector;
-import io.seatkeeper.testbed.faults.TornWriteInjector;
 import io.seatkeeper.testbed.faults.NetworkFaultInjector;
 import io.seatkeeper.testbed.faults.PausedProcess;
+import io.seatkeeper.testbed.faults.TornWriteInjector;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +26,7 @@ final class FaultInjector {
   private static final long WHOLE_MILLIS = 60_000;
 
   private static final long LEAST_STEP_SECONDS = 2;
-  private static final long MOST_STEP_SECONDS = TimeUnit.HOURS.toSeconds(6);
+  private static final long MAX_STEP_SECONDS = TimeUnit.HOURS.toSeconds(6);
 
   private final RehearsalTarget rehearsalTarget;
   private final FaultCapabilities faultCapabilities;
@@ -39,7 +39,10 @@ final class FaultInjector {
    *
    * @param clockMillis the time since the rehearsal's start
    */
-  FaultInjector(RehearsalTarget rehearsalTarget, FaultCapabilities faultCapabilities, LongSupplier clockMillis) {
+  FaultInjector(
+      RehearsalTarget rehearsalTarget,
+      FaultCapabilities faultCapabilities,
+      LongSupplier clockMillis) {
     this.rehearsalTarget = rehearsalTarget;
     this.faultCapabilities = faultCapabilities;
     this.clockMillis = clockMillis;
@@ -126,7 +129,8 @@ final class FaultInjector {
 
   private String cut(String node, String leader, RehearsedFault fault) throws InterruptedException {
     NetworkFaultInjector network = faultCapabilities.network();
-    List<String> others = rehearsalTarget.nodes().stream().filter(each -> !each.equals(node)).toList();
+    List<String> others =
+        rehearsalTarget.nodes().stream().filter(each -> !each.equals(node)).toList();
     String what;
     switch (fault.way()) {
       case DEAF -> {
@@ -162,7 +166,7 @@ final class FaultInjector {
   /** Seconds to hours, forth or back, from where it is; a later one goes on from there. */
   private String setClock(String node, RehearsedFault fault) {
     SplittableRandom random = new SplittableRandom(fault.choice());
-    double span = Math.log((double) MOST_STEP_SECONDS / LEAST_STEP_SECONDS);
+    double span = Math.log((double) MAX_STEP_SECONDS / LEAST_STEP_SECONDS);
     long seconds = Math.round(LEAST_STEP_SECONDS * Math.exp(random.nextDouble() * span));
     Duration step = Duration.ofSeconds(random.nextBoolean() ? seconds : -seconds);
     faultCapabilities.clock(node).step(step);
@@ -241,7 +245,8 @@ final class FaultInjector {
       throws IOException, InterruptedException {
     rehearsalTarget.kill(node);
     Path data = rehearsalTarget.data(node);
-    Optional<TornWriteInjector.Torn> torn = TornWriteInjector.tear(data, new SplittableRandom(fault.choice()));
+    Optional<TornWriteInjector.Torn> torn =
+        TornWriteInjector.tear(data, new SplittableRandom(fault.choice()));
     Thread.sleep(fault.lastsMillis());
     rehearsalTarget.start(node);
     return torn.map(

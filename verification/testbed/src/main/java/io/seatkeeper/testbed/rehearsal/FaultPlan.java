@@ -15,7 +15,7 @@ import java.util.SplittableRandom;
  */
 final class FaultPlan {
   private static final long LEAST_CALM_MILLIS = 300;
-  private static final long MOST_CALM_MILLIS = 1_500;
+  private static final long MAX_CALM_MILLIS = 1_500;
 
   private final SplittableRandom random;
   private final Map<FaultKind, List<RehearsedFault.Way>> ways = new EnumMap<>(FaultKind.class);
@@ -60,7 +60,7 @@ final class FaultPlan {
         random.nextLong(),
         random.nextLong(way.leastMillis(), way.mostMillis() + 1),
         // Whoever replaces machines goes on as soon as all nodes say that they are ready.
-        kind == FaultKind.REPLACE ? 0 : random.nextLong(LEAST_CALM_MILLIS, MOST_CALM_MILLIS + 1));
+        kind == FaultKind.REPLACE ? 0 : random.nextLong(LEAST_CALM_MILLIS, MAX_CALM_MILLIS + 1));
   }
 
   private <T> List<T> shuffled(List<T> ordered) {

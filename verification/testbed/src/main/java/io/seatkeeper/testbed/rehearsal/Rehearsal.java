@@ -4,9 +4,9 @@ import io.seatkeeper.server.charts.BenchmarkVenue;
 import io.seatkeeper.testbed.load.CardPaymentAudit;
 import io.seatkeeper.testbed.load.EventSetup;
 import io.seatkeeper.testbed.load.LoadReport;
+import io.seatkeeper.testbed.load.MultiEventLoadRun;
 import io.seatkeeper.testbed.load.OnSaleException;
 import io.seatkeeper.testbed.load.OnSaleOptions;
-import io.seatkeeper.testbed.load.MultiEventLoadRun;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,9 +24,9 @@ import org.jspecify.annotations.Nullable;
 /** One sale on a cluster while faults befall it, and the looking afterwards. */
 public final class Rehearsal {
   private static final String EVENT = "rehearsal";
-  private static final int MOST_CONNECTIONS = 96;
+  private static final int MAX_CONNECTIONS = 96;
   private static final int PLACES_A_SECOND = 60;
-  private static final int MOST_PLACES = 12_000;
+  private static final int MAX_PLACES = 12_000;
 
   /** About as many as those places are for, each of whom buys two or three. */
   private static final int PEOPLE_A_MINUTE = 1_500;
@@ -46,7 +46,7 @@ public final class Rehearsal {
   private static final long WHOLE_MILLIS = 60_000;
 
   /** A majority was there all the time: a sale that stands still for so long has failed. */
-  private static final long MOST_GAP_MILLIS = 30_000;
+  private static final long MAX_GAP_MILLIS = 30_000;
 
   private static final long AGREEMENT_MILLIS = 30_000;
 
@@ -103,11 +103,16 @@ public final class Rehearsal {
     String carryOut() throws InterruptedException;
   }
 
-  private Rehearsal(Options options, RehearsalTarget rehearsalTarget, FaultCapabilities faultCapabilities, Consumer<String> progress) {
+  private Rehearsal(
+      Options options,
+      RehearsalTarget rehearsalTarget,
+      FaultCapabilities faultCapabilities,
+      Consumer<String> progress) {
     this.options = options;
     this.rehearsalTarget = rehearsalTarget;
     this.faultCapabilities = faultCapabilities;
-    this.unexpectedNodeExits = new UnexpectedNodeExits(rehearsalTarget, faultCapabilities.diskNode());
+    this.unexpectedNodeExits =
+        new UnexpectedNodeExits(rehearsalTarget, faultCapabilities.diskNode());
     this.progress = progress;
   }
 
@@ -133,7 +138,7 @@ public final class Rehearsal {
   private void sell() throws OnSaleException, IOException, InterruptedException {
     String key = rehearsalTarget.secretKey();
     long lasts = options.seconds() + SLACK_SECONDS;
-    int places = (int) Math.min(MOST_PLACES, PLACES_A_SECOND * lasts);
+    int places = (int) Math.min(MAX_PLACES, PLACES_A_SECOND * lasts);
     try (EventSetup setup = new EventSetup(rehearsalTarget.urls(), key)) {
       setup.importDrawing(EVENT, BenchmarkVenue.drawing("Rehearsal", places));
       setup.createEvent(EVENT, EVENT, "Rehearsal");
@@ -152,7 +157,7 @@ public final class Rehearsal {
             options.fans(),
             lasts + COUNT_SECONDS,
             lasts,
-            Math.min(MOST_CONNECTIONS, options.fans()),
+            Math.min(MAX_CONNECTIONS, options.fans()),
             options.setting().seed(),
             options.history(),
             FAVOUR);
@@ -174,7 +179,8 @@ public final class Rehearsal {
     } catch (ExecutionException e) {
       reasons.add("The sale broke off: " + message(e));
     } catch (TimeoutException _) {
-      reasons.add("The sale was not counted within " + COUNT_SECONDS + " s. " + rehearsalTarget.words());
+      reasons.add(
+          "The sale was not counted within " + COUNT_SECONDS + " s. " + rehearsalTarget.words());
     }
   }
 
@@ -186,7 +192,8 @@ public final class Rehearsal {
   /** Brings faults over the nodes for as long as is sold; in the end all are well. */
   private void befall(MultiEventLoadRun multiEventLoadRun) throws InterruptedException {
     FaultPlan plan = new FaultPlan(options.setting().seed(), faultCapabilities.possible());
-    FaultInjector injector = new FaultInjector(rehearsalTarget, faultCapabilities, this::elapsedMillis);
+    FaultInjector injector =
+        new FaultInjector(rehearsalTarget, faultCapabilities, this::elapsedMillis);
     long endMillis = elapsedMillis() + TimeUnit.SECONDS.toMillis(options.seconds());
     Thread.sleep(WARM_MILLIS);
     String why = options.undertaking().carryOut();
@@ -215,7 +222,8 @@ public final class Rehearsal {
     }
   }
 
-  private void inject(FaultInjector injector, RehearsedFault fault, MultiEventLoadRun multiEventLoadRun)
+  private void inject(
+      FaultInjector injector, RehearsedFault fault, MultiEventLoadRun multiEventLoadRun)
       throws InterruptedException {
     try {
       InjectedFault injectedFault = injector.inject(fault);
@@ -274,7 +282,7 @@ public final class Rehearsal {
       reasons.add("The history cannot be checked: " + e.getMessage());
     }
     SaleTimeline.Gap gap = timeline.longestGap(0, sellsUntilMillis);
-    if (gap.millis() > MOST_GAP_MILLIS) {
+    if (gap.millis() > MAX_GAP_MILLIS) {
       reasons.add(
           "For "
               + gap.millis() / 1000

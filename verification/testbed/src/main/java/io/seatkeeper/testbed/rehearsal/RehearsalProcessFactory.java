@@ -20,7 +20,8 @@ import java.util.Optional;
  * @param classes what comes before this program's own classes in the nodes; empty for nothing
  * @param more further lines of the nodes' configuration
  */
-record RehearsalProcessFactory(FaultCapabilities labs, List<Path> classes, String more) implements ClusterProcessFactory {
+record RehearsalProcessFactory(FaultCapabilities labs, List<Path> classes, String more)
+    implements ClusterProcessFactory {
   /** Another node takes a lost voter's place soon. */
   private static final String REPAIR = "  repair-after-millis: 3000\n";
 

@@ -1,16 +1,16 @@
 package io.seatkeeper.testbed.rehearsal;
 
+import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.cli.CommandException;
 import io.seatkeeper.server.cli.ExitCode;
-import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.cli.NumberBounds;
 import io.seatkeeper.server.cli.ProgramBuild;
 import io.seatkeeper.testbed.bench.FsyncProbe;
 import io.seatkeeper.testbed.cluster.LocalCluster;
 import io.seatkeeper.testbed.cluster.ShutdownCleanup;
 import io.seatkeeper.testbed.cluster.TemporaryFolder;
-import io.seatkeeper.testbed.history.LinearizabilityChecker;
 import io.seatkeeper.testbed.history.HistoryException;
+import io.seatkeeper.testbed.history.LinearizabilityChecker;
 import io.seatkeeper.testbed.history.LinearizabilityResult;
 import io.seatkeeper.testbed.load.OnSaleException;
 import java.io.IOException;
@@ -206,7 +206,8 @@ public final class RehearseCommand implements Callable<Integer> {
     long drawn = seed == null ? System.nanoTime() & 0xffff_ffffL : seed;
     long diskWritesPerSecond = FsyncProbe.durableWritesPerSecond(folder);
     List<String> names = IntStream.rangeClosed(1, nodes).mapToObj(node -> "n" + node).toList();
-    FaultCapabilities faultCapabilities = FaultCapabilities.open(kinds, names, node -> folder.resolve(node).resolve("data"), folder);
+    FaultCapabilities faultCapabilities =
+        FaultCapabilities.open(kinds, names, node -> folder.resolve(node).resolve("data"), folder);
     cleanup.add((ShutdownCleanup.Part) faultCapabilities::close);
     faultCapabilities.leftOut().forEach(left -> System.out.println("left out: " + left));
     RehearsedPayments payments =

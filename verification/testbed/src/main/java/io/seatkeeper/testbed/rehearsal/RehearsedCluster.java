@@ -6,8 +6,8 @@ import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
 import io.seatkeeper.server.cli.Configuration;
 import io.seatkeeper.server.cli.NodeReadiness;
-import io.seatkeeper.testbed.cluster.LocalClusterStatus;
 import io.seatkeeper.testbed.cluster.LocalCluster;
+import io.seatkeeper.testbed.cluster.LocalClusterStatus;
 import io.seatkeeper.testbed.cluster.ShutdownCleanup;
 import io.seatkeeper.testbed.faults.PausedProcess;
 import java.io.IOException;
@@ -26,11 +26,11 @@ import java.util.stream.Collectors;
 /** A cluster on this machine as a rehearsal's stage. */
 final class RehearsedCluster implements RehearsalTarget, ShutdownCleanup.Part {
   private static final String SHARD = "main";
-  private static final int MOST_VOTERS = 3;
+  private static final int MAX_VOTERS = 3;
   private static final long LOOK_MILLIS = 50;
   private static final long LEAD_MILLIS = 3_000;
   private static final String LAST_LINE = "seatkeeper: ";
-  private static final int MOST_WORDS = 400;
+  private static final int MAX_WORDS = 400;
 
   private final LocalCluster cluster;
   private final List<String> nodes;
@@ -173,7 +173,7 @@ final class RehearsedCluster implements RehearsalTarget, ShutdownCleanup.Part {
                       .filter(PeerStatus.Peer::voter)
                       .map(PeerStatus.Peer::id)
                       .toList();
-              return voters.size() == Math.min(MOST_VOTERS, nodes.size())
+              return voters.size() == Math.min(MAX_VOTERS, nodes.size())
                   && ids.containsAll(voters)
                   && log.peers().stream().anyMatch(peer -> peer.id().equals(node.node()))
                   && all.stream().filter(each -> leads(each, log.group())).count() == 1;
@@ -246,7 +246,7 @@ final class RehearsedCluster implements RehearsalTarget, ShutdownCleanup.Part {
     String words = cluster.supervisor(node).status().lastWords();
     int line = words.lastIndexOf(LAST_LINE);
     String last = line < 0 ? words : words.substring(line + LAST_LINE.length());
-    return last.substring(Math.max(0, last.length() - MOST_WORDS)).strip();
+    return last.substring(Math.max(0, last.length() - MAX_WORDS)).strip();
   }
 
   @Override

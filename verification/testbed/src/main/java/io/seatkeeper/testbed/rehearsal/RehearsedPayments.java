@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.server.charts.BenchmarkVenue;
 import io.seatkeeper.testbed.cluster.ShutdownCleanup;
-import io.seatkeeper.testbed.load.SimulatedCardBuyers;
 import io.seatkeeper.testbed.load.CardPaymentAudit;
 import io.seatkeeper.testbed.load.CardPaymentAudit.Money;
 import io.seatkeeper.testbed.load.EventSetup;
 import io.seatkeeper.testbed.load.OnSaleException;
+import io.seatkeeper.testbed.load.SimulatedCardBuyers;
 import io.seatkeeper.testbed.stripe.FakeStripeCard;
 import io.seatkeeper.testbed.stripe.FakeStripeServer;
 import io.seatkeeper.testbed.stripe.FakeStripeServer.Mood;
@@ -67,7 +67,8 @@ public final class RehearsedPayments implements ShutdownCleanup.Part {
 
   /** The lines by which nodes take money there. */
   String settings() {
-    return "payments: {stripe-keys: '%s', stripe-stand-in: '%s'}%n".formatted(keys, fakeStripeServer.url());
+    return "payments: {stripe-keys: '%s', stripe-stand-in: '%s'}%n"
+        .formatted(keys, fakeStripeServer.url());
   }
 
   private synchronized Optional<Mood> mood() {
@@ -81,7 +82,8 @@ public final class RehearsedPayments implements ShutdownCleanup.Part {
   }
 
   /** Puts an event with prices on sale, and lets people buy. */
-  void begin(RehearsalTarget rehearsalTarget) throws OnSaleException, IOException, InterruptedException {
+  void begin(RehearsalTarget rehearsalTarget)
+      throws OnSaleException, IOException, InterruptedException {
     try (EventSetup setup = new EventSetup(rehearsalTarget.urls(), rehearsalTarget.secretKey())) {
       setup.importDrawing(EVENT, BenchmarkVenue.drawing("Paid", PLACES));
       setup.createEvent(EVENT, EVENT, "Paid");
@@ -90,7 +92,9 @@ public final class RehearsedPayments implements ShutdownCleanup.Part {
       setup.awaitEverywhere(EVENT);
     }
     fakeStripeServer.draw(this::mood);
-    buyers = new SimulatedCardBuyers(rehearsalTarget.urls(), rehearsalTarget.secretKey(), EVENT, cards(), seed);
+    buyers =
+        new SimulatedCardBuyers(
+            rehearsalTarget.urls(), rehearsalTarget.secretKey(), EVENT, cards(), seed);
     buyers.begin(PEOPLE);
   }
 

@@ -111,7 +111,8 @@ final class TimelineSvgChart {
   }
 
   private void sold() {
-    int most = Math.max(1, report.line().stream().mapToInt(SaleTimeline.Second::sold).max().orElse(1));
+    int most =
+        Math.max(1, report.line().stream().mapToInt(SaleTimeline.Second::sold).max().orElse(1));
     heading(SOLD_TOP, "places sold in each second");
     scale(SOLD_TOP, String.valueOf(most));
     scale(SOLD_TOP + PANEL, "0");

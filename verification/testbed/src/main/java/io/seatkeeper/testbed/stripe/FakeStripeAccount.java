@@ -243,8 +243,7 @@ final class FakeStripeAccount {
         list(
             payments.values().stream()
                 .filter(intent -> intent.isOneOf(status.group(1)))
-                .filter(
-                    intent -> any || noted.group(2).equals(intent.metadata.get(noted.group(1))))
+                .filter(intent -> any || noted.group(2).equals(intent.metadata.get(noted.group(1))))
                 .map(FakePaymentIntent::document)
                 .toList(),
             "search_result"));

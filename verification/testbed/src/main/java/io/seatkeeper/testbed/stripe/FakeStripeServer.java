@@ -50,7 +50,8 @@ public final class FakeStripeServer implements AutoCloseable {
   private volatile Supplier<Optional<Mood>> temper = Optional::empty;
   private final FakeStripeBrowserApi api;
   private final AtomicInteger refusals = new AtomicInteger();
-  private volatile FakeStripeRateLimit limit = new FakeStripeRateLimit(Integer.MAX_VALUE, System::nanoTime);
+  private volatile FakeStripeRateLimit limit =
+      new FakeStripeRateLimit(Integer.MAX_VALUE, System::nanoTime);
   private final List<String> calls = Collections.synchronizedList(new ArrayList<>());
 
   /** How a call goes wrong. */
@@ -284,7 +285,9 @@ public final class FakeStripeServer implements AutoCloseable {
     if (mood == Mood.TOO_BUSY || !limit.permits(method + step(path))) {
       refusals.incrementAndGet();
       send(
-          exchange, FakeStripeResponse.refused(429, "invalid_request_error", "rate_limit", null), false);
+          exchange,
+          FakeStripeResponse.refused(429, "invalid_request_error", "rate_limit", null),
+          false);
       return;
     }
     if (mood == Mood.LOCKED) {
@@ -305,7 +308,8 @@ public final class FakeStripeServer implements AutoCloseable {
       Done before = key == null ? null : done.get(key);
       again = before != null;
       if (before != null && !before.question.equals(question)) {
-        answer = FakeStripeResponse.refused(400, "idempotency_error", "idempotency_key_reused", null);
+        answer =
+            FakeStripeResponse.refused(400, "idempotency_error", "idempotency_key_reused", null);
       } else if (before != null) {
         answer = before.answer;
       } else if (mood == Mood.NO_CAPTURE && path.endsWith("/capture")) {

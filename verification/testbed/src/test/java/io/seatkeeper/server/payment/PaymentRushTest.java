@@ -92,7 +92,10 @@ class PaymentRushTest {
   private void warmUp() {
     for (int payment = 0; payment < WARM; payment++) {
       OrderName order = house.openFor(PAY_MILLIS, 1_000_000 + payment, house.firstEvent());
-      nodes.get(payment % NODES).pay(order, new Card(fakeStripeServer.token(FakeStripeCard.GOOD))).join();
+      nodes
+          .get(payment % NODES)
+          .pay(order, new Card(fakeStripeServer.token(FakeStripeCard.GOOD)))
+          .join();
     }
   }
 

@@ -268,7 +268,8 @@ class StripeEventsTest {
 
     assertThat(node.hear("t=1,v1=00", event)).isEqualTo(400);
     assertThat(node.hear(fakeStripeServer.signature(SECRET, event), event)).isEqualTo(200);
-    assertThat(node.hear(fakeStripeServer.signature(SECRET, new byte[] {1}), new byte[] {1})).isEqualTo(200);
+    assertThat(node.hear(fakeStripeServer.signature(SECRET, new byte[] {1}), new byte[] {1}))
+        .isEqualTo(200);
   }
 
   @Test
@@ -280,7 +281,7 @@ class StripeEventsTest {
     long after = house.order(order).payByLogMillis();
     node.pay(order, FakeStripeCard.GOOD);
 
-    assertThat(after).isEqualTo(before - OrderHouse.PAY_MILLIS + ApprovalExtension.MOST_MILLIS);
+    assertThat(after).isEqualTo(before - OrderHouse.PAY_MILLIS + ApprovalExtension.MAX_MILLIS);
     assertThat(house.order(order).payByLogMillis()).isEqualTo(after);
   }
 

@@ -188,6 +188,8 @@ class StripeWalkTest {
     long taken = fakeStripeServer.taken(order.reference());
     boolean ended = state != OrderState.OPEN && state != OrderState.CONFIRMED;
     boolean owned = state == OrderState.CAPTURED || state == OrderState.REFUND_DUE;
-    return ended && fakeStripeServer.reserved(order.reference()) == 0 && taken == (owned ? TOTAL : 0);
+    return ended
+        && fakeStripeServer.reserved(order.reference()) == 0
+        && taken == (owned ? TOTAL : 0);
   }
 }

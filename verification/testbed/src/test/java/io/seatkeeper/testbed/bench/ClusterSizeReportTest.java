@@ -2,8 +2,8 @@ package io.seatkeeper.testbed.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.testbed.load.LoadReport;
 import io.seatkeeper.testbed.load.LoadGeneratorUsage;
+import io.seatkeeper.testbed.load.LoadReport;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +40,8 @@ class ClusterSizeReportTest {
 
   @Test
   void shouldSayItToPeople() {
-    ClusterSizeReport report = new ClusterSizeReport(2, 5_000, List.of(alone(2, true), together(8, true)));
+    ClusterSizeReport report =
+        new ClusterSizeReport(2, 5_000, List.of(alone(2, true), together(8, true)));
 
     assertThat(report.turns().getLast().text())
         .startsWith("3 nodes: 125 seats sold a second, 150 holds a second")
@@ -52,7 +53,8 @@ class ClusterSizeReportTest {
 
   @Test
   void shouldNotBeContentWithASaleThatIsNotRight() {
-    ClusterSizeReport report = new ClusterSizeReport(2, 5_000, List.of(alone(2, true), together(8, false)));
+    ClusterSizeReport report =
+        new ClusterSizeReport(2, 5_000, List.of(alone(2, true), together(8, false)));
 
     assertThat(report.ok()).isFalse();
     assertThat(report.turns().getLast().text()).endsWith(" THE COUNT IS NOT RIGHT: []");

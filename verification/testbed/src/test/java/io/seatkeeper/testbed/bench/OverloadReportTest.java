@@ -90,7 +90,8 @@ class OverloadReportTest {
         .doesNotContain("it could not send more");
   }
 
-  private static OverloadReport report(OpenLoopStatistics during, OpenLoopStatistics after, long heapMegabytes) {
+  private static OverloadReport report(
+      OpenLoopStatistics during, OpenLoopStatistics after, long heapMegabytes) {
     OverloadReport.Memory memory =
         new OverloadReport.Memory(MEGABYTE, heapMegabytes * MEGABYTE, MEGABYTE, MEGABYTE);
     OverloadReport.Storm storm = new OverloadReport.Storm(BEST, CALM, during, after, memory);
@@ -101,7 +102,8 @@ class OverloadReportTest {
     return figures(2_000, 3, new Refusals(0, 0, 0, 0), seconds, 1_000);
   }
 
-  private static OpenLoopStatistics storm(double seatsPerSecond, double holdP99, Refusals refusals) {
+  private static OpenLoopStatistics storm(
+      double seatsPerSecond, double holdP99, Refusals refusals) {
     return storm(seatsPerSecond, holdP99, refusals, 15_000);
   }
 

@@ -44,7 +44,8 @@ class QueueBenchReportTest {
 
   private static QueueBenchReport.Pair pair(double bare, double... node) {
     return new QueueBenchReport.Pair(
-        DoubleStream.of(node).mapToObj(QueueBenchReportTest::window).toList(), List.of(window(bare)));
+        DoubleStream.of(node).mapToObj(QueueBenchReportTest::window).toList(),
+        List.of(window(bare)));
   }
 
   private static Window window(double perSecond) {

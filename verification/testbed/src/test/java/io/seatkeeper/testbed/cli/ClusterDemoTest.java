@@ -3,8 +3,8 @@ package io.seatkeeper.testbed.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.replication.peer.FreePort;
+import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.testbed.cluster.FakeCluster;
 import io.seatkeeper.testbed.cluster.LocalCluster;
 import io.vertx.core.json.JsonObject;
@@ -101,7 +101,10 @@ class ClusterDemoTest {
 
   private ClusterDemo demo(ClusterDemo.Options options) {
     return new ClusterDemo(
-        DRAWING, options, cluster, new TerminalDisplay(new PrintStream(output, true, UTF_8), false));
+        DRAWING,
+        options,
+        cluster,
+        new TerminalDisplay(new PrintStream(output, true, UTF_8), false));
   }
 
   private List<String> lines() {

@@ -2,8 +2,8 @@ package io.seatkeeper.testbed.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.testbed.load.LoadReport;
 import io.seatkeeper.testbed.load.LoadGeneratorUsage;
+import io.seatkeeper.testbed.load.LoadReport;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -13,7 +13,8 @@ class LoadReportFormatterTest {
 
   @Test
   void shouldCallASoldOutHouseWell() {
-    assertThat(LoadReportFormatter.of(sale(1_000, 9, 0.5))).endsWith("acknowledged and lost: all is well");
+    assertThat(LoadReportFormatter.of(sale(1_000, 9, 0.5)))
+        .endsWith("acknowledged and lost: all is well");
   }
 
   @Test
@@ -24,7 +25,8 @@ class LoadReportFormatterTest {
     assertThat(LoadReportFormatter.of(left.demandingAll()))
         .contains("NOT WELL")
         .endsWith("  - 100 of 1000 places were not sold before the sale ended");
-    assertThat(LoadReportFormatter.byEvent(Map.of("gala", left))).endsWith("0 lost: the count is right");
+    assertThat(LoadReportFormatter.byEvent(Map.of("gala", left)))
+        .endsWith("0 lost: the count is right");
   }
 
   @Test

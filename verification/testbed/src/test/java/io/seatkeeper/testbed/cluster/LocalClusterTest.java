@@ -3,8 +3,8 @@ package io.seatkeeper.testbed.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.replication.peer.FreePort;
+import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.ProgramBuild;
 import io.seatkeeper.testbed.load.FakeNode;
 import io.seatkeeper.testsupport.Until;

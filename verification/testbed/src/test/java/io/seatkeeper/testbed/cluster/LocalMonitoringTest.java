@@ -1,6 +1,5 @@
 package io.seatkeeper.testbed.cluster;
 
-import io.seatkeeper.testsupport.Repository;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -8,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.seatkeeper.server.cli.CommandException;
 import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.LocalNode;
+import io.seatkeeper.testsupport.Repository;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

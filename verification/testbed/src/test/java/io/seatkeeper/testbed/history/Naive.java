@@ -24,7 +24,8 @@ final class Naive {
   private final List<Act> acts = new ArrayList<>();
 
   /** Something that happened, or may have. */
-  private record Act(@Nullable HistoryEntry entry, String expires, long start, long end, boolean must) {}
+  private record Act(
+      @Nullable HistoryEntry entry, String expires, long start, long end, boolean must) {}
 
   /** Who has how much. */
   private record Owners(Map<String, Integer> held, Map<String, Integer> booked, Set<String> ended) {

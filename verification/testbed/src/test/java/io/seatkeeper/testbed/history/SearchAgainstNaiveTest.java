@@ -42,7 +42,9 @@ class SearchAgainstNaiveTest {
       ObjectHistoryCheck.Kind expected =
           all
               ? ObjectHistoryCheck.Kind.WELL
-              : linearizable ? ObjectHistoryCheck.Kind.SESSION_BROKEN : ObjectHistoryCheck.Kind.NOT_LINEARIZABLE;
+              : linearizable
+                  ? ObjectHistoryCheck.Kind.SESSION_BROKEN
+                  : ObjectHistoryCheck.Kind.NOT_LINEARIZABLE;
       assertThat(decided)
           .as(
               "seed %d (-Dtest=SearchAgainstNaiveTest -Dseatkeeper.seed=%d):%n%s",
@@ -62,7 +64,13 @@ class SearchAgainstNaiveTest {
   private static ObjectHistoryCheck.Kind decide(HistoryFile file) {
     List<ObjectHistory> places = HistoryPartitioner.of(file, new TokenLifetimes(file));
     return places.stream()
-        .map(place -> new ObjectHistoryCheck(place, LinearizationSearch.Bounds.USUAL, new ViolationFormatter(file, false)).find())
+        .map(
+            place ->
+                new ObjectHistoryCheck(
+                        place,
+                        LinearizationSearch.Bounds.USUAL,
+                        new ViolationFormatter(file, false))
+                    .find())
         .map(ObjectHistoryCheck.Finding::kind)
         .findFirst()
         .orElse(ObjectHistoryCheck.Kind.WELL);

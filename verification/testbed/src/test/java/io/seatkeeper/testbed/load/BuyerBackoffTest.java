@@ -11,7 +11,8 @@ class BuyerBackoffTest {
   private static final long LONG_MILLIS = 25_000;
 
   private final BuyerPacer buyerPacer = new BuyerPacer(BuyerPacer.Pace.AT_ONCE, 1);
-  private final BuyerBackoff buyerBackoff = new BuyerBackoff(buyerPacer, new RetryPolicy(1, 10, 60_000));
+  private final BuyerBackoff buyerBackoff =
+      new BuyerBackoff(buyerPacer, new RetryPolicy(1, 10, 60_000));
 
   @Test
   void shouldWaitAsLongAsItWasTold() throws InterruptedException {

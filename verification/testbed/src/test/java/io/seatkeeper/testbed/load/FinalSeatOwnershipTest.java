@@ -17,11 +17,14 @@ class FinalSeatOwnershipTest {
     try (FakeNode node = new FakeNode(20, 0, FakeNode.Fault.OLD_MAP);
         ConnectionPool pool = new ConnectionPool(node.url(), FakeNode.KEY, 1)) {
       RetryingCaller caller = new RetryingCaller(pool, RetryPolicy.PATIENT, new LoadStatistics());
-      ClientVenueModel venue = ChartResponseParser.read(call(caller, LoadHttpRequest.get(EVENT + "/chart")));
-      FinalSeatOwnership before = FinalSeatOwnership.read(caller, venue, FakeNode.EVENT, new NewestCausalToken(), 10_000);
+      ClientVenueModel venue =
+          ChartResponseParser.read(call(caller, LoadHttpRequest.get(EVENT + "/chart")));
+      FinalSeatOwnership before =
+          FinalSeatOwnership.read(caller, venue, FakeNode.EVENT, new NewestCausalToken(), 10_000);
       hold(caller, "A-1");
 
-      FinalSeatOwnership after = FinalSeatOwnership.read(caller, venue, FakeNode.EVENT, new NewestCausalToken(), 10_000);
+      FinalSeatOwnership after =
+          FinalSeatOwnership.read(caller, venue, FakeNode.EVENT, new NewestCausalToken(), 10_000);
 
       assertThat(before.owned()).isEmpty();
       assertThat(after.quiet()).isTrue();
@@ -31,7 +34,8 @@ class FinalSeatOwnershipTest {
   }
 
   private static void hold(RetryingCaller caller, String label) throws InterruptedException {
-    String made = call(caller, LoadHttpRequest.post("/v1/hold-tokens", "key-1", "{\"holdMillis\":60000}"));
+    String made =
+        call(caller, LoadHttpRequest.post("/v1/hold-tokens", "key-1", "{\"holdMillis\":60000}"));
     JsonObject body =
         new JsonObject()
             .put("holdToken", new JsonObject(made).getString("holdToken"))
@@ -39,7 +43,8 @@ class FinalSeatOwnershipTest {
     call(caller, LoadHttpRequest.post(EVENT + "/holds", "key-2", body.encode()));
   }
 
-  private static String call(RetryingCaller caller, LoadHttpRequest request) throws InterruptedException {
+  private static String call(RetryingCaller caller, LoadHttpRequest request)
+      throws InterruptedException {
     FinalReply reply = caller.call(request, () -> 0.5);
     assertThat(reply.ok()).as(reply.body()).isTrue();
     return reply.body();

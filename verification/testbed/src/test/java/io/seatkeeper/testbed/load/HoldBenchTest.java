@@ -19,7 +19,9 @@ class HoldBenchTest {
       assertThat(figures.perSecond()).isEqualTo((double) figures.requests());
       assertThat(figures.p99Millis()).isGreaterThanOrEqualTo(figures.p50Millis());
       String owners =
-          pool.exchange(LoadHttpRequest.get("/v1/events/" + FakeNode.EVENT + "/owners")).answer().body();
+          pool.exchange(LoadHttpRequest.get("/v1/events/" + FakeNode.EVENT + "/owners"))
+              .answer()
+              .body();
       assertThat(owners).contains("\"items\":[]");
     }
   }

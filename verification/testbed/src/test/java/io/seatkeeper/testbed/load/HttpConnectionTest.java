@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.seatkeeper.testsupport.Until;
 import io.seatkeeper.replication.peer.FreePort;
+import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -63,7 +63,8 @@ class HttpConnectionTest {
       assertThat(connection.exchange(new byte[1]))
           .isEqualTo(new LoadHttpResponse(304, "\"t2\"", "c1", 0, ""));
       assertThat(connection.exchange(new byte[1]).body()).isEqualTo("abc0123456789");
-      assertThat(connection.exchange(new byte[1])).isEqualTo(new LoadHttpResponse(503, "", "", 2000, ""));
+      assertThat(connection.exchange(new byte[1]))
+          .isEqualTo(new LoadHttpResponse(503, "", "", 2000, ""));
       assertThat(connection.exchange(new byte[1]).body()).isEqualTo(longBody);
       assertThat(connection.reusable()).isFalse();
     }

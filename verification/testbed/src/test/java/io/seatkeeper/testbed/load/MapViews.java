@@ -10,7 +10,8 @@ final class MapViews {
   private MapViews() {}
 
   /** A map where every object has a state, and each area the same numbers. */
-  static SeatMapSnapshot of(ClientVenueModel venue, IntUnaryOperator states, SeatMapSnapshot.AreaCount... areas) {
+  static SeatMapSnapshot of(
+      ClientVenueModel venue, IntUnaryOperator states, SeatMapSnapshot.AreaCount... areas) {
     byte[] bytes = new byte[venue.objectCount()];
     JsonObject counts = new JsonObject();
     for (int object = 0; object < bytes.length; object++) {

@@ -48,7 +48,8 @@ class MultiEventLoadRunTest {
 
   @Test
   void shouldSellAllEventsAndCountThemTogether() throws Exception {
-    try (MultiEventLoadRun multiEventLoadRun = MultiEventLoadRun.open(options(folder.resolve("history")), EVENTS)) {
+    try (MultiEventLoadRun multiEventLoadRun =
+        MultiEventLoadRun.open(options(folder.resolve("history")), EVENTS)) {
       MultiEventLoadRun.Result result = multiEventLoadRun.run();
 
       LoadReport total = result.total();
@@ -75,7 +76,8 @@ class MultiEventLoadRunTest {
 
   @Test
   void shouldTellHistoriesThatAreWell() throws Exception {
-    try (MultiEventLoadRun multiEventLoadRun = MultiEventLoadRun.open(options(folder.resolve("history")), EVENTS)) {
+    try (MultiEventLoadRun multiEventLoadRun =
+        MultiEventLoadRun.open(options(folder.resolve("history")), EVENTS)) {
       multiEventLoadRun.run();
     }
 

@@ -84,7 +84,8 @@ class OpenLoopLoadGeneratorTest {
 
       assertThat(statistics.refusals().silent())
           .isPositive()
-          .isEqualTo(statistics.seconds().stream().mapToLong(OpenLoopStatistics.Second::refused).sum());
+          .isEqualTo(
+              statistics.seconds().stream().mapToLong(OpenLoopStatistics.Second::refused).sum());
       assertThat(statistics.people().gotThrough()).isPositive();
     }
   }

@@ -50,7 +50,8 @@ class SeatChooserTest {
     ClientVenueModel venue = new ClientVenueModel(things);
     SeatMapSnapshot snapshot = MapViews.of(venue, _ -> 0);
 
-    assertThat(goodShare(venue, snapshot, true)).isGreaterThan(goodShare(venue, snapshot, false) + 100);
+    assertThat(goodShare(venue, snapshot, true))
+        .isGreaterThan(goodShare(venue, snapshot, false) + 100);
   }
 
   private int goodShare(ClientVenueModel venue, SeatMapSnapshot snapshot, boolean choosy) {
@@ -86,7 +87,8 @@ class SeatChooserTest {
   void shouldTakeNoMoreOfAnAreaThanThereIs() {
     things.add(new ClientVenueModel.Thing("GA", true, 50, -1, 0));
     ClientVenueModel venue = new ClientVenueModel(things);
-    SeatMapSnapshot snapshot = MapViews.of(venue, _ -> 2, new SeatMapSnapshot.AreaCount(50, 1, 46, 3));
+    SeatMapSnapshot snapshot =
+        MapViews.of(venue, _ -> 2, new SeatMapSnapshot.AreaCount(50, 1, 46, 3));
 
     assertThat(new SeatChooser(venue).choose(snapshot, random, 6, true))
         .containsExactly(new ObjectQuantity("GA", 3));

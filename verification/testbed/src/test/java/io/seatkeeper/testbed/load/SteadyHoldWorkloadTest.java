@@ -16,7 +16,8 @@ class SteadyHoldWorkloadTest {
   void shouldMeasureHowLongNobodyGotAHold() throws Exception {
     try (FakeNode node = new FakeNode(40, 0, FakeNode.Fault.BROKEN_CONNECTIONS);
         FakeReplica door = new FakeReplica(node);
-        SteadyHoldWorkload workload = SteadyHoldWorkload.start(options(List.of(door.url(), node.url()), 4))) {
+        SteadyHoldWorkload workload =
+            SteadyHoldWorkload.start(options(List.of(door.url(), node.url()), 4))) {
       workload.awaitEveryClient(PATIENCE_MILLIS);
       workload.mark();
       long startNanos = System.nanoTime();
@@ -40,7 +41,8 @@ class SteadyHoldWorkloadTest {
   void shouldGoOnThroughTheNodesThatAreThere() throws Exception {
     try (FakeNode node = new FakeNode(40, 0, FakeNode.Fault.OVERLOADED);
         FakeReplica door = new FakeReplica(node);
-        SteadyHoldWorkload workload = SteadyHoldWorkload.start(options(List.of(door.url(), node.url()), 4))) {
+        SteadyHoldWorkload workload =
+            SteadyHoldWorkload.start(options(List.of(door.url(), node.url()), 4))) {
       workload.awaitEveryClient(PATIENCE_MILLIS);
 
       door.stop();

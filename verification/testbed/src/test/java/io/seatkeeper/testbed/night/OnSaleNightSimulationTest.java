@@ -17,7 +17,11 @@ class OnSaleNightSimulationTest {
   @ValueSource(longs = {1, 2, 3})
   void shouldSellOutWithoutLettingAnybodyOvertake(long seed) {
     NightReport report =
-        new OnSaleNightSimulation(new OnSaleNightSimulation.Options(50_000, 2000, 1000, 3, seed, ClusterCapacityModel.USUAL), _ -> {}).run();
+        new OnSaleNightSimulation(
+                new OnSaleNightSimulation.Options(
+                    50_000, 2000, 1000, 3, seed, ClusterCapacityModel.USUAL),
+                _ -> {})
+            .run();
 
     assertThat(report.faults()).isEmpty();
     assertThat(report.ok()).as(report.text()).isTrue();
@@ -32,8 +36,7 @@ class OnSaleNightSimulationTest {
     IntStream.range(0, 600).forEach(_ -> model.pass(80_000, 80_000, 0, false));
 
     // 100,000 devices, half of them hidden; a twentieth load the page again each minute.
-    assertThat(model.seconds().getLast().looks())
-        .isCloseTo(5000 + 2500 + 83, withinPercentage(1));
+    assertThat(model.seconds().getLast().looks()).isCloseTo(5000 + 2500 + 83, withinPercentage(1));
   }
 
   @Test

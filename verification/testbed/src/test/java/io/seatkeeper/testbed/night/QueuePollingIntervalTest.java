@@ -1,8 +1,8 @@
 package io.seatkeeper.testbed.night;
 
-import io.seatkeeper.testsupport.Repository;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.testsupport.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,8 +11,7 @@ import org.junit.jupiter.api.Test;
 /** A night says what real pages ask for only while both wait equally long. */
 class QueuePollingIntervalTest {
 
-  private static final Path LINE =
-      Repository.path("web/pages/src/main/resources/page/line");
+  private static final Path LINE = Repository.path("web/pages/src/main/resources/page/line");
 
   @Test
   void shouldHaveTheNumbersOfThePage() throws IOException {

@@ -23,7 +23,9 @@ class FaultInjectorTest {
   @BeforeEach
   void open() throws IOException {
     stage = new FakeStage(NODES, folder);
-    FaultCapabilities faultCapabilities = FaultCapabilities.open(EnumSet.of(FaultKind.KILL), NODES, node -> folder.resolve(node), folder);
+    FaultCapabilities faultCapabilities =
+        FaultCapabilities.open(
+            EnumSet.of(FaultKind.KILL), NODES, node -> folder.resolve(node), folder);
     injector = new FaultInjector(stage, faultCapabilities, new AtomicLong()::incrementAndGet);
   }
 

@@ -13,7 +13,8 @@ class RehearsalReportTest {
   private static final RehearsalReport.Setting SETTING =
       new RehearsalReport.Setting(3, 42, 2, 5_000);
   private static final InjectedFault KILL =
-      new InjectedFault(1, "kill", "killed <hard> & \"fast\"", "n2", true, 1_000, 2_000, 5_000, 1_500);
+      new InjectedFault(
+          1, "kill", "killed <hard> & \"fast\"", "n2", true, 1_000, 2_000, 5_000, 1_500);
   private static final InjectedFault LOST =
       new InjectedFault(2, "disk", "lost its data directory", "n3", false, 6_000, 7_000, -1, 0);
   private static final List<SaleTimeline.Second> LINE =
@@ -98,7 +99,9 @@ class RehearsalReportTest {
             new SaleTimeline.Gap(0, 0),
             List.of("It did not begin."));
 
-    assertThat(RehearsalHtmlReport.html(report)).contains("It did not begin.").doesNotContain("NaN");
+    assertThat(RehearsalHtmlReport.html(report))
+        .contains("It did not begin.")
+        .doesNotContain("NaN");
   }
 
   private static RehearsalReport report(List<String> reasons) {

@@ -19,21 +19,24 @@ class SaleTimelineTest {
   @Test
   void shouldCountTheLongestTimeBetweenAcknowledgements() {
     SaleTimeline timeline =
-        new SaleTimeline(List.of(hold(0, 100), hold(50, 900), booking(800, 3_000), hold(3_000, 3_100)));
+        new SaleTimeline(
+            List.of(hold(0, 100), hold(50, 900), booking(800, 3_000), hold(3_000, 3_100)));
 
     assertThat(timeline.longestGap(0, 3_100)).isEqualTo(new Gap(900, 3_000));
   }
 
   @Test
   void shouldNotCountTimeInWhichNobodyAsked() {
-    SaleTimeline timeline = new SaleTimeline(List.of(hold(0, 100), hold(5_000, 5_400), hold(5_400, 5_500)));
+    SaleTimeline timeline =
+        new SaleTimeline(List.of(hold(0, 100), hold(5_000, 5_400), hold(5_400, 5_500)));
 
     assertThat(timeline.longestGap(0, 5_500)).isEqualTo(new Gap(5_000, 5_400));
   }
 
   @Test
   void shouldCountRefusedRequestsAsAskingAndNotAsAcknowledged() {
-    SaleTimeline timeline = new SaleTimeline(List.of(hold(0, 100), refused(1_000, 1_010), hold(4_000, 4_100)));
+    SaleTimeline timeline =
+        new SaleTimeline(List.of(hold(0, 100), refused(1_000, 1_010), hold(4_000, 4_100)));
 
     assertThat(timeline.longestGap(0, 4_100)).isEqualTo(new Gap(1_000, 4_100));
   }
@@ -69,7 +72,8 @@ class SaleTimelineTest {
     List<SaleTimeline.Second> seconds = timeline.seconds(2_000);
 
     assertThat(seconds)
-        .containsExactly(new SaleTimeline.Second(0, 3, 300, 500), new SaleTimeline.Second(2, 0, -1, -1));
+        .containsExactly(
+            new SaleTimeline.Second(0, 3, 300, 500), new SaleTimeline.Second(2, 0, -1, -1));
   }
 
   @Test
@@ -90,7 +94,9 @@ class SaleTimelineTest {
 
     SaleTimeline timeline = SaleTimeline.read(List.of(history), start);
 
-    assertThat(timeline.seconds(3_000)).extracting(SaleTimeline.Second::sold).containsExactly(0, 0, 4);
+    assertThat(timeline.seconds(3_000))
+        .extracting(SaleTimeline.Second::sold)
+        .containsExactly(0, 0, 4);
     assertThat(timeline.longestGap(0, 2_501)).isEqualTo(new Gap(2_001, 2_501));
   }
 

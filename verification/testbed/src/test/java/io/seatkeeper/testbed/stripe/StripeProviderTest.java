@@ -102,7 +102,8 @@ class StripeProviderTest {
   void shouldReserveOnceForTwoNodesAndTwoCards() throws InterruptedException {
     String payment = reserved();
 
-    Standing other = node().authorise(charge(""), new Card(fakeStripeServer.token(FakeStripeCard.GOOD)));
+    Standing other =
+        node().authorise(charge(""), new Card(fakeStripeServer.token(FakeStripeCard.GOOD)));
 
     assertThat(other).isEqualTo(new Authorised(payment));
     assertThat(fakeStripeServer.reserved(ORDER)).isEqualTo(4500);
@@ -193,7 +194,8 @@ class StripeProviderTest {
 
     String payment = reserved();
 
-    Standing other = node().authorise(charge(""), new Card(fakeStripeServer.token(FakeStripeCard.GOOD)));
+    Standing other =
+        node().authorise(charge(""), new Card(fakeStripeServer.token(FakeStripeCard.GOOD)));
     assertThat(other).isEqualTo(new Authorised(payment));
     assertThat(fakeStripeServer.reserved(ORDER)).isEqualTo(4500);
   }

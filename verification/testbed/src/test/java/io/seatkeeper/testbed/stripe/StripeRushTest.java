@@ -64,7 +64,9 @@ class StripeRushTest {
         assertThat(payment.get()).isInstanceOf(Taken.class);
       }
       long needed = 3L * BUYERS;
-      assertThat(fakeStripeServer.calls().size() - needed).as("refused calls").isLessThan(needed / 2);
+      assertThat(fakeStripeServer.calls().size() - needed)
+          .as("refused calls")
+          .isLessThan(needed / 2);
     }
   }
 

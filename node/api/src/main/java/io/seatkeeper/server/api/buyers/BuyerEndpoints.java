@@ -18,6 +18,10 @@ import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.text.NormalizedText;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
 import io.seatkeeper.server.ticketing.personaldata.MailAddress;
@@ -31,10 +35,6 @@ import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.Search;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
 import io.seatkeeper.server.ticketing.personaldata.ReceiptRecipientStore;
-import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
-import io.seatkeeper.server.problem.ProblemException;
-import io.seatkeeper.server.text.NormalizedText;
 import io.vertx.core.http.HttpMethod;
 import java.time.Instant;
 import java.util.List;
@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
 public final class BuyerEndpoints {
   private static final String BUYER = "/v1/events/{event}/orders/{order}/buyer";
   private static final String RULE = "/v1/people/rule";
-  private static final int MOST_FOUND = 100;
+  private static final int MAX_FOUND = 100;
   private static final JsonBody<NewBuyer> NEW = JsonBody.of(NewBuyer.class);
   private static final JsonBody<Search> SEARCH = JsonBody.of(Search.class);
   private static final JsonBody<Person> PERSON = JsonBody.of(Person.class);
@@ -211,7 +211,7 @@ public final class BuyerEndpoints {
   private ApiResponse search(Exchange exchange) {
     String text = exchange.body(SEARCH).text();
     List<KeptBuyer> items =
-        people.find(exchange.credential().workspace(), text, MOST_FOUND).stream()
+        people.find(exchange.credential().workspace(), text, MAX_FOUND).stream()
             .map(kept -> document(kept, true))
             .toList();
     return ApiResponse.json(200, Json.type(FoundBuyers.class), new FoundBuyers(items));

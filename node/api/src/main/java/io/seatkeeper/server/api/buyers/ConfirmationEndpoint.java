@@ -11,12 +11,12 @@ import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.JsonBody;
-import io.seatkeeper.server.ticketing.personaldata.MailRequests.Confirmation;
-import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
-import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.ticketing.personaldata.MailRequests.Confirmation;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
 
 /**
  * Where the buyer of an order that costs nothing confirms the address, with what a mail to it has

@@ -12,16 +12,16 @@ import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.exchange.TrustedProxies;
 import io.seatkeeper.server.json.JsonBody;
-import io.seatkeeper.server.ticketing.personaldata.MailAddress;
-import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.Person;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.ticketing.personaldata.MailAddress;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.Person;
 
 /** Where buyers ask for a mail with the links to their orders. */
 public final class LostOrderEndpoint {
   /** So many addresses somebody may type in a minute: a whole school may be behind one network. */
-  static final int MOST_ASKED = 10;
+  static final int MAX_ASKED = 10;
 
   private static final JsonBody<Person> PERSON = JsonBody.of(Person.class);
 
@@ -29,7 +29,7 @@ public final class LostOrderEndpoint {
   private final OrderLinkRecovery lost;
   private final NotificationService service;
   private final TrustedProxies proxies;
-  private final FailedAttemptLimiter limiter = new FailedAttemptLimiter(MOST_ASKED);
+  private final FailedAttemptLimiter limiter = new FailedAttemptLimiter(MAX_ASKED);
 
   public LostOrderEndpoint(
       OrderLinkRecovery lost,

@@ -17,8 +17,8 @@ public final class ChangeBodies {
       @ApiDoc("The same whenever this change is told again: drop what you have seen by it.")
           String id,
       @ApiDoc(
-              "What happened, such as order.paid: docs/developers/shop-integration.md lists the types. Pass over those"
-                  + " that you do not know.")
+              "What happened, such as order.paid: docs/developers/shop-integration.md lists the"
+                  + " types. Pass over those that you do not know.")
           String type,
       @ApiDoc(value = "When, by the node's clock.", format = "date-time") String timestamp,
       ChangeData data) {}

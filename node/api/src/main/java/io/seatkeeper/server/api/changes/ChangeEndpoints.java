@@ -45,7 +45,7 @@ final class ChangeEndpoints implements AutoCloseable {
   /** Less than a gateway waits for an answer. */
   private static final int LONGEST_WAIT_SECONDS = 15;
 
-  private static final int MOST_WAITING = 64;
+  private static final int MAX_WAITING = 64;
   private static final Duration LOOK_EVERY = Duration.ofMillis(200);
   private static final Duration SIGN_OF_LIFE = Duration.ofSeconds(10);
   private static final long SLOWEST_READER_SECONDS = 30;
@@ -53,7 +53,7 @@ final class ChangeEndpoints implements AutoCloseable {
   private final TimeSource time;
   private final ChangeFeed feed;
   private final EventDirectory events;
-  private final Semaphore waiting = new Semaphore(MOST_WAITING);
+  private final Semaphore waiting = new Semaphore(MAX_WAITING);
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
   ChangeEndpoints(ChangeFeed feed, EventDirectory events, TimeSource time) {

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ChangeFeed {
   /** So many records at most are gone through for one page, wanted or not. */
-  private static final int MOST_LOOKED_AT = 50_000;
+  private static final int MAX_LOOKED_AT = 50_000;
 
   private static final Duration CATCH_UP = Duration.ofSeconds(2);
 
@@ -80,7 +80,7 @@ final class ChangeFeed {
     strands.addAll(trails);
     List<WorkspaceChange> items = new ArrayList<>();
     ChangeSource next = earliest(strands, trails);
-    for (int left = MOST_LOOKED_AT; next != null && left > 0 && items.size() < limit; left--) {
+    for (int left = MAX_LOOKED_AT; next != null && left > 0 && items.size() < limit; left--) {
       WorkspaceChange change = next.take();
       if (change != null) {
         items.add(change);

@@ -21,7 +21,7 @@ public final class ChangesFeature extends ApiFeature {
             context.shards(),
             new DocumentChangeSource.Books(
                 context.catalogue(), context.events(), shows.book, shows.calledOff, tickets.scans),
-            new ChangeMapper(context.past(), context.trail()));
+            new ChangeMapper(context.archive(), context.auditLog()));
     ChangeEndpoints changes = new ChangeEndpoints(feed, context.events(), context.time());
     onClose(changes::close);
     addRoutes(changes.routes());
@@ -31,7 +31,7 @@ public final class ChangesFeature extends ApiFeature {
     webhooks = new WebhookEndpoints(book, feed, webhookUrlPolicy, context.time());
     addRoutes(webhooks.routes());
     WebhookDispatcher dispatcher =
-        new WebhookDispatcher(book, feed, context.catalogue(), context.meters(), context.time());
+        new WebhookDispatcher(book, feed, context.catalogue(), context.metrics(), context.time());
     onClose(dispatcher::close);
     schedule(dispatcher::start);
   }

@@ -45,7 +45,7 @@ record WebhookProgress(
   private static final Set<Integer> OUTAGES = Set.of(408, 429, 502, 503, 504);
 
   /** With so many in a retry queue, further changes stay in their trails. */
-  static final int MOST_WAITING = 100;
+  static final int MAX_WAITING = 100;
 
   private static final int KEPT_DELIVERED = 20;
   private static final int KEPT_GIVEN_UP = 100;
@@ -136,12 +136,12 @@ record WebhookProgress(
 
   /** How many changes go out in one round: an address that fails is not flooded. */
   int batch() {
-    return failures == 0 ? MOST_WAITING : WebhookClient.AT_ONCE;
+    return failures == 0 ? MAX_WAITING : WebhookClient.AT_ONCE;
   }
 
   /** Free capacity of the retry queue that these types share. */
   int room(Set<String> types) {
-    return MOST_WAITING
+    return MAX_WAITING
         - (int) waiting().stream().filter(each -> types.contains(each.change.type())).count();
   }
 
@@ -179,7 +179,7 @@ record WebhookProgress(
     List<Parcel> due =
         waiting.stream().filter(each -> each.nextMillis <= nowMillis).limit(batch()).toList();
     boolean stuck =
-        waiting.size() >= MOST_WAITING
+        waiting.size() >= MAX_WAITING
             && waiting.stream().allMatch(each -> nowMillis - each.triedMillis >= PROBE_MILLIS);
     return due.isEmpty() && stuck
         ? List.of(Collections.min(waiting, Comparator.comparingLong(Parcel::triedMillis)))

@@ -40,8 +40,9 @@ final class WebhookStore {
     this.time = context.time();
     this.catalogue = context.catalogue();
     this.webhookClient = webhookClient;
-    this.hooks = context.papers("webhook/", Hook.class, Hook.NONE);
-    this.progress = context.papers("deliveries/", WebhookProgress.class, WebhookProgress.NONE);
+    this.hooks = context.documentStore("webhook/", Hook.class, Hook.NONE);
+    this.progress =
+        context.documentStore("deliveries/", WebhookProgress.class, WebhookProgress.NONE);
   }
 
   /** It follows from the workspace's secret: nothing more has to be kept safe. */

@@ -31,7 +31,6 @@ import io.seatkeeper.server.charts.DrawingImporter;
 import io.seatkeeper.server.charts.ImportError;
 import io.seatkeeper.server.charts.ImportResult;
 import io.seatkeeper.server.charts.ImportResult.Imported;
-import io.seatkeeper.server.question.ListQuestion;
 import io.seatkeeper.server.charts.SeatListImporter;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
@@ -42,6 +41,7 @@ import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.Problem.DrawingFault;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.question.ListQuestion;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import java.io.ByteArrayInputStream;
@@ -86,10 +86,10 @@ public final class ChartEndpoints {
                 "/v1/charts/{chart}",
                 RouteAccess.SECRET,
                 Endpoint.blocking(this::store))
-            .withLongBody(DrawingImporter.MOST_BYTES)
+            .withLongBody(DrawingImporter.MAX_BYTES)
             .taking(SeatListQuery.names()),
         Route.ask("/v1/drawings/preview", RouteAccess.SECRET, Endpoint.blocking(this::preview))
-            .withLongBody(DrawingImporter.MOST_BYTES)
+            .withLongBody(DrawingImporter.MAX_BYTES)
             .taking(SeatListQuery.names()),
         Route.read("/v1/charts", RouteAccess.SECRET, Endpoint.blocking(this::list))
             .allowing(READER, BOX_OFFICE),
@@ -126,8 +126,7 @@ public final class ChartEndpoints {
       return false;
     }
     importLimiter.begin(
-        ImportLimiter.patienceMillis(0),
-        ImportLimiter.needed(DraftDrawingReader.MOST_BYTES, false));
+        ImportLimiter.patienceMillis(0), ImportLimiter.needed(DraftDrawingReader.MAX_BYTES, false));
     try {
       List<Bytes> pieces =
           ImportLimiter.compute(
@@ -217,7 +216,7 @@ public final class ChartEndpoints {
   }
 
   private Imported imported(Exchange exchange, boolean asks) {
-    exchange.body().requireAtMost(DrawingImporter.MOST_BYTES);
+    exchange.body().requireAtMost(DrawingImporter.MAX_BYTES);
     return imported(
         exchange.hasTable()
             ? SeatListImporter.read(

@@ -1,9 +1,9 @@
 package io.seatkeeper.server.api.charts;
 
 import io.avaje.jsonb.Json;
-import io.seatkeeper.server.question.ListSample;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.ResponseSchema;
+import io.seatkeeper.server.question.ListSample;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

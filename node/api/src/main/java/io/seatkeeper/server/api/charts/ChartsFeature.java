@@ -12,9 +12,9 @@ public final class ChartsFeature extends ApiFeature {
   public ChartsFeature(ApiContext context) {
     charts =
         new ChartEndpoints(
-            context.shards(), context.events(), context.sender(), context.setups(), imports);
+            context.shards(), context.events(), context.dispatcher(), context.setups(), imports);
     addRoutes(charts.routes());
-    drawings = new DraftDrawingStore(context.shards(), context.sender());
+    drawings = new DraftDrawingStore(context.shards(), context.dispatcher());
     addRoutes(new DrawingEndpoints(context.shards(), drawings, imports).routes());
   }
 }

@@ -65,7 +65,7 @@ public final class DrawingEndpoints {
             .allowing(READER, BOX_OFFICE)
             .taking(VERSION),
         Route.put(PATH, RouteAccess.SECRET, Endpoint.blocking(this::save))
-            .withLongBody(DraftDrawingReader.MOST_BYTES),
+            .withLongBody(DraftDrawingReader.MAX_BYTES),
         Route.delete(PATH, RouteAccess.SECRET, Endpoint.blocking(this::forget)));
   }
 

@@ -21,7 +21,7 @@ public final class ImportLimiter {
   private static final long SMALL_HEAP_BYTES = 512L << 20;
 
   /** What the largest house takes while it is read. */
-  private static final long MOST_NEEDED_BYTES = 96L << 20;
+  private static final long MAX_NEEDED_BYTES = 96L << 20;
 
   /** What a byte of a drawing takes, or of a list: those have little more than the labels. */
   private static final int DRAWING_FACTOR = 12;
@@ -71,7 +71,7 @@ public final class ImportLimiter {
 
   /** What memory it may take to read a body. */
   static long needed(long bodyBytes, boolean isTable) {
-    return Math.min(MOST_NEEDED_BYTES, bodyBytes * (isTable ? TABLE_FACTOR : DRAWING_FACTOR));
+    return Math.min(MAX_NEEDED_BYTES, bodyBytes * (isTable ? TABLE_FACTOR : DRAWING_FACTOR));
   }
 
   void end() {

@@ -30,9 +30,9 @@ final class Alertmanager implements AutoCloseable {
   private static final Duration CONNECT = Duration.ofSeconds(1);
   private static final Duration ANSWER = Duration.ofSeconds(2);
   private static final long KEPT_NANOS = Duration.ofSeconds(3).toNanos();
-  private static final int MOST_BYTES = 1 << 20;
-  private static final int MOST_ALERTS = 100;
-  private static final int MOST_TEXT = 1_000;
+  private static final int MAX_BYTES = 1 << 20;
+  private static final int MAX_ALERTS = 100;
+  private static final int MAX_TEXT = 1_000;
   private static final List<String> SEVERITIES = List.of("critical", "page", "error", "warning");
   private static final JsonType<List<AlertmanagerAlert>> LIST =
       Json.lenient(AlertmanagerAlert.class).list();
@@ -85,7 +85,7 @@ final class Alertmanager implements AutoCloseable {
     HttpRequest request = HttpRequest.newBuilder(question).timeout(ANSWER).build();
     try {
       HttpResponse<byte[]> response =
-          client.send(request, BodyHandlers.limiting(BodyHandlers.ofByteArray(), MOST_BYTES));
+          client.send(request, BodyHandlers.limiting(BodyHandlers.ofByteArray(), MAX_BYTES));
       if (response.statusCode() == 200) {
         hear(LIST.fromJson(new String(response.body(), UTF_8)));
       } else {
@@ -112,7 +112,7 @@ final class Alertmanager implements AutoCloseable {
     read.sort(
         Comparator.comparingInt((Alert alert) -> rank(alert.severity()))
             .thenComparing(Alert::since, Comparator.reverseOrder()));
-    alerts = List.copyOf(read.subList(0, Math.min(MOST_ALERTS, read.size())));
+    alerts = List.copyOf(read.subList(0, Math.min(MAX_ALERTS, read.size())));
     more = read.size() - alerts.size();
     failure = null;
     heardNanos = time.nanos();
@@ -146,7 +146,7 @@ final class Alertmanager implements AutoCloseable {
   }
 
   private static String bounded(String text) {
-    return text.length() <= MOST_TEXT ? text : text.substring(0, MOST_TEXT - 1) + "…";
+    return text.length() <= MAX_TEXT ? text : text.substring(0, MAX_TEXT - 1) + "…";
   }
 
   @Override

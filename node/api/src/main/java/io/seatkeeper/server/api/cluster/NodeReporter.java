@@ -29,7 +29,7 @@ import java.util.function.IntSupplier;
  */
 public record NodeReporter(
     Node node, Path directory, BooleanSupplier draining, IntSupplier watchers, TimeSource time) {
-  private static final int MOST_FENCED_NAMED = 5;
+  private static final int MAX_FENCED_NAMED = 5;
   private static final String UNPACKAGED = "not packaged";
 
   /** What an event's fence says of a shard. */
@@ -88,7 +88,7 @@ public record NodeReporter(
       for (EventView event : view.events(workspace.workspace())) {
         if (event.fenced()) {
           count++;
-          if (first.size() < MOST_FENCED_NAMED) {
+          if (first.size() < MAX_FENCED_NAMED) {
             first.add(event.key());
           }
         }

@@ -15,9 +15,9 @@ import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 /**
  * Dependencies shared by all API features.
  *
- * @param people what is kept about buyers
+ * @param personalData what is kept about buyers
  * @param setups hears how charts and events come to be
- * @param money who takes buyers' money, and how
+ * @param payments who takes buyers' money, and how
  * @param mail how buyers get mail
  * @param proxies whose word is taken for the address behind them
  * @param origins the shops' sites
@@ -25,48 +25,48 @@ import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
  */
 public record ApiContext(
     ShardRouter shards,
-    PersonalDataStore people,
-    MetricRegistry meters,
+    PersonalDataStore personalData,
+    MetricRegistry metrics,
     SetupListener setups,
-    PaymentSettings money,
+    PaymentSettings payments,
     ActiveMailServer mail,
     PageSalePolicy pageSale,
     EventDirectory events,
-    EventArchive past,
-    EventAuditLog trail,
-    CommandDispatcher sender,
+    EventArchive archive,
+    EventAuditLog auditLog,
+    CommandDispatcher dispatcher,
     TokenLeaseConverter leases,
     TrustedProxies proxies,
     AllowedOrigins origins,
     boolean signedBuyers,
     Scheduler scheduler) {
 
-  /** The ground over a node's shards. */
+  /** Creates the context for a node's shards. */
   public static ApiContext over(
       ShardRouter shards,
-      PersonalDataStore people,
-      MetricRegistry meters,
+      PersonalDataStore personalData,
+      MetricRegistry metrics,
       SetupListener setups,
-      PaymentSettings money,
+      PaymentSettings payments,
       ActiveMailServer mail,
       TrustedProxies proxies,
       AllowedOrigins origins,
       boolean signedBuyers,
       Scheduler scheduler) {
-    PageSalePolicy pageSale = new PageSalePolicy(money.providers(), signedBuyers);
+    PageSalePolicy pageSale = new PageSalePolicy(payments.providers(), signedBuyers);
     EventDirectory events = new EventDirectory(shards, pageSale);
     return new ApiContext(
         shards,
-        people,
-        meters,
+        personalData,
+        metrics,
         setups,
-        money,
+        payments,
         mail,
         pageSale,
         events,
         new EventArchive(shards, events),
         new EventAuditLog(shards.ofEvents()),
-        new CommandDispatcher(events, meters, scheduler.time()),
+        new CommandDispatcher(events, metrics, scheduler.time()),
         new TokenLeaseConverter(shards),
         proxies,
         origins,
@@ -83,8 +83,10 @@ public record ApiContext(
     return shards.catalogue();
   }
 
-  /** Papers of one kind, each a record under an event's key or another name. */
-  public <T extends Record> DocumentStore<T> papers(String folder, Class<T> type, T none) {
-    return new DocumentStore<>(catalogue(), sender, folder, type, none);
+  /**
+   * Opens the store for one kind of document, each a record under an event's key or another name.
+   */
+  public <T extends Record> DocumentStore<T> documentStore(String folder, Class<T> type, T none) {
+    return new DocumentStore<>(catalogue(), dispatcher, folder, type, none);
   }
 }

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 public final class DocumentStore<T extends Record> implements EventAttachedData {
   private static final Logger LOG = LoggerFactory.getLogger(DocumentStore.class);
 
-  private static final int MOST_TRIES = 10;
+  private static final int MAX_TRIES = 10;
 
   private final Shard catalogue;
   private final CommandDispatcher dispatcher;
@@ -193,7 +193,7 @@ public final class DocumentStore<T extends Record> implements EventAttachedData 
       try {
         return new Changed<>(record, store(workspace, name, kept.revision, record));
       } catch (ProblemException refused) {
-        if (attempt == MOST_TRIES || !refused.problem().is(Rejection.PAPER_CHANGED)) {
+        if (attempt == MAX_TRIES || !refused.problem().is(Rejection.PAPER_CHANGED)) {
           throw refused;
         }
       }

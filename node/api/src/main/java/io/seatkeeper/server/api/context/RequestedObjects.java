@@ -18,7 +18,7 @@ import java.util.List;
  * @param across whether the request could have named several events; its answer then names them too
  */
 public record RequestedObjects(List<EventObjects> selections, boolean across) {
-  private static final int MOST_OBJECTS = 100;
+  private static final int MAX_OBJECTS = 100;
 
   /** Objects of the event in the path. */
   public static RequestedObjects of(Exchange exchange, List<ObjectRef> objects) {
@@ -56,8 +56,8 @@ public record RequestedObjects(List<EventObjects> selections, boolean across) {
         throw Problem.of(Rejection.NOTHING_SELECTED, "").thrown();
       }
     }
-    if (objects > MOST_OBJECTS) {
-      throw Problem.of(Rejection.TOO_MANY_OBJECTS, Integer.toString(MOST_OBJECTS)).thrown();
+    if (objects > MAX_OBJECTS) {
+      throw Problem.of(Rejection.TOO_MANY_OBJECTS, Integer.toString(MAX_OBJECTS)).thrown();
     }
   }
 

@@ -50,11 +50,11 @@ import java.util.function.Function;
 public final class AuditEndpoint {
   private static final int PAGE = 100;
   private static final int LARGEST_PAGE = 1000;
-  private static final int MOST_DOWNLOADS = 4;
+  private static final int MAX_DOWNLOADS = 4;
 
   private final EventDirectory events;
   private final EventAuditLog auditLog;
-  private final Semaphore downloads = new Semaphore(MOST_DOWNLOADS);
+  private final Semaphore downloads = new Semaphore(MAX_DOWNLOADS);
 
   public AuditEndpoint(EventDirectory events, ShardRouter shards) {
     this.events = events;

@@ -29,7 +29,7 @@ public final class EventsFeature extends ApiFeature {
       List<ApiFeature> others) {
     ShardRouter shards = context.shards();
     EventDirectory events = context.events();
-    CommandDispatcher dispatcher = context.sender();
+    CommandDispatcher dispatcher = context.dispatcher();
     SetupListener setups = context.setups();
     List<EventAttachedData> papers =
         others.stream().flatMap(each -> each.papers().stream()).toList();
@@ -41,7 +41,7 @@ public final class EventsFeature extends ApiFeature {
                 events,
                 dispatcher,
                 setups,
-                context.meters().witness(),
+                context.metrics().witness(),
                 deleted,
                 feature.asked,
                 shows)
@@ -62,7 +62,7 @@ public final class EventsFeature extends ApiFeature {
     addRoutes(
         new RebookingOptions(shards, feature.orders, shows.book, shows.calledOff, context.time())
             .route());
-    addRoutes(new ReportEndpoint(context.past()).routes());
+    addRoutes(new ReportEndpoint(context.archive()).routes());
     addRoutes(new AuditEndpoint(events, shards).routes());
   }
 }

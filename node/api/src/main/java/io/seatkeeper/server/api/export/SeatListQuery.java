@@ -20,7 +20,7 @@ public final class SeatListQuery {
   private static final String ASK = "ask";
   private static final String ORDER = "order";
   private static final String VENUE = "venue";
-  private static final int MOST_COLUMNS = 200;
+  private static final int MAX_COLUMNS = 200;
 
   private SeatListQuery() {}
 
@@ -77,7 +77,7 @@ public final class SeatListQuery {
     List<String> columns =
         exchange.query(COLUMNS) == null
             ? List.of()
-            : Stream.of(given.toLowerCase(Locale.ROOT).split(",", MOST_COLUMNS))
+            : Stream.of(given.toLowerCase(Locale.ROOT).split(",", MAX_COLUMNS))
                 .map(String::strip)
                 .toList();
     Set<String> once = new HashSet<>();

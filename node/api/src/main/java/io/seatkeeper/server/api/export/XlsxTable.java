@@ -20,7 +20,7 @@ public final class XlsxTable implements TableExport {
   private static final String TIME_FORMAT = "yyyy-mm-dd hh:mm:ss";
   private static final int AMOUNT_WIDTH = 12;
   private static final int LEAST_WIDTH = 8;
-  private static final int MOST_WIDTH = 50;
+  private static final int MAX_WIDTH = 50;
 
   private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
   private final Workbook book = new Workbook(bytes, "Seatkeeper", null);
@@ -160,7 +160,7 @@ public final class XlsxTable implements TableExport {
       applyFormat();
       format = cellFormat;
     }
-    widths[column] = Math.clamp(width, Math.max(LEAST_WIDTH, widths[column]), MOST_WIDTH);
+    widths[column] = Math.clamp(width, Math.max(LEAST_WIDTH, widths[column]), MAX_WIDTH);
     column++;
     return this;
   }

@@ -31,12 +31,12 @@ import io.seatkeeper.server.api.orders.OrderService;
 import io.seatkeeper.server.api.orders.OrdersFeature;
 import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.auth.WorkspaceKeys;
-import io.seatkeeper.server.ticketing.personaldata.Buyer;
-import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
-import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.text.NormalizedText;
+import io.seatkeeper.server.ticketing.personaldata.Buyer;
+import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.List;
@@ -51,7 +51,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class GuestBooker {
   private static final long HOLD_MILLIS = 120_000;
-  private static final int MOST_ATTEMPTS = 50;
+  private static final int MAX_ATTEMPTS = 50;
 
   private final TimeSource time;
   private final CommandDispatcher dispatcher;
@@ -64,8 +64,8 @@ final class GuestBooker {
 
   GuestBooker(ApiContext context, OrdersFeature feature, NotificationService service) {
     this.time = context.time();
-    this.dispatcher = context.sender();
-    this.people = context.people();
+    this.dispatcher = context.dispatcher();
+    this.people = context.personalData();
     this.orders = feature.orders;
     this.operations = feature.operations;
     this.times = feature.times;
@@ -106,7 +106,7 @@ final class GuestBooker {
           order != null
               && (order.state() == OrderState.EXPIRED
                   || !order.idempotencyId().equals(naming.idempotencyId()));
-      if (!isTaken || attempt == MOST_ATTEMPTS) {
+      if (!isTaken || attempt == MAX_ATTEMPTS) {
         return order == null || isTaken
             ? new Listed(party, naming, null, 0)
             : new Listed(

@@ -70,7 +70,7 @@ final class GuestEndpoint {
   Route route() {
     return Route.ask(
             "/v1/events/{event}/guest-lists", RouteAccess.SECRET, Endpoint.blocking(this::take))
-        .withLongBody(TableFile.MOST_BYTES)
+        .withLongBody(TableFile.MAX_BYTES)
         .taking(
             UploadedList.CHECK,
             MAILS,

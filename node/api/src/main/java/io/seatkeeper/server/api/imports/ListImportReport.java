@@ -1,15 +1,14 @@
 package io.seatkeeper.server.api.imports;
 
-import io.seatkeeper.server.charts.ListSampler;
 import io.seatkeeper.server.cells.ExampleCollector;
 import io.seatkeeper.server.cells.ListColumns;
 import io.seatkeeper.server.cells.SheetRow;
 import io.seatkeeper.server.charts.ImportError;
-import io.seatkeeper.server.question.ListQuestion;
-import io.seatkeeper.server.question.ListSample;
+import io.seatkeeper.server.charts.ListSampler;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.Problem.DrawingFault;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.question.ListQuestion;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -17,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Collects a bounded number of errors, and the notes, of one list's import. */
 final class ListImportReport {
-  private static final int MOST_FAULTS = 200;
+  private static final int MAX_FAULTS = 200;
 
   private final List<DrawingFault> faults = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
@@ -25,7 +24,7 @@ final class ListImportReport {
 
   /** What is wrong with a line; a label says of what, and may be empty. */
   void fault(int line, String label, ImportError.Code code, String message) {
-    if (count++ < MOST_FAULTS) {
+    if (count++ < MAX_FAULTS) {
       faults.add(
           new DrawingFault("line " + line, ExampleCollector.cut(label), message, code.name()));
     }
@@ -50,7 +49,7 @@ final class ListImportReport {
               ProblemCode.LIST_FAULTY,
               "Nothing of the list was taken. Its faults (%d%s) are listed with their lines: correct them, and send it again."
                   .formatted(
-                      count, count > MOST_FAULTS ? ", the first " + MOST_FAULTS + " here" : ""))
+                      count, count > MAX_FAULTS ? ", the first " + MAX_FAULTS + " here" : ""))
           .with(faults)
           .thrown();
     }
@@ -72,7 +71,7 @@ final class ListImportReport {
   /** The refusal of a list that has several things, of which a query parameter is to name one. */
   static RuntimeException whichOne(
       ListQuestion.Code code, String option, Collection<String> names, List<SheetRow> lines) {
-    List<String> offered = names.stream().limit(MOST_FAULTS * 5L).toList();
+    List<String> offered = names.stream().limit(MAX_FAULTS * 5L).toList();
     return refusal(
         "",
         ImportError.Code.UNCLEAR,

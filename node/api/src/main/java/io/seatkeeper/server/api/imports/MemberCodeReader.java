@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the codes that members have already, with what the lines say of each. */
 final class MemberCodeReader {
-  static final int MOST_CODES = 50_000;
+  static final int MAX_CODES = 50_000;
 
   static final UploadedList.Form FORM =
       new UploadedList.Form(
@@ -193,11 +193,11 @@ final class MemberCodeReader {
     String plain = EventPromoCodes.plain(code);
     OwnCode before = codes.putIfAbsent(plain, own);
     firstLines.putIfAbsent(plain, row.number());
-    if (codes.size() > MOST_CODES) {
+    if (codes.size() > MAX_CODES) {
       throw ListImportReport.refusal(
           "",
           ImportError.Code.TOO_LARGE,
-          "A list has " + MOST_CODES + " codes at most. Make two lists of it.",
+          "A list has " + MAX_CODES + " codes at most. Make two lists of it.",
           null);
     }
     String name = list.name(row);

@@ -23,10 +23,10 @@ import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.ticketing.personaldata.CodeHolderStore;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.sheets.TableFile;
+import io.seatkeeper.server.ticketing.personaldata.CodeHolderStore;
 import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.Map;
@@ -35,7 +35,7 @@ import java.util.concurrent.ExecutionException;
 /** Takes the codes of a list from a spreadsheet, in place of those that it had. */
 final class OwnCodeEndpoint {
   /** What fits into one entry of the log, as nodes are usually set. */
-  private static final int MOST_KEPT_BYTES = 1_000_000;
+  private static final int MAX_KEPT_BYTES = 1_000_000;
 
   private final TimeSource time;
   private final EventDirectory events;
@@ -53,7 +53,7 @@ final class OwnCodeEndpoint {
       ImportLimiter importLimiter) {
     this.time = context.time();
     this.events = context.events();
-    this.codeHolderStore = new CodeHolderStore(context.people());
+    this.codeHolderStore = new CodeHolderStore(context.personalData());
     this.store = store;
     this.shows = shows;
     this.policy = policy;
@@ -65,7 +65,7 @@ final class OwnCodeEndpoint {
             "/v1/events/{event}/code-lists/{list}/codes",
             RouteAccess.SECRET,
             Endpoint.blocking(this::set))
-        .withLongBody(TableFile.MOST_BYTES)
+        .withLongBody(TableFile.MAX_BYTES)
         .taking(UploadedList.CHECK, UploadedList.SHEET, UploadedList.ENCODING);
   }
 
@@ -117,7 +117,7 @@ final class OwnCodeEndpoint {
         new MemberCodeReader(
                 lines, zone(metadata), PromoCodeExport.usedSpellings(metadata), report, time)
             .read(code -> others.get(EventPromoCodes.plain(code)));
-    if (Json.type(ImportedCodes.class).toJsonBytes(read.codes()).length > MOST_KEPT_BYTES) {
+    if (Json.type(ImportedCodes.class).toJsonBytes(read.codes()).length > MAX_KEPT_BYTES) {
       throw ListImportReport.refusal(
           "",
           ImportError.Code.TOO_LARGE,

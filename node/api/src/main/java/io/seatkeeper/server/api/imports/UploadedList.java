@@ -7,10 +7,10 @@ import io.seatkeeper.server.cells.SeatRangeCell;
 import io.seatkeeper.server.cells.SheetRow;
 import io.seatkeeper.server.cells.WrongFileDetector;
 import io.seatkeeper.server.charts.ImportError;
-import io.seatkeeper.server.question.ListQuestion;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.question.ListQuestion;
 import io.seatkeeper.server.sheets.NamedSheet;
 import io.seatkeeper.server.sheets.RowCollector;
 import io.seatkeeper.server.sheets.RowInspector;
@@ -42,7 +42,7 @@ final class UploadedList {
   /** Chats put it around a table. */
   private static final String FENCE = "```";
 
-  private static final int MOST_UNREAD = 30;
+  private static final int MAX_UNREAD = 30;
 
   private static final Set<String> NOTHING_THERE = Set.of("nan", "n/a", "null", "none", "-");
 
@@ -242,7 +242,7 @@ final class UploadedList {
     if (!unread.isEmpty()) {
       report.note(
           unread.stream()
-              .limit(MOST_UNREAD)
+              .limit(MAX_UNREAD)
               .mapToObj(
                   at ->
                       headers.cell(at).isEmpty()
@@ -252,7 +252,7 @@ final class UploadedList {
                   Collectors.joining(
                       ", ",
                       "These columns were not read: ",
-                      unread.cardinality() > MOST_UNREAD ? " and more." : ".")));
+                      unread.cardinality() > MAX_UNREAD ? " and more." : ".")));
     }
   }
 }

@@ -16,7 +16,7 @@ import java.util.Map;
  */
 final class MailRateLimiter {
   /** Far more than somebody needs who orders for several groups. */
-  static final int MOST_AN_HOUR = 10;
+  static final int MAX_AN_HOUR = 10;
 
   private static final long HOUR_MILLIS = Duration.ofHours(1).toMillis();
 
@@ -60,7 +60,7 @@ final class MailRateLimiter {
       if (before.stream().anyMatch(each -> each.mail == mail)) {
         return true;
       }
-      if (before.stream().filter(each -> !each.isOver(nowWallMillis)).count() >= MOST_AN_HOUR) {
+      if (before.stream().filter(each -> !each.isOver(nowWallMillis)).count() >= MAX_AN_HOUR) {
         return false;
       }
     }

@@ -34,10 +34,11 @@ public final class MailsFeature extends ApiFeature {
       TicketsFeature tickets,
       Duration handover) {
     OrderService orders = feature.orders;
-    PersonalDataStore people = context.people();
+    PersonalDataStore people = context.personalData();
     MailOutbox book = new MailOutbox(people, context.time());
     desk = new NotificationService(orders, people, book, feature.times, context.mail());
-    DocumentStore<Reminder> hours = context.papers("reminder/", Reminder.class, new Reminder(0));
+    DocumentStore<Reminder> hours =
+        context.documentStore("reminder/", Reminder.class, new Reminder(0));
     attach(hours);
     EventReminders reminders =
         new EventReminders(
@@ -52,7 +53,7 @@ public final class MailsFeature extends ApiFeature {
                     orders,
                     tickets.tickets,
                     money.ways,
-                    new OrderEventDetails(context.past(), shows.book, shows.calledOff),
+                    new OrderEventDetails(context.archive(), shows.book, shows.calledOff),
                     people,
                     texts.texts.pages(),
                     settings,
@@ -65,6 +66,6 @@ public final class MailsFeature extends ApiFeature {
     onClose(task::close);
     schedule(task::start);
     schedule(lost::start);
-    MailMetrics.watch(context.meters(), outboxSender);
+    MailMetrics.watch(context.metrics(), outboxSender);
   }
 }

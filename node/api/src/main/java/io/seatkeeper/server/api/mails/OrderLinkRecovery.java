@@ -10,13 +10,13 @@ import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.orders.OrderService;
 import io.seatkeeper.server.api.orders.OrderService.Shown;
 import io.seatkeeper.server.auth.OrderKeys;
+import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
-import io.seatkeeper.server.problem.ProblemException;
-import io.seatkeeper.server.scheduling.PeriodicTask;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -37,10 +37,10 @@ public final class OrderLinkRecovery {
   static final Duration PAUSE = Duration.ofMinutes(10);
 
   /** More than a buyer has; mail servers refuse large mails. */
-  private static final int MOST_LINKS = 100;
+  private static final int MAX_LINKS = 100;
 
   private static final long EVERY_MILLIS = 1000;
-  private static final int MOST_ASKED = 1000;
+  private static final int MAX_ASKED = 1000;
 
   /** So long it is tried again while the log of personal data takes nothing. */
   private static final long PATIENCE_NANOS = Duration.ofMinutes(1).toNanos();
@@ -76,7 +76,7 @@ public final class OrderLinkRecovery {
 
   /** Has an address get its links shortly; false when too many others wait for theirs. */
   public boolean ask(String address) {
-    if (asked.size() >= MOST_ASKED) {
+    if (asked.size() >= MAX_ASKED) {
       return false;
     }
     asked.putIfAbsent(same(address), time.nanos());
@@ -144,7 +144,7 @@ public final class OrderLinkRecovery {
         .map(kept -> find(keys, kept))
         .flatMap(Optional::stream)
         .sorted(Comparator.comparingLong(lost -> -lost.shown.order().openedWallMillis()))
-        .limit(MOST_LINKS)
+        .limit(MAX_LINKS)
         .toList();
   }
 

@@ -13,12 +13,12 @@ import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.orders.OrderService;
 import io.seatkeeper.server.api.orders.OrderService.Found;
+import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox.Waiting;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
-import io.seatkeeper.server.problem.ProblemException;
-import io.seatkeeper.server.scheduling.PeriodicTask;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +40,7 @@ public final class OrderNotificationTask implements AutoCloseable {
   private static final long LATELY_MILLIS = Duration.ofDays(1).toMillis();
 
   /** More changes than that are found by looking at all orders again. */
-  private static final int MOST_HEARD = 100_000;
+  private static final int MAX_HEARD = 100_000;
 
   private final TimeSource time;
   private final ShardRouter shards;
@@ -116,7 +116,7 @@ public final class OrderNotificationTask implements AutoCloseable {
     if (!leading) {
       learnSent();
     }
-    if (!leading || count.get() > MOST_HEARD) {
+    if (!leading || count.get() > MAX_HEARD) {
       forgetHeard();
       lookAtAll();
       leading = true;

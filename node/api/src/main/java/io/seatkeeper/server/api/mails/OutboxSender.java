@@ -5,10 +5,10 @@ import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.mail.EmailMessage;
 import io.seatkeeper.server.mail.SmtpClient;
 import io.seatkeeper.server.mail.SmtpClient.Answer;
+import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox.Waiting;
-import io.seatkeeper.server.problem.ProblemException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -47,7 +47,7 @@ public final class OutboxSender implements AutoCloseable {
 
   private static final String TOO_MANY =
       "More than %d mails an hour to this address or about this order"
-          .formatted(MailRateLimiter.MOST_AN_HOUR);
+          .formatted(MailRateLimiter.MAX_AN_HOUR);
 
   private final TimeSource time;
   private final MailOutbox mailOutbox;

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /** Composes the emails about orders that have tickets. */
 final class TicketEmails {
   /** More tickets are a link only: mail servers refuse large mails. */
-  private static final int MOST_ATTACHED = 100;
+  private static final int MAX_ATTACHED = 100;
 
   private final TicketService tickets;
   private final OrderEventDetails orderEventDetails;
@@ -197,7 +197,7 @@ final class TicketEmails {
     }
 
     private @Nullable Buffer paper() {
-      return its.tickets().size() > MOST_ATTACHED
+      return its.tickets().size() > MAX_ATTACHED
           ? null
           : Buffer.buffer(
               new TicketPdf(words.ofTickets(), tickets.letterhead(found.event()))

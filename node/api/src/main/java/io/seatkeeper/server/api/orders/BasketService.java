@@ -94,7 +94,7 @@ final class BasketService {
   private static @Nullable String reference(
       Shard shard, Through event, OrderKeys keys, String basket) {
     List<String> references =
-        IntStream.range(0, OrderOpener.MOST_ATTEMPTS)
+        IntStream.range(0, OrderOpener.MAX_ATTEMPTS)
             .mapToObj(attempt -> keys.naming(event.group, naming(basket), attempt).reference())
             .toList();
     return shard

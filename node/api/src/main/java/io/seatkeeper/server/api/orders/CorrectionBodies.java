@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Corrections of orders as the API takes and shows them. */
 public final class CorrectionBodies {
-  static final long MOST_MONEY = 1_000_000_000_000L;
+  static final long MAX_MONEY = 1_000_000_000_000L;
 
   private CorrectionBodies() {}
 
@@ -48,10 +48,10 @@ public final class CorrectionBodies {
       @ApiDoc("Places that it gets.") @FieldLimits(least = 1, most = 100)
           @Nullable List<TakenPlace> taken,
       @ApiDoc("How much of the price of the places given back is kept, in minor units.")
-          @FieldLimits(most = MOST_MONEY)
+          @FieldLimits(most = MAX_MONEY)
           @Nullable Long kept,
       @ApiDoc("By how much the order costs less besides, in minor units.")
-          @FieldLimits(most = MOST_MONEY)
+          @FieldLimits(most = MAX_MONEY)
           @Nullable Long allowance) {}
 
   /** Tickets that an order gives back. */
@@ -83,6 +83,6 @@ public final class CorrectionBodies {
       @ApiDoc(
               "The price of one ticket with all fees, in minor units; what the event asks now when"
                   + " left out.")
-          @FieldLimits(most = MOST_MONEY)
+          @FieldLimits(most = MAX_MONEY)
           @Nullable Long price) {}
 }

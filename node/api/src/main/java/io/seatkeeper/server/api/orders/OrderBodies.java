@@ -3,7 +3,6 @@ package io.seatkeeper.server.api.orders;
 import io.avaje.jsonb.Json;
 import io.seatkeeper.core.engine.Limits;
 import io.seatkeeper.server.api.context.Requests;
-
 import io.seatkeeper.server.api.salesrules.SaleRequests;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
@@ -359,6 +358,4 @@ public final class OrderBodies {
       @ApiDoc("Given back without places, in minor units.") long allowance,
       @ApiDoc("All that was taken for the order, in minor units.") long paid,
       @ApiDoc("What its buyer still has to pay, in minor units.") long owed) {}
-
-
 }

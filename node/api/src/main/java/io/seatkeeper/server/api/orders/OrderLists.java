@@ -29,10 +29,10 @@ import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import java.time.ZoneId;
 import java.util.Comparator;
 import java.util.List;
@@ -50,7 +50,7 @@ import org.jspecify.annotations.Nullable;
 public final class OrderLists {
   private static final int PAGE = 100;
   private static final int LARGEST_PAGE = 1000;
-  private static final int MOST_DOWNLOADS = 4;
+  private static final int MAX_DOWNLOADS = 4;
 
   private static final Comparator<OrderView> NEWEST_FIRST =
       Comparator.comparingLong(OrderView::openedWallMillis)
@@ -62,13 +62,13 @@ public final class OrderLists {
   private final ShardRouter shards;
   private final PersonalDataStore people;
   private final ShowStore shows;
-  private final Semaphore downloads = new Semaphore(MOST_DOWNLOADS);
+  private final Semaphore downloads = new Semaphore(MAX_DOWNLOADS);
 
   public OrderLists(OrderService orderService, ApiContext context, ShowStore shows) {
     this.orderService = orderService;
-    this.archive = context.past();
+    this.archive = context.archive();
     this.shards = context.shards();
-    this.people = context.people();
+    this.people = context.personalData();
     this.shows = shows;
   }
 

@@ -33,7 +33,7 @@ final class OrderOpener {
   /** How long an order may be paid, where its event allows holds of that length. */
   private static final long PAY_MILLIS = 600_000;
 
-  static final int MOST_ATTEMPTS = 8;
+  static final int MAX_ATTEMPTS = 8;
 
   private final OrderService orderService;
   private final PromoCodeValidator codes;
@@ -101,7 +101,7 @@ final class OrderOpener {
       if (!(reply.outcome() instanceof Refused refused)) {
         return reply;
       }
-      if (refused.rejection() != Rejection.ORDER_EXISTS || attempt + 1 == MOST_ATTEMPTS) {
+      if (refused.rejection() != Rejection.ORDER_EXISTS || attempt + 1 == MAX_ATTEMPTS) {
         throw Problem.of(refused).thrown();
       }
     }

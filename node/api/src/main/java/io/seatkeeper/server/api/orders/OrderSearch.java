@@ -45,7 +45,7 @@ final class OrderSearch {
 
   OrderSearch(ApiContext context, OrderService orderService) {
     this.shards = context.shards();
-    this.archive = context.past();
+    this.archive = context.archive();
     this.orderService = orderService;
   }
 

@@ -18,16 +18,18 @@ public final class OrdersFeature extends ApiFeature {
   public final DocumentStore<AskedOfBuyers> asked;
 
   public OrdersFeature(ApiContext context, SalesRulesFeature terms, ShowsFeature shows) {
-    orders = new OrderService(context.shards(), context.events(), context.past(), context.sender());
+    orders =
+        new OrderService(
+            context.shards(), context.events(), context.archive(), context.dispatcher());
     ProviderPollTrigger trigger =
         new ProviderPollTrigger(context.catalogue(), context.shards().ofEvents(), context.time());
     onClose(trigger::close);
-    context.money().providers().follow(trigger);
-    payments = new PaymentProcessor(orders, context.money(), context.time());
+    context.payments().providers().follow(trigger);
+    payments = new PaymentProcessor(orders, context.payments(), context.time());
     onClose(payments::close);
     operations = new OrderOperations(orders, payments);
-    times = new BuyerRetentionPolicy(context.people(), shows.book, context.time());
-    asked = context.papers("asked/", AskedOfBuyers.class, AskedOfBuyers.USUAL);
+    times = new BuyerRetentionPolicy(context.personalData(), shows.book, context.time());
+    asked = context.documentStore("asked/", AskedOfBuyers.class, AskedOfBuyers.USUAL);
     attach(asked);
     OrderOpener opener = new OrderOpener(orders, terms.codeDesk);
     addRoutes(
@@ -43,6 +45,6 @@ public final class OrdersFeature extends ApiFeature {
     addRoutes(new OrderLists(orders, context, shows.book).routes());
     addRoutes(new CorrectionEndpoints(orders, operations, times).route());
     addRoutes(new OrderStepEndpoints(orders, operations).routes());
-    addRoutes(new UnpaidOrderSearch(orders, context.past(), context.shards()).route());
+    addRoutes(new UnpaidOrderSearch(orders, context.archive(), context.shards()).route());
   }
 }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Tells buyers their position in the payment queue. */
 public final class PaymentQueueStatus {
-  private static final long MOST_PAUSE_SECONDS = 10;
+  private static final long MAX_PAUSE_SECONDS = 10;
 
   private static final String OPEN = OrderMapper.state(OrderState.OPEN);
 
@@ -39,6 +39,6 @@ public final class PaymentQueueStatus {
 
   /** When whoever stands in a line should ask again: seldom at its end, often near its head. */
   public static long pauseSeconds(@Nullable PaymentLine line) {
-    return line == null ? 1 : Math.clamp(line.waitSeconds() / 3, 1, MOST_PAUSE_SECONDS);
+    return line == null ? 1 : Math.clamp(line.waitSeconds() / 3, 1, MAX_PAUSE_SECONDS);
   }
 }

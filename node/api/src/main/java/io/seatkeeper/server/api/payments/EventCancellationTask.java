@@ -46,7 +46,7 @@ public final class EventCancellationTask {
   /** Orders cancelled in one go: those who still buy elsewhere are not to wait for them. */
   private static final int BATCH = 500;
 
-  private static final int MOST_REFUNDS = 64;
+  private static final int MAX_REFUNDS = 64;
 
   /** A refund that did not come about is tried again after this time. */
   private static final Duration PAUSE = Duration.ofMinutes(1);
@@ -58,7 +58,7 @@ public final class EventCancellationTask {
   private final ShardRouter shards;
   private final EventCancellationStore store;
   private final PaymentProcessor payments;
-  private final Semaphore slots = new Semaphore(MOST_REFUNDS);
+  private final Semaphore slots = new Semaphore(MAX_REFUNDS);
 
   /** Until when nobody asks for a refund again, by this process' monotonic clock. */
   private final Map<OrderName, Long> resting = new ConcurrentHashMap<>();

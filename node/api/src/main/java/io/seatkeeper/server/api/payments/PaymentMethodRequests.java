@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The bodies of events' payment methods, and of payment instructions. */
 public final class PaymentMethodRequests {
-  static final int MOST_DAYS = 90;
+  static final int MAX_DAYS = 90;
   static final int HOLDER = 70;
 
   private PaymentMethodRequests() {}
@@ -37,7 +37,7 @@ public final class PaymentMethodRequests {
   @ApiDoc
   public record BankTransfer(
       @ApiDoc("Days until the money must be there; they end at midnight in the venue.")
-          @FieldLimits(least = 1, most = MOST_DAYS)
+          @FieldLimits(least = 1, most = MAX_DAYS)
           int days,
       @ApiDoc("Whose account it is.") @FieldLimits(least = 1, most = HOLDER) String holder,
       @ApiDoc("The account's IBAN, with or without spaces.") @FieldLimits(most = 42)
@@ -55,7 +55,7 @@ public final class PaymentMethodRequests {
   public record Counter(
       @ApiDoc("The places are kept until so many hours before the show.") @FieldLimits(most = 1000)
           @Nullable Integer hoursBefore,
-      @ApiDoc("The places are kept for so many days.") @FieldLimits(least = 1, most = MOST_DAYS)
+      @ApiDoc("The places are kept for so many days.") @FieldLimits(least = 1, most = MAX_DAYS)
           @Nullable Integer days,
       @ApiDoc("Where and when people can pay.") @FieldLimits(most = ShowRequests.NOTES)
           @Nullable String text) {}

@@ -23,11 +23,11 @@ public final class PaymentsFeature extends ApiFeature {
       ApiContext context, ShowsFeature shows, OrdersFeature feature, ReceiptsFeature receipts) {
     OrderService orders = feature.orders;
     PaymentProcessor payments = feature.payments;
-    PaymentSettings money = context.money();
+    PaymentSettings money = context.payments();
     ways =
         new PaymentMethods(
-            context.papers("ways/", Ways.class, Ways.NONE), shows.book, context.pageSale());
-    tills = new TillStore(context.shards(), context.sender(), context.time());
+            context.documentStore("ways/", Ways.class, Ways.NONE), shows.book, context.pageSale());
+    tills = new TillStore(context.shards(), context.dispatcher(), context.time());
     attach(ways.folder());
     attach(tills);
     addRoutes(
@@ -37,7 +37,11 @@ public final class PaymentsFeature extends ApiFeature {
             .routes());
     DisputeStore disputes =
         new DisputeStore(
-            context.shards(), context.events(), context.past(), context.sender(), context.time());
+            context.shards(),
+            context.events(),
+            context.archive(),
+            context.dispatcher(),
+            context.time());
     addRoutes(disputes.route());
     addRoutes(new WebhookEndpoint(money.providers()).route());
     addRoutes(
@@ -72,7 +76,7 @@ public final class PaymentsFeature extends ApiFeature {
     schedule(
         new EventCancellationTask(context.shards(), shows.calledOff, payments, context.time())
             ::start);
-    PaymentMetrics.watch(context.meters(), payments, paymentReconciler);
-    PaymentMetrics.watch(context.meters(), context.shards(), disputes);
+    PaymentMetrics.watch(context.metrics(), payments, paymentReconciler);
+    PaymentMetrics.watch(context.metrics(), context.shards(), disputes);
   }
 }

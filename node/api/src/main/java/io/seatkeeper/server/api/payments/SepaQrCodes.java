@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 /** QR codes with which banking apps fill in a transfer in euros: EPC069-12 of the banks. */
 final class SepaQrCodes {
   private static final String EURO = "EUR";
-  private static final int MOST_BYTES = 331;
-  private static final long MOST_CENTS = 99_999_999_999L;
+  private static final int MAX_BYTES = 331;
+  private static final long MAX_CENTS = 99_999_999_999L;
   private static final int QUIET_ZONE = 4;
 
   private SepaQrCodes() {}
@@ -29,7 +29,7 @@ final class SepaQrCodes {
    */
   static @Nullable GiroCode of(BankTransfer to, String currency, long amount, String purpose) {
     String iban = to.iban();
-    if (iban == null || iban.isEmpty() || !currency.equals(EURO) || amount > MOST_CENTS) {
+    if (iban == null || iban.isEmpty() || !currency.equals(EURO) || amount > MAX_CENTS) {
       return null;
     }
     String text =
@@ -46,7 +46,7 @@ final class SepaQrCodes {
             "",
             "",
             purpose);
-    return text.getBytes(UTF_8).length > MOST_BYTES ? null : drawn(text);
+    return text.getBytes(UTF_8).length > MAX_BYTES ? null : drawn(text);
   }
 
   private static GiroCode drawn(String text) {

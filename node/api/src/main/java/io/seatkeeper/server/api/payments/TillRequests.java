@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** The bodies about tills, and what is told of them. */
 public final class TillRequests {
   static final int NAME = 60;
-  static final long MOST_CASH = 1_000_000_000_000L;
+  static final long MAX_CASH = 1_000_000_000_000L;
 
   private TillRequests() {}
 
@@ -22,7 +22,7 @@ public final class TillRequests {
       @ApiDoc("What people call it.") @FieldLimits(least = 1, most = NAME) String name,
       @ApiDoc("The currency that it takes, ISO 4217.") @FieldLimits(least = 3, most = 3)
           String currency,
-      @ApiDoc("The change that is in it, in minor units.") @FieldLimits(most = MOST_CASH)
+      @ApiDoc("The change that is in it, in minor units.") @FieldLimits(most = MAX_CASH)
           long change) {}
 
   /** Money for an order that somebody at a till has taken. */
@@ -51,7 +51,7 @@ public final class TillRequests {
   @Json
   @ApiDoc
   public record TillClosing(
-      @ApiDoc("The cash that was counted, in minor units.") @FieldLimits(most = MOST_CASH)
+      @ApiDoc("The cash that was counted, in minor units.") @FieldLimits(most = MAX_CASH)
           long counted) {}
 
   /**

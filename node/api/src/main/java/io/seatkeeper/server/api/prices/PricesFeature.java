@@ -9,11 +9,11 @@ import io.seatkeeper.server.ticketing.personaldata.CodeHolderStore;
 /** The routes for prices and promo codes. */
 public final class PricesFeature extends ApiFeature {
   public PricesFeature(ApiContext context, SalesRulesFeature terms) {
-    Providers providers = context.money().providers();
+    Providers providers = context.payments().providers();
     addRoutes(
         new PriceEndpoints(
                 context.events(),
-                context.sender(),
+                context.dispatcher(),
                 providers,
                 terms.codes,
                 terms.codeDesk,
@@ -21,7 +21,10 @@ public final class PricesFeature extends ApiFeature {
             .routes());
     addRoutes(
         new PromoCodeEndpoints(
-                context.events(), terms.codes, providers, new CodeHolderStore(context.people()))
+                context.events(),
+                terms.codes,
+                providers,
+                new CodeHolderStore(context.personalData()))
             .routes());
   }
 }

@@ -29,10 +29,10 @@ import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.payment.Providers;
-import io.seatkeeper.server.ticketing.personaldata.CodeHolderStore;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.text.NormalizedText;
+import io.seatkeeper.server.ticketing.personaldata.CodeHolderStore;
 import java.security.SecureRandom;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -48,8 +48,8 @@ import java.util.regex.Pattern;
  * as tables.
  */
 public final class PromoCodeEndpoints {
-  static final int MOST_CODES = 200;
-  static final int MOST_LISTS = 100;
+  static final int MAX_CODES = 200;
+  static final int MAX_LISTS = 100;
 
   private static final String CODES = "/v1/events/{event}/codes";
   private static final String CODE = CODES + "/{code}";
@@ -148,8 +148,8 @@ public final class PromoCodeEndpoints {
                   .orElse(text);
           requireSameNumbers(first, text);
           EventPromoCodes codes = kept.with(new KeptCode(first, plain, terms, false));
-          if (codes.codes().size() > MOST_CODES) {
-            throw full("An event has " + MOST_CODES + " codes at most. For more, make a list.");
+          if (codes.codes().size() > MAX_CODES) {
+            throw full("An event has " + MAX_CODES + " codes at most. For more, make a list.");
           }
           return codes;
         });
@@ -235,10 +235,10 @@ public final class PromoCodeEndpoints {
       }
       next = list.isOwn() ? next : Math.max(next, list.first() + list.codes());
     }
-    if (kept.lists().size() >= MOST_LISTS || next + wanted.codes() > SignedPromoCodes.NUMBERS) {
+    if (kept.lists().size() >= MAX_LISTS || next + wanted.codes() > SignedPromoCodes.NUMBERS) {
       throw full(
           "An event has "
-              + MOST_LISTS
+              + MAX_LISTS
               + " lists at most, with "
               + SignedPromoCodes.NUMBERS
               + " codes together.");

@@ -17,7 +17,6 @@ import io.seatkeeper.server.api.receipts.ReceiptRows.Source;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.ticketing.receipt.OrderRevision;
 import io.seatkeeper.server.ticketing.receipt.ReceiptAmounts;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -29,7 +28,6 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** The orders that bookkeepers ask about, also those of deleted events. Not for event loops. */
 public final class PaidOrders {
@@ -42,16 +40,14 @@ public final class PaidOrders {
   private final PaidOrderHistory free;
 
   PaidOrders(ApiContext context, ReceiptService service) {
-    this.archive = context.past();
+    this.archive = context.archive();
     this.shards = context.shards();
     this.events = context.events();
     this.service = service;
     this.free =
         new PaidOrderHistory(
-            context.trail(), EnumSet.of(OrderState.CONFIRMED, OrderState.CAPTURED));
+            context.auditLog(), EnumSet.of(OrderState.CONFIRMED, OrderState.CAPTURED));
   }
-
-  
 
   /**
    * An order with all that it ever cost.

@@ -6,7 +6,6 @@ import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.orders.OrderBodies.Line;
 import io.seatkeeper.server.api.orders.OrderMapper;
-import io.seatkeeper.server.api.receipts.ShowFacts;
 import io.seatkeeper.server.api.receipts.ReceiptWordingArchive.Named;
 import io.seatkeeper.server.ticketing.receipt.OrderChargeReplay;
 import io.seatkeeper.server.ticketing.receipt.OrderRevision;

@@ -14,19 +14,19 @@ import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.text.NormalizedText;
 import io.seatkeeper.server.ticketing.page.PageTexts;
 import io.seatkeeper.server.ticketing.page.ReceiptTexts;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
 import io.seatkeeper.server.ticketing.personaldata.ReceiptRecipientStore;
 import io.seatkeeper.server.ticketing.personaldata.ReceiptRecipientStore.KeptRecipient;
-import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.Receipt;
 import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.Receipts;
 import io.seatkeeper.server.ticketing.receipt.ReceiptPdf;
 import io.seatkeeper.server.ticketing.receipt.TaxRequests.NewRecipient;
-import io.seatkeeper.server.text.NormalizedText;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 public final class ReceiptEndpoints {
   private static final String PATH = "/v1/events/{event}/orders/{order}/receipt";
   private static final String CORRECTION = "correction";
-  private static final int MOST_CORRECTIONS = 1000;
+  private static final int MAX_CORRECTIONS = 1000;
   private static final JsonBody<NewRecipient> RECIPIENT = JsonBody.of(NewRecipient.class);
 
   private final OrderService orders;
@@ -84,7 +84,7 @@ public final class ReceiptEndpoints {
   }
 
   private ApiResponse print(Exchange exchange) {
-    int correction = (int) exchange.query(CORRECTION, 0, MOST_CORRECTIONS, 0);
+    int correction = (int) exchange.query(CORRECTION, 0, MAX_CORRECTIONS, 0);
     Receipts found = find(exchange);
     if (correction >= found.receipts().size()) {
       throw Problem.of(ProblemCode.RECEIPT_NOT_READY, missing(found)).thrown();

@@ -26,11 +26,11 @@ import java.util.regex.Pattern;
 public final class ReceiptLists {
   private static final String MONTH = "month";
   private static final Pattern MONTHS = Pattern.compile("\\d{4}-(0[1-9]|1[0-2])");
-  private static final int MOST_DOWNLOADS = 2;
+  private static final int MAX_DOWNLOADS = 2;
 
   private final PaidOrders paid;
   private final ReceiptService service;
-  private final Semaphore downloads = new Semaphore(MOST_DOWNLOADS);
+  private final Semaphore downloads = new Semaphore(MAX_DOWNLOADS);
 
   ReceiptLists(PaidOrders paid, ReceiptService service) {
     this.paid = paid;

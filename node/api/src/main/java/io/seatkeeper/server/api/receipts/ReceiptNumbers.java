@@ -27,8 +27,8 @@ final class ReceiptNumbers {
   record Series(int series) {}
 
   ReceiptNumbers(ApiContext context) {
-    this.archive = context.past();
-    this.pinned = context.papers("series/", Series.class, new Series(0));
+    this.archive = context.archive();
+    this.pinned = context.documentStore("series/", Series.class, new Series(0));
   }
 
   /**

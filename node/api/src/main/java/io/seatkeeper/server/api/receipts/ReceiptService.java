@@ -9,7 +9,6 @@ import io.seatkeeper.server.api.context.EventArchive;
 import io.seatkeeper.server.api.orders.OrderMapper;
 import io.seatkeeper.server.api.orders.OrderService.Shown;
 import io.seatkeeper.server.api.orders.PaymentMethodName;
-import io.seatkeeper.server.api.receipts.ShowFacts;
 import io.seatkeeper.server.api.salesrules.PriceBodies;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.personaldata.ReceiptRecipientStore;
@@ -40,11 +39,11 @@ public final class ReceiptService {
   private final ReceiptNumbers numbers;
 
   ReceiptService(ApiContext context, ReceiptWordingArchive receiptWordingArchive, TaxStore taxes) {
-    this.archive = context.past();
-    this.history = new PaidOrderHistory(context.trail());
+    this.archive = context.archive();
+    this.history = new PaidOrderHistory(context.auditLog());
     this.receiptWordingArchive = receiptWordingArchive;
     this.taxes = taxes;
-    this.people = context.people();
+    this.people = context.personalData();
     this.recipients = new ReceiptRecipientStore(people);
     this.numbers = new ReceiptNumbers(context);
   }

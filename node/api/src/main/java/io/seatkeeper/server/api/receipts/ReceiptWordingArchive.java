@@ -54,7 +54,7 @@ final class ReceiptWordingArchive implements CommandDispatcher.BeforeCommand {
     this.context = context;
     this.shows = shows;
     this.sellers = sellers;
-    this.histories = context.papers("wording/", WordingHistory.class, WordingHistory.NONE);
+    this.histories = context.documentStore("wording/", WordingHistory.class, WordingHistory.NONE);
   }
 
   @Override
@@ -89,7 +89,7 @@ final class ReceiptWordingArchive implements CommandDispatcher.BeforeCommand {
   private @Nullable Refused freeze(Shard shard, int number, Command command)
       throws InterruptedException {
     long lastIssued = lastIssued(shard, number);
-    Named event = lastIssued == 0 ? null : context.past().living(shard, number, Named::of);
+    Named event = lastIssued == 0 ? null : context.archive().living(shard, number, Named::of);
     if (event == null || lastIssued <= history(event.workspace, number).untilWallMillis()) {
       return null;
     }
@@ -119,7 +119,7 @@ final class ReceiptWordingArchive implements CommandDispatcher.BeforeCommand {
     List<Shard> shards = context.shards().ofEvents();
     boolean sold =
         shards.stream().anyMatch(shard -> shard.read(ShardView::orderCount) > 0)
-            || !context.past().of(workspace).isEmpty();
+            || !context.archive().of(workspace).isEmpty();
     if (sold) {
       long now =
           shards.stream().mapToLong(shard -> shard.read(ShardView::wallMillis)).max().orElseThrow();
@@ -149,8 +149,8 @@ final class ReceiptWordingArchive implements CommandDispatcher.BeforeCommand {
 
   /** The event with a number, also a forgotten one; null when nothing is kept of it. */
   @Nullable Named find(@Nullable Shard home, int number) {
-    Named living = context.past().living(home, number, Named::of);
-    Named gone = living == null ? context.past().deleted(number, Named::of) : null;
+    Named living = context.archive().living(home, number, Named::of);
+    Named gone = living == null ? context.archive().deleted(number, Named::of) : null;
     return gone == null
         ? living
         : new Named(gone.workspace, gone.key, gone.chart, true, gone.wording);

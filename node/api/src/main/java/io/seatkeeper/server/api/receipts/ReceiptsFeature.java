@@ -18,18 +18,20 @@ public final class ReceiptsFeature extends ApiFeature {
   public ReceiptsFeature(
       ApiContext context, ShowsFeature shows, CustomTextsFeature texts, OrdersFeature orders) {
     taxes =
-        new TaxStore(context.papers("taxes/", TaxHistory.class, TaxHistory.NONE), context.time());
+        new TaxStore(
+            context.documentStore("taxes/", TaxHistory.class, TaxHistory.NONE), context.time());
     sellers =
-        new SellerEndpoints(context.papers(SellerEndpoints.FOLDER, Seller.class, Seller.NONE));
+        new SellerEndpoints(
+            context.documentStore(SellerEndpoints.FOLDER, Seller.class, Seller.NONE));
     ReceiptWordingArchive archive = new ReceiptWordingArchive(context, shows.book, sellers);
-    context.sender().listen(archive);
+    context.dispatcher().listen(archive);
     receipts = new ReceiptService(context, archive, taxes);
     attach(taxes);
     addRoutes(new TaxEndpoints(context.events(), taxes).routes());
     addRoutes(sellers.routes());
     addRoutes(
         new ReceiptEndpoints(
-                orders.orders, receipts, context.people(), orders.times, texts.texts.pages())
+                orders.orders, receipts, context.personalData(), orders.times, texts.texts.pages())
             .routes());
     paid = new PaidOrders(context, receipts);
     addRoutes(new ReceiptLists(paid, receipts).routes());

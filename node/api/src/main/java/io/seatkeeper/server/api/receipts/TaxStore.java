@@ -18,7 +18,7 @@ import java.util.List;
  * deleted, because its receipts can still be asked for.
  */
 public final class TaxStore implements EventAttachedData {
-  private static final int MOST_VERSIONS = 500;
+  private static final int MAX_VERSIONS = 500;
 
   private final TimeSource time;
   private final DocumentStore<TaxHistory> folder;
@@ -53,10 +53,10 @@ public final class TaxStore implements EventAttachedData {
     if (latest != null && latest.taxes().equals(taxes)) {
       return;
     }
-    if (kept.record().versions().size() == MOST_VERSIONS) {
+    if (kept.record().versions().size() == MAX_VERSIONS) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
-              "The taxes of this event were changed " + MOST_VERSIONS + " times: that is the most.")
+              "The taxes of this event were changed " + MAX_VERSIONS + " times: that is the most.")
           .thrown();
     }
     TaxHistory before =

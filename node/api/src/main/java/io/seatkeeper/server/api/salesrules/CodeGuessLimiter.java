@@ -19,11 +19,11 @@ import java.nio.charset.StandardCharsets;
  */
 public final class CodeGuessLimiter {
   /** Wrong codes that an address may try in a minute: a whole school may be behind one. */
-  static final int MOST_WRONG = 30;
+  static final int MAX_WRONG = 30;
 
   private final TimeSource time;
   private final TrustedProxies proxies;
-  private final FailedAttemptLimiter limiter = new FailedAttemptLimiter(MOST_WRONG);
+  private final FailedAttemptLimiter limiter = new FailedAttemptLimiter(MAX_WRONG);
 
   public CodeGuessLimiter(TrustedProxies proxies, TimeSource time) {
     this.time = time;

@@ -16,9 +16,9 @@ public final class IdempotencyReserve {
   private static final double OPEN_TO_ALL = 0.9;
 
   /** So few that a storm of refused holds leaves payments the places for work that may block. */
-  private static final int MOST_LOOKS = 16;
+  private static final int MAX_LOOKS = 16;
 
-  private final ConcurrencyBudget looks = new ConcurrencyBudget(MOST_LOOKS);
+  private final ConcurrencyBudget looks = new ConcurrencyBudget(MAX_LOOKS);
 
   /**
    * Goes on with a request that begins a purchase; where only the reserve is left, it is refused

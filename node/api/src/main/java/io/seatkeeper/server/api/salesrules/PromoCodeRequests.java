@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The request bodies of an event's promo codes. */
 public final class PromoCodeRequests {
-  static final int MOST_IN_LIST = 10_000;
+  static final int MAX_IN_LIST = 10_000;
   static final int LIST_NAME = 128;
   static final String TYPED_CODE = "A code, typed in any way that reads the same.";
 
@@ -83,7 +83,7 @@ public final class PromoCodeRequests {
       @ApiDoc(
               "How many codes to make; that cannot be changed later. 0 for a list whose codes you"
                   + " bring.")
-          @FieldLimits(least = 0, most = MOST_IN_LIST)
+          @FieldLimits(least = 0, most = MAX_IN_LIST)
           int codes,
       @ApiDoc("What each of them does.") CodeTerms terms) {}
 

@@ -12,11 +12,12 @@ public final class SalesRulesFeature extends ApiFeature {
 
   public SalesRulesFeature(ApiContext context) {
     sales = new SaleBodies(context.time()::millis);
-    codes = new PromoCodeStore(context.catalogue(), context.sender());
+    codes = new PromoCodeStore(context.catalogue(), context.dispatcher());
     codeDesk =
         new PromoCodeValidator(
             codes, new CodeGuessLimiter(context.proxies(), context.time()), context.time());
-    sale = new SaleRequestSupport(context.events(), context.sender(), context.leases(), codeDesk);
+    sale =
+        new SaleRequestSupport(context.events(), context.dispatcher(), context.leases(), codeDesk);
     attach(codes);
     announce(sales.announcement());
     announce(PriceBodies.announcement(codes));

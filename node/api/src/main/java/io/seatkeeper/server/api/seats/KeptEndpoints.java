@@ -42,7 +42,7 @@ public final class KeptEndpoints {
   private static final JsonBody<SeatRequests.Means> MEANS = JsonBody.of(SeatRequests.Means.class);
   private static final String PATH = "/v1/events/{event}/kept";
   private static final String NO_CHANNEL = "";
-  private static final int MOST_KNOWN = 256;
+  private static final int MAX_KNOWN = 256;
   private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final TimeSource time;
@@ -91,7 +91,7 @@ public final class KeptEndpoints {
     if (reach == null) {
       throw Problems.eventUnknown(event.key()).thrown();
     }
-    if (known.size() >= MOST_KNOWN) {
+    if (known.size() >= MAX_KNOWN) {
       known.clear();
     }
     Known found =

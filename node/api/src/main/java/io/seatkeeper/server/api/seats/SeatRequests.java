@@ -42,7 +42,7 @@ public final class SeatRequests {
   @ApiDoc
   public record Pasted(
       @ApiDoc(value = "The list's lines.", each = "One label or several.")
-          @FieldLimits(most = FieldLimits.MOST_ITEMS)
+          @FieldLimits(most = FieldLimits.MAX_ITEMS)
           List<String> lines) {}
 
   /** What a buyer may use besides what everybody may. */

@@ -17,11 +17,12 @@ public final class SeatsFeature extends ApiFeature {
     addRoutes(new StatusEndpoints(sale).routes());
     addRoutes(
         new HoldTokenEndpoints(
-                context.shards(), context.sender(), context.leases(), context.signedBuyers())
+                context.shards(), context.dispatcher(), context.leases(), context.signedBuyers())
             .routes());
-    addRoutes(new ExtensionEndpoint(context.shards(), context.sender(), context.leases()).routes());
+    addRoutes(
+        new ExtensionEndpoint(context.shards(), context.dispatcher(), context.leases()).routes());
     addRoutes(new ObjectEndpoints(context.events()).routes());
-    addRoutes(new UpdateEndpoint(context.events(), context.sender()).route());
+    addRoutes(new UpdateEndpoint(context.events(), context.dispatcher()).route());
     addRoutes(new PlanEndpoint(context.events()).routes());
     addRoutes(new KeptEndpoints(context.events(), terms.codeDesk, context.time()).routes());
     addRoutes(new LabelEndpoint(context.events()).route());

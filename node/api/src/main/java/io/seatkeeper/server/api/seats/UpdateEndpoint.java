@@ -34,7 +34,7 @@ import java.util.List;
 public final class UpdateEndpoint {
   private static final JsonBody<SeatRequests.ObjectsPatch> PATCH =
       JsonBody.of(SeatRequests.ObjectsPatch.class);
-  private static final int MOST_UPDATES = 100;
+  private static final int MAX_UPDATES = 100;
 
   private final EventDirectory events;
   private final CommandDispatcher dispatcher;
@@ -55,8 +55,8 @@ public final class UpdateEndpoint {
 
   private ApiResponse update(Exchange exchange) throws InterruptedException {
     SeatRequests.ObjectsPatch body = exchange.body(PATCH);
-    if (body.updates().size() > MOST_UPDATES) {
-      throw Problem.of(Rejection.TOO_MANY_OBJECTS, Integer.toString(MOST_UPDATES)).thrown();
+    if (body.updates().size() > MAX_UPDATES) {
+      throw Problem.of(Rejection.TOO_MANY_OBJECTS, Integer.toString(MAX_UPDATES)).thrown();
     }
     EventMetadata metadata = events.find(exchange);
     List<ObjectUpdate> updates =

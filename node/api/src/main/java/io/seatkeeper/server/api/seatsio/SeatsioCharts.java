@@ -36,7 +36,7 @@ final class SeatsioCharts {
     this.events = events;
     this.houses = houses;
     this.eventChartUpdater =
-        new EventChartUpdater(context.shards(), context.sender(), context.setups());
+        new EventChartUpdater(context.shards(), context.dispatcher(), context.setups());
   }
 
   List<Route> routes() {

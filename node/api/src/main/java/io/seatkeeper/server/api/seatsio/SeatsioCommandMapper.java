@@ -55,7 +55,7 @@ final class SeatsioCommandMapper {
   private final TokenLeaseConverter tokenLeaseConverter;
 
   SeatsioCommandMapper(ApiContext context) {
-    this.dispatcher = context.sender();
+    this.dispatcher = context.dispatcher();
     this.tokenLeaseConverter = context.leases();
   }
 

@@ -33,7 +33,7 @@ import java.util.UUID;
 
 /** The event routes of the Seats.io API: created, read, renamed, deleted. */
 final class SeatsioEventEndpoints {
-  private static final int MOST_AT_ONCE = 100;
+  private static final int MAX_AT_ONCE = 100;
   private static final int KEY_CHARACTERS = 256;
 
   /** A token may hold a whole block there, and is given more time at will. */
@@ -56,7 +56,7 @@ final class SeatsioEventEndpoints {
     this.documents = documents;
     this.assigner =
         new EventShardAssigner(
-            context.shards(), context.events(), context.sender(), context.setups());
+            context.shards(), context.events(), context.dispatcher(), context.setups());
   }
 
   List<Route> routes() {
@@ -93,8 +93,8 @@ final class SeatsioEventEndpoints {
         request.items("events").stream()
             .map(item -> SeatsioRequest.of("Each of events", item))
             .toList();
-    if (wanted.isEmpty() || wanted.size() > MOST_AT_ONCE) {
-      throw SeatsioRequest.refusal("Name 1 to " + MOST_AT_ONCE + " events.");
+    if (wanted.isEmpty() || wanted.size() > MAX_AT_ONCE) {
+      throw SeatsioRequest.refusal("Name 1 to " + MAX_AT_ONCE + " events.");
     }
     return SeatsioRequest.answer(
         JsonObject.of("events", create(exchange, request.text("chartKey"), wanted)));
@@ -132,7 +132,7 @@ final class SeatsioEventEndpoints {
       RequestKey key = exchange.requestKey(workspace, null, made.size());
       made.add(
           events.document(
-              context.sender().whileMoving(() -> create(workspace, chart, outer, name, key))));
+              context.dispatcher().whileMoving(() -> create(workspace, chart, outer, name, key))));
     }
     return made;
   }
@@ -151,7 +151,7 @@ final class SeatsioEventEndpoints {
             chart,
             place.chartVersion(),
             SETTINGS);
-    Reply reply = context.sender().sendAndWait(place.shard(), null, new Request(command, key));
+    Reply reply = context.dispatcher().sendAndWait(place.shard(), null, new Request(command, key));
     context.setups().carriedOut(command);
     EventMetadata metadata = context.events().find(WorkspaceScope.of(workspace), inner);
     if (!reply.repeated()) {
@@ -212,12 +212,12 @@ final class SeatsioEventEndpoints {
   private ApiResponse delete(Exchange exchange) throws InterruptedException {
     EventMetadata metadata = events.latest(exchange);
     documents.requireDone(metadata);
-    new EventDeleter(context.sender()).delete(metadata, false);
+    new EventDeleter(context.dispatcher()).delete(metadata, false);
     documents.leave(metadata);
     return ApiResponse.empty(204);
   }
 
   private void send(EventMetadata metadata, Command command) throws InterruptedException {
-    context.sender().sendAndWait(metadata.shard(), metadata, Request.unkeyed(command));
+    context.dispatcher().sendAndWait(metadata.shard(), metadata, Request.unkeyed(command));
   }
 }

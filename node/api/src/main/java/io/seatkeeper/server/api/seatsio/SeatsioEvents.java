@@ -59,7 +59,7 @@ final class SeatsioEvents {
   SeatsioEvents(ApiContext context) {
     this.shards = context.shards();
     this.events = context.events();
-    this.documents = context.papers("seatsio/", Outer.class, new Outer("", ""));
+    this.documents = context.documentStore("seatsio/", Outer.class, new Outer("", ""));
   }
 
   /** The key that an event gets here. */

@@ -38,7 +38,7 @@ final class SeatsioHoldTokens {
 
   SeatsioHoldTokens(ApiContext context) {
     this.shards = context.shards();
-    this.dispatcher = context.sender();
+    this.dispatcher = context.dispatcher();
     this.tokenLeaseConverter = context.leases();
   }
 

@@ -156,7 +156,8 @@ final class ConnectionEndpoints {
   }
 
   private ApiResponse keepCards(Exchange exchange, CardKeys keys) throws InterruptedException {
-    requireUnfixed(context.money().providers().isFixed(exchange.credential().mode()), "payments");
+    requireUnfixed(
+        context.payments().providers().isFixed(exchange.credential().mode()), "payments");
     return keep(exchange, store.cards, ConnectionStore.CARDS, keys);
   }
 
@@ -247,7 +248,7 @@ final class ConnectionEndpoints {
   private CardState cards(Mode mode) {
     CardForm form = context.pageSale().cardForm(mode);
     return new CardState(
-        setBy(context.money().providers().isFixed(mode), form != null),
+        setBy(context.payments().providers().isFixed(mode), form != null),
         form == null ? null : form.key(),
         form == null ? null : form.script());
   }

@@ -48,10 +48,11 @@ final class ConnectionStore implements CertificateRenewer.Store {
   ConnectionStore(ApiContext context, OutsideSettings outside) {
     this.context = context;
     this.outside = outside;
-    this.mail = context.papers(FOLDER, MailAccount.class, MailAccount.NONE);
-    this.cards = context.papers(FOLDER, CardKeys.class, CardKeys.NONE);
-    this.address = context.papers(FOLDER, WebAddress.class, WebAddress.NONE);
-    this.certificate = context.papers(FOLDER, StoredCertificate.class, StoredCertificate.NONE);
+    this.mail = context.documentStore(FOLDER, MailAccount.class, MailAccount.NONE);
+    this.cards = context.documentStore(FOLDER, CardKeys.class, CardKeys.NONE);
+    this.address = context.documentStore(FOLDER, WebAddress.class, WebAddress.NONE);
+    this.certificate =
+        context.documentStore(FOLDER, StoredCertificate.class, StoredCertificate.NONE);
     context.mail().restrictTo(this::maySendMail);
   }
 
@@ -94,7 +95,7 @@ final class ConnectionStore implements CertificateRenewer.Store {
               .map(workspace -> cards.of(workspace.workspace(), CARDS).record())
               .orElse(CardKeys.NONE);
       if (!keys.equals(used.getOrDefault(mode, CardKeys.NONE))
-          && !context.money().providers().isFixed(mode)) {
+          && !context.payments().providers().isFixed(mode)) {
         use(mode, keys);
       }
     }
@@ -102,7 +103,7 @@ final class ConnectionStore implements CertificateRenewer.Store {
 
   private void use(Mode mode, CardKeys keys) {
     context
-        .money()
+        .payments()
         .providers()
         .choice(mode)
         .choose(

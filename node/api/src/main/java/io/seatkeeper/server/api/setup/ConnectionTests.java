@@ -20,8 +20,6 @@ import io.seatkeeper.server.mail.EmailBody;
 import io.seatkeeper.server.mail.EmailMessage;
 import io.seatkeeper.server.mail.MailSettings;
 import io.seatkeeper.server.mail.SmtpClient;
-import io.seatkeeper.server.ticketing.page.EmailTexts;
-import io.seatkeeper.server.ticketing.page.PageTexts;
 import io.seatkeeper.server.payment.Card;
 import io.seatkeeper.server.payment.Charge;
 import io.seatkeeper.server.payment.NotDoneException;
@@ -31,6 +29,8 @@ import io.seatkeeper.server.payment.Standing;
 import io.seatkeeper.server.payment.UnansweredException;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.ticketing.page.EmailTexts;
+import io.seatkeeper.server.ticketing.page.PageTexts;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -113,7 +113,7 @@ final class ConnectionTests {
   private Tried pay(Exchange exchange) throws InterruptedException {
     TestPayment wanted = exchange.body(PAYMENT);
     Mode mode = exchange.credential().mode();
-    PaymentProvider provider = context.money().providers().of(mode);
+    PaymentProvider provider = context.payments().providers().of(mode);
     if (provider == null) {
       throw Problem.of(
               ProblemCode.NO_PAYMENT_PROVIDER, "There are no card keys yet. Give them first.")

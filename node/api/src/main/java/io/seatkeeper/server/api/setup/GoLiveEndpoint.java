@@ -81,7 +81,7 @@ final class GoLiveEndpoint {
     this.keys = keys;
     this.mover = mover;
     this.webhooks = webhooks;
-    this.progress = context.papers("trial/", Progress.class, Progress.NONE);
+    this.progress = context.documentStore("trial/", Progress.class, Progress.NONE);
   }
 
   Route route() {
@@ -200,10 +200,10 @@ final class GoLiveEndpoint {
             new StorePaper(real, document.name(), PaperCommand.ANY_REVISION, document.bytes()));
       }
     }
-    for (PersonalDataRecord record : context.people().all(trial)) {
+    for (PersonalDataRecord record : context.personalData().all(trial)) {
       if (GoLiveExclusions.isCopied(record)) {
         context
-            .people()
+            .personalData()
             .store(
                 real,
                 record.kind(),
@@ -217,6 +217,6 @@ final class GoLiveEndpoint {
   }
 
   private Reply ask(Shard shard, Command command) throws InterruptedException {
-    return context.sender().sendAndWait(shard, null, Request.unkeyed(command));
+    return context.dispatcher().sendAndWait(shard, null, Request.unkeyed(command));
   }
 }

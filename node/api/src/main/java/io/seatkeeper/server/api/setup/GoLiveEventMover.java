@@ -83,7 +83,7 @@ final class GoLiveEventMover {
 
   /** No money of a trial is real, so nobody has to return any before the event can go. */
   private void end(EventMetadata event) throws InterruptedException {
-    new EventDeleter(context.sender()).pause(event);
+    new EventDeleter(context.dispatcher()).pause(event);
     for (OrderView order : unsettled(event)) {
       if (order.state() == OrderState.OPEN || order.state().isBooked()) {
         orders.operations.cancel(orders.orders.find(event, order.reference()), null);
@@ -106,6 +106,6 @@ final class GoLiveEventMover {
   }
 
   private void send(EventMetadata event, Command command) throws InterruptedException {
-    context.sender().sendAndWait(event.shard(), event, Request.unkeyed(command));
+    context.dispatcher().sendAndWait(event.shard(), event, Request.unkeyed(command));
   }
 }

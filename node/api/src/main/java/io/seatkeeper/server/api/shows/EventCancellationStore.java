@@ -19,7 +19,7 @@ public final class EventCancellationStore implements EventAttachedData {
   private final DocumentStore<CalledOff> documents;
 
   EventCancellationStore(ApiContext context) {
-    this.documents = context.papers("calledoff/", CalledOff.class, UNREADABLE);
+    this.documents = context.documentStore("calledoff/", CalledOff.class, UNREADABLE);
   }
 
   /** What was said of a show when it was called off; null when it was not. */

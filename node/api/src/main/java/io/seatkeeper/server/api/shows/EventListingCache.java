@@ -19,10 +19,10 @@ import io.seatkeeper.server.api.salesrules.PromoCodeStore;
 import io.seatkeeper.server.api.shows.EventCancellationBodies.CalledOff;
 import io.seatkeeper.server.api.shows.ShowRequests.FurtherDate;
 import io.seatkeeper.server.api.shows.ShowRequests.Show;
-import io.seatkeeper.server.ticketing.page.ListedShow;
-import io.seatkeeper.server.ticketing.page.ShowList;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.text.Letterhead;
+import io.seatkeeper.server.ticketing.page.ListedShow;
+import io.seatkeeper.server.ticketing.page.ShowList;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -48,7 +48,7 @@ public final class EventListingCache implements ShowList {
   /** So long after its beginning a show is listed whose end nobody told. */
   private static final Duration LASTS = Duration.ofHours(3);
 
-  private static final int MOST_OTHER_DATES = 60;
+  private static final int MAX_OTHER_DATES = 60;
 
   private static final Comparator<ListedShow> NEXT_FIRST =
       Comparator.comparing(
@@ -142,7 +142,7 @@ public final class EventListingCache implements ShowList {
                 show.sale() == ListedShow.Sale.SOLD_OUT));
       }
     }
-    return others.subList(0, Math.min(others.size(), MOST_OTHER_DATES));
+    return others.subList(0, Math.min(others.size(), MAX_OTHER_DATES));
   }
 
   /**

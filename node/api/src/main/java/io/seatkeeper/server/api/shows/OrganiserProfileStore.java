@@ -30,9 +30,9 @@ public final class OrganiserProfileStore {
   private static final JsonBody<Profile> BODY = JsonBody.of(Profile.class);
 
   /** A logo goes with every mail, and into every PDF. */
-  private static final int MOST_LOGO_BYTES = 200_000;
+  private static final int MAX_LOGO_BYTES = 200_000;
 
-  private static final int MOST_LOGO_POINTS = 2000;
+  private static final int MAX_LOGO_POINTS = 2000;
 
   private final DocumentStore<Profile> folder;
   private final PictureStore pictures;
@@ -103,8 +103,8 @@ public final class OrganiserProfileStore {
     if (size == null) {
       throw wrongLogo("Tickets can only have a JPEG or PNG picture. Save it as one of them.");
     }
-    if (bytes.length() > MOST_LOGO_BYTES
-        || Math.max(size.width(), size.height()) > MOST_LOGO_POINTS) {
+    if (bytes.length() > MAX_LOGO_BYTES
+        || Math.max(size.width(), size.height()) > MAX_LOGO_POINTS) {
       throw wrongLogo("A logo may have 200 KB, and 2,000 points a side. Make it smaller.");
     }
   }

@@ -25,7 +25,7 @@ public final class PictureEndpoints {
   public List<Route> routes() {
     return List.of(
         Route.ask("/v1/pictures", RouteAccess.SECRET, Endpoint.blocking(this::store))
-            .withPicture(PictureStore.MOST_BYTES),
+            .withPicture(PictureStore.MAX_BYTES),
         Route.read("/v1/pictures/{picture}", RouteAccess.OPEN, Endpoint.blocking(this::read)));
   }
 

@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
  */
 record PictureSize(int width, int height) {
   /** About a hundred megabytes in a phone's memory. */
-  private static final long MOST_POINTS = 25_000_000;
+  private static final long MAX_POINTS = 25_000_000;
 
   private static final int VP8_BITS = 0x3FFF;
 
   boolean isTooLarge() {
-    return (long) width * height > MOST_POINTS;
+    return (long) width * height > MAX_POINTS;
   }
 
   @Override

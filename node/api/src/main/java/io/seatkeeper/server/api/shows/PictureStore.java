@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PictureStore {
   /** The largest picture: the pages scale theirs down to a third of this. */
-  static final int MOST_BYTES = 1 << 20;
+  static final int MAX_BYTES = 1 << 20;
 
   private static final String PICTURES = "picture/";
   private static final Pattern NAME = Pattern.compile("[0-9a-f]{32}\\.(jpeg|png|webp)");

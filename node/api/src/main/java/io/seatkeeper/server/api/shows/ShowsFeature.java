@@ -15,12 +15,12 @@ public final class ShowsFeature extends ApiFeature {
   public final EventListingCache board;
 
   public ShowsFeature(ApiContext context, SalesRulesFeature terms) {
-    book = new ShowStore(context.papers(ShowStore.FOLDER, Show.class, Show.NONE));
+    book = new ShowStore(context.documentStore(ShowStore.FOLDER, Show.class, Show.NONE));
     calledOff = new EventCancellationStore(context);
-    pictures = new PictureStore(context.shards(), context.sender());
+    pictures = new PictureStore(context.shards(), context.dispatcher());
     profiles =
         new OrganiserProfileStore(
-            context.papers("profile/", Profile.class, Profile.NONE), pictures);
+            context.documentStore("profile/", Profile.class, Profile.NONE), pictures);
     board = new EventListingCache(context, book, calledOff, terms.codes, profiles);
     attach(book);
     attach(calledOff);

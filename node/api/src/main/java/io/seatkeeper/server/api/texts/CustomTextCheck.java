@@ -3,9 +3,9 @@ package io.seatkeeper.server.api.texts;
 import static java.util.stream.Collectors.toCollection;
 
 import io.seatkeeper.server.api.texts.TextRequests.Wording;
-import io.seatkeeper.server.ticketing.page.TextFiles;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.ticketing.page.TextFiles;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;

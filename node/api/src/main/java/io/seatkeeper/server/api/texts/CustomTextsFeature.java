@@ -12,7 +12,8 @@ public final class CustomTextsFeature extends ApiFeature {
   public CustomTextsFeature(ApiContext context) {
     texts =
         new CustomTextStore(
-            context.papers("text/", OwnTexts.class, new OwnTexts(List.of())), context.catalogue());
+            context.documentStore("text/", OwnTexts.class, new OwnTexts(List.of())),
+            context.catalogue());
     addRoutes(new TextEndpoints(texts).routes());
   }
 }

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The request and response bodies of check-in. */
 public final class CheckInBodies {
-  static final int MOST_EVENTS = 10;
-  static final int MOST_SCANS = 1000;
+  static final int MAX_EVENTS = 10;
+  static final int MAX_SCANS = 1000;
   static final int ENTRANCE = 40;
   static final int PHONE = 12;
 
@@ -33,7 +33,7 @@ public final class CheckInBodies {
   @ApiDoc
   public record NewDoorPass(
       @ApiDoc(each = "The key of an event whose tickets are scanned there.")
-          @FieldLimits(least = 1, most = MOST_EVENTS, each = Requests.KEY)
+          @FieldLimits(least = 1, most = MAX_EVENTS, each = Requests.KEY)
           List<String> events,
       @ApiDoc(
               "What people call the entrance. When the chart's sections have entrances and one of"
@@ -61,7 +61,7 @@ public final class CheckInBodies {
   @ApiDoc
   public record OpenDoor(
       @ApiDoc("The pass, from the link that the box office shows.")
-          @FieldLimits(least = 1, most = ScannerTokenSigner.MOST_CHARACTERS)
+          @FieldLimits(least = 1, most = ScannerTokenSigner.MAX_CHARACTERS)
           String pass) {}
 
   /** What a pass opens. */
@@ -88,7 +88,7 @@ public final class CheckInBodies {
   @Json
   @ApiDoc
   public record AskPlaces(
-      @ApiDoc("The pass.") @FieldLimits(least = 1, most = ScannerTokenSigner.MOST_CHARACTERS)
+      @ApiDoc("The pass.") @FieldLimits(least = 1, most = ScannerTokenSigner.MAX_CHARACTERS)
           String pass,
       @ApiDoc("The event's key.") @FieldLimits(least = 1, most = Requests.KEY) String event,
       @ApiDoc("The chart's version that the phone has; 0 when left out: it has none.")
@@ -176,7 +176,7 @@ public final class CheckInBodies {
   @Json
   @ApiDoc
   public record SendScans(
-      @ApiDoc("The pass.") @FieldLimits(least = 1, most = ScannerTokenSigner.MOST_CHARACTERS)
+      @ApiDoc("The pass.") @FieldLimits(least = 1, most = ScannerTokenSigner.MAX_CHARACTERS)
           String pass,
       @ApiDoc("The event's key.") @FieldLimits(least = 1, most = Requests.KEY) String event,
       @ApiDoc("The phone's own random name: 12 of 0-9 and a-f.")
@@ -186,7 +186,7 @@ public final class CheckInBodies {
           @FieldLimits(most = 99_999)
           int from,
       @ApiDoc(each = "A scan: 15 bytes in base64url.")
-          @FieldLimits(most = MOST_SCANS, each = Scan.CHARACTERS)
+          @FieldLimits(most = MAX_SCANS, each = Scan.CHARACTERS)
           List<String> scans,
       @ApiDoc("What the phone has of others' scans.") @FieldLimits(most = 1000)
           List<Heard> heard) {}

@@ -220,7 +220,8 @@ public final class CheckInEndpoints {
       if (scan == null) {
         throw Problem.of(
                 ProblemCode.VALUE_INVALID,
-                "A scan has 20 characters of base64url, as docs/organisers/check-in.md describes them.")
+                "A scan has 20 characters of base64url, as docs/organisers/check-in.md describes"
+                    + " them.")
             .at("/scans/" + scans.size())
             .thrown();
       }

@@ -37,7 +37,7 @@ public final class ScanStore implements EventAttachedData {
   /** Comes before a phone's name. */
   private static final String PHONE = ".P";
 
-  private static final int MOST_SHEETS = 10_000;
+  private static final int MAX_SHEETS = 10_000;
 
   private final Shard catalogue;
   private final CommandDispatcher dispatcher;
@@ -137,11 +137,11 @@ public final class ScanStore implements EventAttachedData {
   /** Whoever has a pass could else fill what all papers may have. */
   private void requireRoom(String workspace, String event) {
     String folder = folder(event);
-    if (catalogue.read(view -> view.papers(workspace, folder)).size() >= MOST_SHEETS) {
+    if (catalogue.read(view -> view.papers(workspace, folder)).size() >= MAX_SHEETS) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
               "An event has room for "
-                  + MOST_SHEETS * ScanChunk.MOST
+                  + MAX_SHEETS * ScanChunk.MOST
                   + " scans, and this one has as many. The phones go on without the node.")
           .at("/scans")
           .thrown();

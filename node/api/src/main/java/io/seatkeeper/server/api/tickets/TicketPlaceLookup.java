@@ -24,7 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class TicketPlaceLookup {
   /** So many orders are remembered: the doors ask for the same ones every few seconds. */
-  private static final int MOST_KNOWN = 20_000;
+  private static final int MAX_KNOWN = 20_000;
 
   private final EventArchive archive;
   private final PaidOrderHistory trail;
@@ -85,7 +85,7 @@ public final class TicketPlaceLookup {
 
   private TicketPlaces keep(Shard home, OrderView order, List<OrderRevision> turns) {
     TicketPlaces places = made(home, order, turns);
-    if (known.size() >= MOST_KNOWN) {
+    if (known.size() >= MAX_KNOWN) {
       known.clear();
     }
     known.put(Version.of(order), places);

@@ -15,19 +15,20 @@ public final class TicketsFeature extends ApiFeature {
 
   public TicketsFeature(
       ApiContext context, ShowsFeature shows, CustomTextsFeature texts, OrdersFeature orders) {
-    EventAuditLog auditLog = context.trail();
-    places = new TicketPlaceLookup(context.past(), auditLog);
-    scans = new ScanStore(context.shards(), context.sender());
+    EventAuditLog auditLog = context.auditLog();
+    places = new TicketPlaceLookup(context.archive(), auditLog);
+    scans = new ScanStore(context.shards(), context.dispatcher());
     tickets =
-        new TicketService(orders.orders, context.past(), shows, auditLog, places, context.time());
+        new TicketService(
+            orders.orders, context.archive(), shows, auditLog, places, context.time());
     attach(scans);
     addRoutes(
         new CheckInEndpoints(
-                new ScannerKeys(context.catalogue(), context.sender(), context.time()),
+                new ScannerKeys(context.catalogue(), context.dispatcher(), context.time()),
                 context.events(),
                 shows.book,
                 scans,
-                new CheckInNames(context.people(), shows.book, context.time()),
+                new CheckInNames(context.personalData(), shows.book, context.time()),
                 places,
                 context.time())
             .routes());

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 /** All that anybody needs to do a draw again, and to see who was let in. */
 public final class DrawEndpoints {
   private static final String PATH = "/v1/events/{event}/line";
-  private static final long MOST_BATCHES = 10_000;
-  private static final long MOST_ENTRIES = 1000;
+  private static final long MAX_BATCHES = 10_000;
+  private static final long MAX_ENTRIES = 1000;
   private static final String LIMIT = "limit";
   static final String NEXT = "Send it as after for more; left out at the end.";
   static final String MILESTONES = "64 hashes on the way to the seed, which is the last.";
@@ -163,7 +163,7 @@ public final class DrawEndpoints {
       @ApiDoc("The receipt for this page, by the key of the draw.") String signature) {}
 
   private ApiResponse batches(Exchange exchange) {
-    Window window = Window.asked(exchange, MOST_BATCHES);
+    Window window = Window.asked(exchange, MAX_BATCHES);
     EventMetadata metadata = events.find(exchange);
     Part<JoinBatch> seen =
         WaitingRoomLookup.read(metadata, room -> window.of(room.batches(), room::batch));
@@ -209,7 +209,7 @@ public final class DrawEndpoints {
   record Entries(List<Entry> items, @ApiDoc(NEXT) @Nullable Long next) {}
 
   private ApiResponse entries(Exchange exchange) {
-    Window window = Window.asked(exchange, MOST_ENTRIES);
+    Window window = Window.asked(exchange, MAX_ENTRIES);
     Part<AdmittedVisitor> seen =
         WaitingRoomLookup.read(
             events.find(exchange), room -> window.of(room.entries(), room::entry));

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The public status of an event's queue: the same for all who ask. */
 public final class QueueBodies {
-  private static final int MOST_RANGES = 20;
+  private static final int MAX_RANGES = 20;
 
   private QueueBodies() {}
 
@@ -224,7 +224,7 @@ public final class QueueBodies {
   /** What is left for everybody in each category; costs a look at each place. */
   private static List<Left> left(EventView event, Prices prices) {
     List<Category> categories = event.venue().categories();
-    if (categories.size() > MOST_RANGES) {
+    if (categories.size() > MAX_RANGES) {
       return List.of();
     }
     long[] free = new long[categories.size()];

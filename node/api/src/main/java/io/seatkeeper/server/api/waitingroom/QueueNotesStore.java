@@ -14,7 +14,7 @@ final class QueueNotesStore implements EventAttachedData {
   private final DocumentStore<LineNotes> documents;
 
   QueueNotesStore(ApiContext context) {
-    this.documents = context.papers("line/", LineNotes.class, LineNotes.NONE);
+    this.documents = context.documentStore("line/", LineNotes.class, LineNotes.NONE);
   }
 
   LineNotes of(EventMetadata metadata) {

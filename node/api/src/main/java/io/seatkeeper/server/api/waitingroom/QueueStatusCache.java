@@ -34,7 +34,7 @@ public final class QueueStatusCache {
   /** While somebody makes it anew, others get what is there, unless it is older. */
   private static final long LONGEST_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  private static final int MOST_KEPT = 1000;
+  private static final int MAX_KEPT = 1000;
 
   private final TimeSource time;
   private final EventDirectory events;
@@ -105,7 +105,7 @@ public final class QueueStatusCache {
 
   /** Goes on with what is known of an event's line, at once or in a moment. Call on the loop. */
   void with(Exchange exchange, String key, Consumer<Notice> then) {
-    if (slots.size() > MOST_KEPT) {
+    if (slots.size() > MAX_KEPT) {
       slots.clear();
     }
     Slot slot = slots.computeIfAbsent(key, _ -> new Slot());

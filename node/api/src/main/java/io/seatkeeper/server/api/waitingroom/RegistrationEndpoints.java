@@ -21,10 +21,10 @@ import io.seatkeeper.server.json.Base64Url;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.json.ResponseSchema;
-import io.seatkeeper.server.ticketing.page.ShopAddress;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.text.NormalizedText;
+import io.seatkeeper.server.ticketing.page.ShopAddress;
 import io.seatkeeper.server.ticketing.waitingroom.Registrations;
 import io.seatkeeper.server.webhook.WebhookUrlPolicy;
 import java.net.URI;
@@ -50,7 +50,7 @@ public final class RegistrationEndpoints {
   private static final Pattern PHONE = Pattern.compile("\\+[1-9][0-9]{6,14}");
 
   /** So many links and wrong codes in a minute: many phones share one address of their network. */
-  static final int MOST_TRIES = 60;
+  static final int MAX_TRIES = 60;
 
   private final ApiContext context;
   private final EventCancellationStore cancelled;
@@ -58,7 +58,7 @@ public final class RegistrationEndpoints {
   private final QueueSigningKeys keys;
   private final RegistrationLinkSender links;
   private final WebhookUrlPolicy webhookUrlPolicy;
-  private final FailedAttemptLimiter limiter = new FailedAttemptLimiter(MOST_TRIES);
+  private final FailedAttemptLimiter limiter = new FailedAttemptLimiter(MAX_TRIES);
 
   RegistrationEndpoints(
       ApiContext context,

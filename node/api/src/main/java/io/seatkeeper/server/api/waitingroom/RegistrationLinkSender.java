@@ -13,11 +13,11 @@ import io.seatkeeper.server.mail.EmailBody;
 import io.seatkeeper.server.mail.EmailMessage;
 import io.seatkeeper.server.mail.MailSettings;
 import io.seatkeeper.server.mail.SmtpClient;
-import io.seatkeeper.server.ticketing.page.EmailTexts;
-import io.seatkeeper.server.ticketing.page.PageTexts;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.ticketing.page.EmailTexts;
+import io.seatkeeper.server.ticketing.page.PageTexts;
 import io.seatkeeper.server.webhook.WebhookClient;
 import io.vertx.core.json.JsonObject;
 import java.net.URLEncoder;
@@ -41,8 +41,8 @@ final class RegistrationLinkSender implements AutoCloseable {
   /** Nobody can flood somebody else's inbox or phone. */
   private static final long PAUSE_NANOS = Duration.ofMinutes(10).toNanos();
 
-  private static final int MOST_REMEMBERED = 100_000;
-  private static final int MOST_WAITING = 64;
+  private static final int MAX_REMEMBERED = 100_000;
+  private static final int MAX_WAITING = 64;
 
   private final TimeSource time;
   private final ActiveMailServer activeMailServer;
@@ -50,7 +50,7 @@ final class RegistrationLinkSender implements AutoCloseable {
   private final QueueSigningKeys keys;
   private final PageTexts texts;
   private final OrganiserProfileStore profiles;
-  private final Semaphore waiting = new Semaphore(MOST_WAITING);
+  private final Semaphore waiting = new Semaphore(MAX_WAITING);
   private final SequencedMap<String, Long> sentNanos = new LinkedHashMap<>();
   private @Nullable MailSettings settings;
   private @Nullable SmtpClient client;
@@ -209,7 +209,7 @@ final class RegistrationLinkSender implements AutoCloseable {
   private synchronized boolean begin(String person) {
     long now = time.nanos();
     while (!sentNanos.isEmpty()
-        && (sentNanos.size() >= MOST_REMEMBERED
+        && (sentNanos.size() >= MAX_REMEMBERED
             || now - sentNanos.firstEntry().getValue() > PAUSE_NANOS)) {
       sentNanos.pollFirstEntry();
     }

@@ -40,7 +40,7 @@ public final class WaitingRoomFeature extends ApiFeature {
     attach(store);
     QueueJoinBatcher slips =
         new QueueJoinBatcher(
-            (event, command) -> logged(context.sender(), event, command),
+            (event, command) -> logged(context.dispatcher(), event, command),
             keys::sign,
             context.time());
     onClose(slips::close);
@@ -72,7 +72,11 @@ public final class WaitingRoomFeature extends ApiFeature {
             context.time());
     addRoutes(
         new QueueEndpoints(
-                cache, context.sender(), context.leases(), context.signedBuyers(), context.time())
+                cache,
+                context.dispatcher(),
+                context.leases(),
+                context.signedBuyers(),
+                context.time())
             .routes());
     addRoutes(
         new QueueJoinEndpoint(cache, slips, recent, context.signedBuyers(), context.time())
@@ -80,7 +84,7 @@ public final class WaitingRoomFeature extends ApiFeature {
     addRoutes(
         new WaitingRoomEndpoints(
                 context.events(),
-                context.sender(),
+                context.dispatcher(),
                 context.leases(),
                 store,
                 webhookUrlPolicy,
@@ -94,7 +98,7 @@ public final class WaitingRoomFeature extends ApiFeature {
     WaitingRoomTask rooms =
         new WaitingRoomTask(
             context.shards().ofEvents(),
-            () -> isQuick(context.meters().commandRates()),
+            () -> isQuick(context.metrics().commandRates()),
             new DrandClient(webhookClient, context.time()),
             context.time());
     onStart(rooms::start);

@@ -34,7 +34,7 @@ class WebhookProgressTest {
 
   private static WebhookProgress full(Receipt receipt) {
     List<Parcel> tried =
-        IntStream.range(0, WebhookProgress.MOST_WAITING)
+        IntStream.range(0, WebhookProgress.MAX_WAITING)
             .mapToObj(WebhookProgressTest::parcel)
             .toList();
     for (int round = 0; round < 12; round++) {
@@ -72,7 +72,7 @@ class WebhookProgressTest {
         full.due(START + 30_000).getFirst().tried(new Receipt(204, ""), START + 30_000);
 
     assertThat(full.after(List.of(arrived), "c", Map.of()).due(START + 30_001))
-        .hasSize(WebhookProgress.MOST_WAITING - 1);
+        .hasSize(WebhookProgress.MAX_WAITING - 1);
   }
 
   private static ChangeFilter interest(String... types) {
@@ -85,8 +85,8 @@ class WebhookProgressTest {
         full(new Receipt(400, "")).unblocked(interest("order.paid", "scan.in"));
 
     assertThat(unblocked.deferred()).isEqualTo(Map.of("order.paid", "c"));
-    assertThat(unblocked.waiting()).hasSize(WebhookProgress.MOST_WAITING);
-    assertThat(unblocked.room(Set.of("scan.in"))).isEqualTo(WebhookProgress.MOST_WAITING);
+    assertThat(unblocked.waiting()).hasSize(WebhookProgress.MAX_WAITING);
+    assertThat(unblocked.room(Set.of("scan.in"))).isEqualTo(WebhookProgress.MAX_WAITING);
   }
 
   @Test

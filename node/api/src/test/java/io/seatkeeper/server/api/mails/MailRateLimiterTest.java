@@ -24,7 +24,7 @@ class MailRateLimiterTest {
 
   @Test
   void shouldLetAnAddressHaveMailsAgainAfterAnHour() {
-    send(MailRateLimiter.MOST_AN_HOUR);
+    send(MailRateLimiter.MAX_AN_HOUR);
 
     assertThat(limiter.permits(ADA, 100, NOW + HOUR - 1)).isFalse();
     assertThat(limiter.permits(ADA, 100, NOW + HOUR)).isTrue();
@@ -32,8 +32,8 @@ class MailRateLimiterTest {
 
   @Test
   void shouldCountAMailOnceHoweverOftenItIsTried() {
-    send(MailRateLimiter.MOST_AN_HOUR - 1);
-    send(MailRateLimiter.MOST_AN_HOUR - 1);
+    send(MailRateLimiter.MAX_AN_HOUR - 1);
+    send(MailRateLimiter.MAX_AN_HOUR - 1);
 
     assertThat(limiter.permits(ADA, 100, NOW)).isTrue();
     assertThat(limiter.permits(ADA, 101, NOW)).isFalse();
@@ -42,7 +42,7 @@ class MailRateLimiterTest {
 
   @Test
   void shouldNotCountMailsWithoutALimit() {
-    send(MailRateLimiter.MOST_AN_HOUR);
+    send(MailRateLimiter.MAX_AN_HOUR);
 
     assertThat(limiter.permits(List.of(), 100, NOW)).isTrue();
   }
@@ -56,7 +56,7 @@ class MailRateLimiterTest {
             BuyerMail.SENT,
             Instant.ofEpochMilli(NOW).toString(),
             "");
-    for (int order = 1; order <= MailRateLimiter.MOST_AN_HOUR; order++) {
+    for (int order = 1; order <= MailRateLimiter.MAX_AN_HOUR; order++) {
       limiter.learn(
           "gala",
           new Buyer(

@@ -1,8 +1,8 @@
 package io.seatkeeper.server.api.changes;
 
-import io.seatkeeper.server.http.TestServer;
 import static io.seatkeeper.server.http.TestShop.sound;
 
+import io.seatkeeper.server.http.TestServer;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;

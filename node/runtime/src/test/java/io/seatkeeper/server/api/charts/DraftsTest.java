@@ -1,12 +1,12 @@
 package io.seatkeeper.server.api.charts;
 
-import io.seatkeeper.testsupport.Repository;
-import io.seatkeeper.server.http.TestServer;
-import io.seatkeeper.server.http.TestVenue;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.http.TestVenue;
+import io.seatkeeper.testsupport.Repository;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,10 +1,10 @@
 package io.seatkeeper.server.api.charts;
 
-import io.seatkeeper.server.http.TestServer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.charts.DrawingImporter;
+import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -209,7 +209,7 @@ class ImportedDrawingsTest {
 
   @Test
   void shouldRefuseWhatUnpacksToMoreThanADrawingMayHave() throws IOException {
-    byte[] blanks = new byte[DrawingImporter.MOST_BYTES + 1];
+    byte[] blanks = new byte[DrawingImporter.MAX_BYTES + 1];
     Arrays.fill(blanks, (byte) ' ');
     byte[] bomb = packed(blanks);
     assertThat(bomb.length).isLessThan(1 << 20);

@@ -1,11 +1,11 @@
 package io.seatkeeper.server.api.cluster;
 
-import io.seatkeeper.server.http.MovingNode;
-import io.seatkeeper.server.http.TestServer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.cluster.ClusterSetup;
+import io.seatkeeper.server.http.MovingNode;
+import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.testsupport.Until;

@@ -1,7 +1,5 @@
 package io.seatkeeper.server.api.cluster;
 
-import io.seatkeeper.server.http.TestShop;
-import io.seatkeeper.server.http.TestServer;
 import static io.seatkeeper.server.http.TestShop.sound;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,6 +8,8 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.backup.BackupSettings;
 import io.seatkeeper.replication.backup.RestorePoint;
 import io.seatkeeper.server.api.salesrules.LaterSalesTable;
+import io.seatkeeper.server.http.TestServer;
+import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
 import io.seatkeeper.testsupport.Until;
@@ -35,9 +35,8 @@ class LaterSalesTest {
       TestShop gala = TestShop.open(server, "gala");
       TestShop over = TestShop.open(server, "over");
       buy(gala, "Ada", "Stalls-A-1");
-      moment = server.server().shard().read(ShardView::wallMillis);
-      Until.holds(
-          "time goes on", () -> server.server().shard().read(ShardView::wallMillis) > moment);
+      moment = server.shard().read(ShardView::wallMillis);
+      Until.holds("time goes on", () -> server.shard().read(ShardView::wallMillis) > moment);
 
       later = buy(gala, "=Zoë, \\\"Z\\\"", "Stalls-A-2", "Stalls-A-3");
       deleted = buy(over, "Bob", "Stalls-A-1");

@@ -1,7 +1,5 @@
 package io.seatkeeper.server.api.events;
 
-import io.seatkeeper.server.http.MovingNode;
-import io.seatkeeper.server.http.TestServer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.Command;
@@ -10,6 +8,8 @@ import io.seatkeeper.core.command.Command.CreateEvent;
 import io.seatkeeper.core.command.Command.CreateWorkspace;
 import io.seatkeeper.core.command.Command.PlaceGroup;
 import io.seatkeeper.core.command.Command.StoreChartChunk;
+import io.seatkeeper.server.http.MovingNode;
+import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;

@@ -1,13 +1,13 @@
 package io.seatkeeper.server.api.events;
 
-import io.seatkeeper.server.http.MovingNode;
-import io.seatkeeper.server.http.TestHouse;
-import io.seatkeeper.server.http.TestServer;
-import io.seatkeeper.server.http.Watching;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.server.http.MovingNode;
+import io.seatkeeper.server.http.TestHouse;
+import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.http.Watching;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

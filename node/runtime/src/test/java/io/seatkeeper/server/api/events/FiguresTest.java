@@ -1,11 +1,11 @@
 package io.seatkeeper.server.api.events;
 
-import io.seatkeeper.server.http.TestShop;
-import io.seatkeeper.server.http.TestVenue;
-import io.seatkeeper.server.http.TestServer;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.http.TestShop;
+import io.seatkeeper.server.http.TestVenue;
 import io.seatkeeper.server.problem.ProblemCode;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,11 +1,11 @@
 package io.seatkeeper.server.api.events;
 
-import io.seatkeeper.server.http.TestServer;
-import io.seatkeeper.server.http.TestShop;
-import io.seatkeeper.server.http.Watching;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.http.TestShop;
+import io.seatkeeper.server.http.Watching;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;

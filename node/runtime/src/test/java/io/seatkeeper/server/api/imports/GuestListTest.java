@@ -1,14 +1,14 @@
 package io.seatkeeper.server.api.imports;
 
-import io.seatkeeper.server.http.TestShop;
-import io.seatkeeper.server.http.TestPost;
-import io.seatkeeper.server.http.TestServer;
 import static io.seatkeeper.server.api.imports.BroughtLists.faults;
 import static io.seatkeeper.server.http.TestShop.sound;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.server.http.TestPost;
+import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.testsupport.Until;
 import java.nio.file.Path;
 import java.util.List;

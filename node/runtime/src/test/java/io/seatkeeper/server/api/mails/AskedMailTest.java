@@ -1,11 +1,11 @@
 package io.seatkeeper.server.api.mails;
 
-import io.seatkeeper.server.http.TestShop;
-import io.seatkeeper.server.http.TestPost;
-import io.seatkeeper.server.http.TestServer;
 import static io.seatkeeper.server.http.TestShop.sound;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.server.http.TestPost;
+import io.seatkeeper.server.http.TestServer;
+import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;

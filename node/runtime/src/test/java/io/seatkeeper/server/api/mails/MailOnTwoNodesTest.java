@@ -1,17 +1,17 @@
 package io.seatkeeper.server.api.mails;
 
-import io.seatkeeper.server.http.ServerConfig;
-import io.seatkeeper.server.http.TestShop;
-import io.seatkeeper.server.http.TestPost;
-import io.seatkeeper.server.http.TestServer;
 import static io.seatkeeper.server.http.TestShop.sound;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.cluster.ClusterSetup;
-import io.seatkeeper.replication.time.AdjustableTime;
 import io.seatkeeper.replication.peer.FreePort;
+import io.seatkeeper.replication.time.AdjustableTime;
+import io.seatkeeper.server.http.ServerConfig;
+import io.seatkeeper.server.http.TestPost;
+import io.seatkeeper.server.http.TestServer;
+import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
 import io.seatkeeper.testsupport.Until;

@@ -1,10 +1,10 @@
 package io.seatkeeper.server.api.orders;
 
-import io.seatkeeper.server.http.TestServer;
-import io.seatkeeper.server.http.TestShop;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.http.TestShop;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

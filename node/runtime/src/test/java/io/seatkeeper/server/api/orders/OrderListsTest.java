@@ -1,8 +1,5 @@
 package io.seatkeeper.server.api.orders;
 
-import io.seatkeeper.server.http.TestServer;
-import io.seatkeeper.server.http.TestShop;
-import io.seatkeeper.server.http.TestVenue;
 import static io.seatkeeper.server.http.TestShop.sound;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -19,8 +16,11 @@ import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
+import io.seatkeeper.server.http.TestVenue;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
 import java.io.BufferedReader;
 import java.io.IOException;

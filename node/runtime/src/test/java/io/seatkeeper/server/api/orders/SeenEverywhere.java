@@ -1,9 +1,9 @@
 package io.seatkeeper.server.api.orders;
 
-import io.seatkeeper.server.http.TestShop;
 import static io.seatkeeper.server.http.TestShop.sound;
 
 import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.vertx.core.json.JsonObject;
 import java.util.List;

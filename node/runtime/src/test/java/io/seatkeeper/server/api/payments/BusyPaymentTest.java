@@ -1,14 +1,14 @@
 package io.seatkeeper.server.api.payments;
 
-import io.seatkeeper.server.http.WatchedProvider;
-import io.seatkeeper.server.http.ServerConfig;
-import io.seatkeeper.server.http.TestShop;
-import io.seatkeeper.server.http.TestServer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.exchange.HttpBounds;
+import io.seatkeeper.server.http.ServerConfig;
+import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
+import io.seatkeeper.server.http.WatchedProvider;
 import io.seatkeeper.server.payment.Card;
 import io.seatkeeper.server.payment.PaymentProvider;
 import io.seatkeeper.server.payment.PaymentSettings;

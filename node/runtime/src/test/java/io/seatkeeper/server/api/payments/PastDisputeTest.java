@@ -1,7 +1,5 @@
 package io.seatkeeper.server.api.payments;
 
-import io.seatkeeper.server.http.TestShop;
-import io.seatkeeper.server.http.TestServer;
 import static io.seatkeeper.server.http.TestShop.sound;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,6 +8,8 @@ import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.StorePaper;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Outcome.PaperStored;
+import io.seatkeeper.server.http.TestServer;
+import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
 import java.nio.file.Path;

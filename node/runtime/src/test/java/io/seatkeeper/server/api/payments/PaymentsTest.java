@@ -1,15 +1,15 @@
 package io.seatkeeper.server.api.payments;
 
-import io.seatkeeper.server.http.WatchedProvider;
-import io.seatkeeper.server.http.ServerConfig;
-import io.seatkeeper.server.http.TestShop;
-import io.seatkeeper.server.http.TestServer;
 import static io.seatkeeper.server.http.TestShop.sound;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.server.http.ServerConfig;
+import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
+import io.seatkeeper.server.http.WatchedProvider;
 import io.seatkeeper.server.http.WatchedProvider.Call;
 import io.seatkeeper.server.payment.OrderName;
 import io.seatkeeper.server.payment.PaymentSettings;

@@ -1,13 +1,13 @@
 package io.seatkeeper.server.api.prices;
 
-import io.seatkeeper.server.http.TestShop;
-import io.seatkeeper.server.http.TestServer;
-import io.seatkeeper.server.http.Watching;
 import static io.seatkeeper.server.http.TestShop.sound;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
+import io.seatkeeper.server.http.Watching;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -1,13 +1,13 @@
 package io.seatkeeper.server.api.prices;
 
-import io.seatkeeper.server.http.TestShop;
-import io.seatkeeper.server.http.TestServer;
 import static io.seatkeeper.server.http.TestShop.sound;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.exchange.RateLimits;
 import io.seatkeeper.server.exchange.TrustedProxies;
+import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.http.TestShop;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Nobody finds a code by trying, whichever request takes it. */
 class GuessedCodeTest {
-  private static final int MOST_WRONG = 30;
+  private static final int MAX_WRONG = 30;
   private static final String KEPT = "/v1/events/guessed/kept";
   private static final String PRESALE = "{\"presaleCode\":\"%s\"}";
 
@@ -74,7 +74,7 @@ class GuessedCodeTest {
   }
 
   private static List<String> guess(String path, String body, String address) {
-    return IntStream.range(0, MOST_WRONG)
+    return IntStream.range(0, MAX_WRONG)
         .mapToObj(guess -> ask(path, body.formatted("GUESS" + guess), publicKey(), address).code())
         .toList();
   }
@@ -119,7 +119,7 @@ class GuessedCodeTest {
 
   @Test
   void shouldCountCodesOfAllKindsTogether() {
-    for (int guess = 0; guess < MOST_WRONG / 2; guess++) {
+    for (int guess = 0; guess < MAX_WRONG / 2; guess++) {
       ask(KEPT, PRESALE.formatted("EARLY" + guess), null, "10.2.0.1");
       ask("/v1/events/guessed/prices", "{\"code\":\"CHEAP" + guess + "\"}", null, "10.2.0.1");
     }
@@ -131,14 +131,14 @@ class GuessedCodeTest {
   @ParameterizedTest
   @CsvSource({"10.3.0.1, sesame", "10.3.0.2, SUMMER", "10.3.0.3, wrong"})
   void shouldLetAPageAskWithItsCodeWheneverTheMapChanges(String address, String code) {
-    for (int change = 0; change <= MOST_WRONG; change++) {
+    for (int change = 0; change <= MAX_WRONG; change++) {
       assertThat(ask(KEPT, PRESALE.formatted(code), null, address).status()).isEqualTo(200);
     }
   }
 
   @Test
   void shouldNotCountWhatTheShopsServerAsks() {
-    for (int guess = 0; guess <= MOST_WRONG; guess++) {
+    for (int guess = 0; guess <= MAX_WRONG; guess++) {
       String body = PRESALE.formatted("BUYER" + guess);
       assertThat(ask(KEPT, body, server.secretKey(), "10.4.0.1").status()).isEqualTo(200);
     }

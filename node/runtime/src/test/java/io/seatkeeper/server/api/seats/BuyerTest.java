@@ -1,10 +1,10 @@
 package io.seatkeeper.server.api.seats;
 
-import io.seatkeeper.server.http.TestServer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.auth.BuyerSignatures;
 import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.testsupport.Until;
 import java.nio.file.Path;

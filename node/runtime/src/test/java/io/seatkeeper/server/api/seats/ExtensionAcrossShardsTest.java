@@ -1,9 +1,9 @@
 package io.seatkeeper.server.api.seats;
 
-import io.seatkeeper.server.http.TestServer;
-import io.seatkeeper.server.http.MovingNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.server.http.MovingNode;
+import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package io.seatkeeper.server.api.seats;
 
-import io.seatkeeper.server.http.TestServer;
-import io.seatkeeper.server.http.TestVenue;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.http.TestVenue;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.seatkeeper.server.api.seats;
 
-import io.seatkeeper.server.http.TestServer;
-import io.seatkeeper.server.http.ServerConfig;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.server.http.ServerConfig;
+import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import java.nio.file.Path;
 import java.time.Duration;

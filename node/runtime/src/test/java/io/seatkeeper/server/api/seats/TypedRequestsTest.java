@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.seats;
 
-import io.seatkeeper.server.http.TestServer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,6 +8,7 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.SaleSchedule;
 import io.seatkeeper.core.command.SaleSchedule.PresaleWindow;
 import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import java.net.URLEncoder;
 import java.nio.file.Path;

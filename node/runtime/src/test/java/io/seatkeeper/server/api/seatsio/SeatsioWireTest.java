@@ -1,11 +1,11 @@
 package io.seatkeeper.server.api.seatsio;
 
-import io.seatkeeper.server.http.TestServer;
-import io.seatkeeper.server.http.TestShop;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.http.TestShop;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.HashMap;

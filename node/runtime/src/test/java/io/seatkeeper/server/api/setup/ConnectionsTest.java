@@ -1,12 +1,12 @@
 package io.seatkeeper.server.api.setup;
 
-import io.seatkeeper.server.http.TestShop;
-import io.seatkeeper.server.http.TestPost;
-import io.seatkeeper.server.http.TestServer;
 import static io.seatkeeper.server.http.TestShop.sound;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.server.http.TestPost;
+import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
 import io.seatkeeper.testsupport.Until;
 import java.awt.image.BufferedImage;

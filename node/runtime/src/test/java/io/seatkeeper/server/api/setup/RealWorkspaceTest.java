@@ -1,15 +1,15 @@
 package io.seatkeeper.server.api.setup;
 
-import io.seatkeeper.server.http.OperatorKey;
-import io.seatkeeper.server.http.MovingNode;
-import io.seatkeeper.server.http.TestShop;
-import io.seatkeeper.server.http.TestVenue;
-import io.seatkeeper.server.http.TestServer;
 import static io.seatkeeper.server.http.TestShop.sound;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.Command.CreateEvent;
+import io.seatkeeper.server.http.MovingNode;
+import io.seatkeeper.server.http.OperatorKey;
+import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.http.TestShop;
+import io.seatkeeper.server.http.TestVenue;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;

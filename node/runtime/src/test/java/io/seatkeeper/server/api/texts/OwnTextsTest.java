@@ -1,8 +1,8 @@
 package io.seatkeeper.server.api.texts;
 
-import io.seatkeeper.server.http.TestServer;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.testsupport.Until;
 import java.nio.file.Path;

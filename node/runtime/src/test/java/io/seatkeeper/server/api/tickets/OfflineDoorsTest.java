@@ -1,10 +1,10 @@
 package io.seatkeeper.server.api.tickets;
 
-import io.seatkeeper.server.http.TestServer;
 import static io.seatkeeper.server.http.TestShop.sound;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.state.StoredDocument;
+import io.seatkeeper.server.http.TestServer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
  * connections break before the request, within it, or before the answer.
  */
 final class OfflinePhone {
-  private static final int MOST_AT_ONCE = 40;
+  private static final int MAX_AT_ONCE = 40;
 
   private final int port;
   private final String pass;
@@ -81,7 +81,7 @@ final class OfflinePhone {
   }
 
   private void talk(boolean breaks) throws IOException {
-    int until = Math.min(own.size(), kept + 1 + random.nextInt(MOST_AT_ONCE));
+    int until = Math.min(own.size(), kept + 1 + random.nextInt(MAX_AT_ONCE));
     byte[] request = request(own.subList(kept, until));
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
       if (breaks) {

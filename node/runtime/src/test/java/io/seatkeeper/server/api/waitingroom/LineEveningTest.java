@@ -1,11 +1,11 @@
 package io.seatkeeper.server.api.waitingroom;
 
-import io.seatkeeper.server.http.TestLine;
-import io.seatkeeper.server.http.TestServer;
 import static io.seatkeeper.server.http.TestShop.sound;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.server.http.TestLine;
 import io.seatkeeper.server.http.TestLine.Kept;
+import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.ticketing.waitingroom.TestBeacon;
 import io.seatkeeper.testsupport.Until;

@@ -1,9 +1,9 @@
 package io.seatkeeper.server.api.waitingroom;
 
-import io.seatkeeper.server.http.TestServer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import java.nio.file.Path;
 import java.util.Map;

@@ -1,15 +1,15 @@
 package io.seatkeeper.server.api.waitingroom;
 
-import io.seatkeeper.server.http.TestLine;
-import io.seatkeeper.server.http.TestPost;
-import io.seatkeeper.server.http.TestServer;
 import static io.seatkeeper.server.http.TestShop.sound;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.seatkeeper.server.exchange.AllowedOrigins;
+import io.seatkeeper.server.http.TestLine;
 import io.seatkeeper.server.http.TestLine.Kept;
+import io.seatkeeper.server.http.TestPost;
+import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

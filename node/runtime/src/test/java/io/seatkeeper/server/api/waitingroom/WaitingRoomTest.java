@@ -1,10 +1,10 @@
 package io.seatkeeper.server.api.waitingroom;
 
-import io.seatkeeper.server.http.TestServer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.waitingroom.DrawHashes;
+import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

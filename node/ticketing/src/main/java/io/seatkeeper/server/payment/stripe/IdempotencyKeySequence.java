@@ -18,9 +18,9 @@ final class IdempotencyKeySequence {
   private static final int FAULT = 500;
 
   /** So many keys at most are passed in one call; the next call goes on from there. */
-  private static final int MOST_AT_ONCE = 50;
+  private static final int MAX_AT_ONCE = 50;
 
-  private static final int MOST_REMEMBERED = 10_000;
+  private static final int MAX_REMEMBERED = 10_000;
 
   private final PaymentClock clock;
   private final Map<String, Place> places = new Latest();
@@ -37,7 +37,7 @@ final class IdempotencyKeySequence {
 
     @Override
     protected boolean removeEldestEntry(Map.Entry<String, Place> eldest) {
-      return size() > MOST_REMEMBERED;
+      return size() > MAX_REMEMBERED;
     }
   }
 
@@ -72,7 +72,7 @@ final class IdempotencyKeySequence {
         long since = place == null ? now : place.sinceNanos;
         boolean next = isRepeated(e) && now - since >= patienceNanos;
         keep(name, next ? new Place(number + 1, now) : new Place(number, since));
-        if (!next || passed == MOST_AT_ONCE) {
+        if (!next || passed == MAX_AT_ONCE) {
           throw e;
         }
       }

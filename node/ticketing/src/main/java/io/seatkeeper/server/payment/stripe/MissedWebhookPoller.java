@@ -26,7 +26,7 @@ final class MissedWebhookPoller {
   /** After this time all are read again: what they ask for may have been impossible before. */
   private static final long AGAIN_NANOS = Duration.ofDays(1).toNanos();
 
-  private static final int MOST_PAGES = 100;
+  private static final int MAX_PAGES = 100;
 
   /** Few reads, and an alert in time when the key is refused. */
   private static final Duration WHEN_IDLE = Duration.ofMinutes(15);
@@ -135,7 +135,7 @@ final class MissedWebhookPoller {
         page = client.events(types, undelivered, "", before);
         all.addAll(page.all("data"));
         before = all.isEmpty() ? "" : all.getLast().text("id");
-      } while (page.isTrue("has_more") && ++pages < MOST_PAGES);
+      } while (page.isTrue("has_more") && ++pages < MAX_PAGES);
       return all;
     }
 
@@ -149,7 +149,7 @@ final class MissedWebhookPoller {
         page = client.events(types, undelivered, after, "");
         all.addAll(0, page.all("data"));
         after = all.isEmpty() ? after : all.getFirst().text("id");
-      } while (page.isTrue("has_more") && ++pages < MOST_PAGES);
+      } while (page.isTrue("has_more") && ++pages < MAX_PAGES);
       return all;
     }
   }

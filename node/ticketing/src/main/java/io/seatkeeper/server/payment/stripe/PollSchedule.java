@@ -15,7 +15,7 @@ final class PollSchedule {
   /** After a fault; then twice as long each time. */
   private static final Duration SOON = Duration.ofSeconds(30);
 
-  private static final int MOST_DOUBLINGS = 10;
+  private static final int MAX_DOUBLINGS = 10;
 
   private final TimeSource time;
   private final Duration every;
@@ -70,7 +70,7 @@ final class PollSchedule {
 
   /** Says whether all went well, or the same is to be asked soon. */
   void ended(boolean well) {
-    faults = well ? 0 : Math.min(faults + 1, MOST_DOUBLINGS);
+    faults = well ? 0 : Math.min(faults + 1, MAX_DOUBLINGS);
   }
 
   private static Duration shorter(Duration one, Duration other) {

@@ -50,14 +50,14 @@ final class StripeEvents {
           "charge.dispute.closed");
 
   private static final Logger LOG = LoggerFactory.getLogger(StripeEvents.class);
-  private static final int MOST_AT_ONCE = 1_000;
-  private static final int MOST_ORDERS = 10_000;
+  private static final int MAX_AT_ONCE = 1_000;
+  private static final int MAX_ORDERS = 10_000;
 
   private final boolean live;
   private final StripeApiClient client;
   private final PaymentStatusCache known;
   private final List<PaymentNews> listeners = new CopyOnWriteArrayList<>();
-  private final Semaphore slots = new Semaphore(MOST_AT_ONCE);
+  private final Semaphore slots = new Semaphore(MAX_AT_ONCE);
 
   /** The orders of payments that events named. */
   private final Map<String, OrderName> orders = Collections.synchronizedMap(new Latest());
@@ -67,7 +67,7 @@ final class StripeEvents {
 
     @Override
     protected boolean removeEldestEntry(Map.Entry<String, OrderName> eldest) {
-      return size() > MOST_ORDERS;
+      return size() > MAX_ORDERS;
     }
   }
 

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class StripeRateLimiter {
   /** Of all calls that are allowed: at the very limit, some would be refused by chance. */
-  private static final double MOST_SHARE = 0.96;
+  private static final double MAX_SHARE = 0.96;
 
   private static final double LEAST_SHARE = 0.05;
 
@@ -35,7 +35,7 @@ final class StripeRateLimiter {
 
   /** So many calls a second at the most. */
   StripeRateLimiter(int callsPerSecond, PaymentClock clock) {
-    this.most = MOST_SHARE * callsPerSecond;
+    this.most = MAX_SHARE * callsPerSecond;
     this.clock = clock;
     this.perSecond = most;
     this.nextNanos = clock.nanos();

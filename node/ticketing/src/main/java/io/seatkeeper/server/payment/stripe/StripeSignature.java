@@ -17,7 +17,7 @@ final class StripeSignature {
   static final String HEADER = "stripe-signature";
 
   private static final String ALGORITHM = "HmacSHA256";
-  private static final long MOST_AGE_SECONDS = 300;
+  private static final long MAX_AGE_SECONDS = 300;
   private static final Pattern SECONDS = Pattern.compile("\\d{1,12}");
 
   private StripeSignature() {}
@@ -57,7 +57,7 @@ final class StripeSignature {
       return "The signature was made with none of this node's signing secrets, or the body was"
           + " changed on its way.";
     }
-    return nowSeconds - Long.parseLong(time) > MOST_AGE_SECONDS
+    return nowSeconds - Long.parseLong(time) > MAX_AGE_SECONDS
         ? "The message was signed more than five minutes ago. Check this node's clock."
         : null;
   }

@@ -2,10 +2,10 @@ package io.seatkeeper.server.ticketing.page;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.seatkeeper.server.payment.CardForm;
 import io.seatkeeper.server.ticketing.page.files.PageFile;
 import io.seatkeeper.server.ticketing.page.files.StaticFiles;
 import io.seatkeeper.server.ticketing.page.files.WebLibrary;
-import io.seatkeeper.server.payment.CardForm;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;

@@ -29,7 +29,7 @@ public record ShopAddress(String text, String origin) {
   private static final Pattern USUAL_PORT = Pattern.compile("(http:.*):80|(https:.*):443");
 
   /** The organiser pays for each character of a text message. */
-  private static final int MOST_SENT_CHARACTERS = 200;
+  private static final int MAX_SENT_CHARACTERS = 200;
 
   /**
    * What a link that the node sends may say of an address that a visitor has given: a page of a
@@ -43,7 +43,7 @@ public record ShopAddress(String text, String origin) {
     if (!origins.listed().contains(origin) && !origin.equals(of(ownOrigin).origin)) {
       return "";
     }
-    return origin.isEmpty() || text.length() > MOST_SENT_CHARACTERS ? origin : text;
+    return origin.isEmpty() || text.length() > MAX_SENT_CHARACTERS ? origin : text;
   }
 
   static ShopAddress of(String text) {

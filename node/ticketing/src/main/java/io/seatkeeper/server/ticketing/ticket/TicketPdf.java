@@ -1,8 +1,8 @@
 package io.seatkeeper.server.ticketing.ticket;
 
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.server.ticketing.page.TicketTexts;
 import io.seatkeeper.server.text.Letterhead;
+import io.seatkeeper.server.ticketing.page.TicketTexts;
 import io.seatkeeper.server.ticketing.ticket.PdfTextWriter.Style;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.Ticket;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.TicketShow;
@@ -52,7 +52,7 @@ public final class TicketPdf {
   private static final float ROLL_MARGIN = 5 * POINTS_A_MILLIMETRE;
 
   private static final float LOGO_HEIGHT = 22;
-  private static final float MOST_LOGO_WIDTH = 88;
+  private static final float MAX_LOGO_WIDTH = 88;
 
   private static final Style NAME = new Style(17, true, 0);
   private static final Style TIME = new Style(12, true, 0);
@@ -182,7 +182,7 @@ public final class TicketPdf {
       }
       float taken = 0;
       if (logo != null) {
-        float scale = Math.min(LOGO_HEIGHT / logo.getHeight(), MOST_LOGO_WIDTH / logo.getWidth());
+        float scale = Math.min(LOGO_HEIGHT / logo.getHeight(), MAX_LOGO_WIDTH / logo.getWidth());
         float height = logo.getHeight() * scale;
         page.drawImage(
             logo, left, top - (LOGO_HEIGHT + height) / 2, logo.getWidth() * scale, height);

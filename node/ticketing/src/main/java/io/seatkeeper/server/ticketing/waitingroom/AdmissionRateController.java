@@ -1,7 +1,7 @@
 package io.seatkeeper.server.ticketing.waitingroom;
 
-import io.seatkeeper.server.metrics.WaitingRoomFigures;
 import io.seatkeeper.core.command.AdmissionPolicy;
+import io.seatkeeper.server.metrics.WaitingRoomFigures;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.LongBinaryOperator;
@@ -21,7 +21,7 @@ final class AdmissionRateController {
   private static final double MORE = 1.05;
 
   /** Slow answers show only seconds after a call: the last steps before them must be small. */
-  private static final int MOST_MORE = 200;
+  private static final int MAX_MORE = 200;
 
   private static final double FEWER = 0.7;
 
@@ -121,7 +121,7 @@ final class AdmissionRateController {
     if (!quick) {
       most = Math.max(LEAST_INSIDE, Math.max(figures.choosing() / 2.0, most * FEWER));
     } else if (wereInside * 2 >= most) {
-      most = Math.min(most * MORE, most + MOST_MORE);
+      most = Math.min(most * MORE, most + MAX_MORE);
     }
     lastChoosing = figures.choosing();
     lastCame = figures.came();

@@ -1,11 +1,11 @@
 package io.seatkeeper.server.ticketing.waitingroom;
 
-import io.seatkeeper.server.metrics.WaitingRoomFigures;
 import io.seatkeeper.core.command.RoomCommand.MoveDoor;
 import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.WaitingRoomView;
+import io.seatkeeper.server.metrics.WaitingRoomFigures;
 import java.util.HashMap;
 import java.util.Map;
 import org.agrona.collections.LongArrayList;

@@ -1,13 +1,13 @@
 package io.seatkeeper.server.ticketing.page;
 
-import io.seatkeeper.testsupport.Repository;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.server.ticketing.page.files.PageFile;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.ticketing.page.files.PageFile;
+import io.seatkeeper.testsupport.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,7 +67,8 @@ class PageTextsTest {
         SOURCES.put(String.valueOf(file.getFileName()), Files.readString(file, UTF_8));
       }
     }
-    try (Stream<Path> files = Files.list(Path.of("src/main/java/io/seatkeeper/server/ticketing/page"))) {
+    try (Stream<Path> files =
+        Files.list(Path.of("src/main/java/io/seatkeeper/server/ticketing/page"))) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         IN_JAVA
             .matcher(Files.readString(file, UTF_8))

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.auth.HoldTokenSigner;
 import io.seatkeeper.server.auth.SigningKey;
+import io.seatkeeper.server.text.Letterhead;
 import io.seatkeeper.server.ticketing.page.PageTexts;
 import io.seatkeeper.server.ticketing.page.TicketTexts;
-import io.seatkeeper.server.text.Letterhead;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.Ticket;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.TicketShow;
 import java.awt.Font;

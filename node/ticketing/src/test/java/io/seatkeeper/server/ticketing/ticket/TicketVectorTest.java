@@ -1,15 +1,15 @@
 package io.seatkeeper.server.ticketing.ticket;
 
-import java.nio.file.Files;
-import io.seatkeeper.testsupport.Repository;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.auth.HoldTokenSigner;
 import io.seatkeeper.server.auth.SigningKey;
+import io.seatkeeper.testsupport.Repository;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
 import java.util.Base64;
 import java.util.HexFormat;
 import org.junit.jupiter.api.BeforeEach;

@@ -1,9 +1,9 @@
 package io.seatkeeper.server.ticketing.waitingroom;
 
-import io.seatkeeper.server.metrics.WaitingRoomFigures;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.AdmissionPolicy;
+import io.seatkeeper.server.metrics.WaitingRoomFigures;
 import org.junit.jupiter.api.Test;
 
 /** How many people are called, and let in. */
