@@ -21,7 +21,10 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** Time to hold the best two of a half-sold house of 60,000 seats and release them again. */
+/**
+ * Measures the time to hold and release the two best available seats in a half-sold venue of
+ * 60,000 seats.
+ */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)

@@ -25,8 +25,8 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Commands a second through {@code SeatEngine.apply} on one thread: hold two seats drawn uniformly
- * from all events, then release them. One operation is one command.
+ * Measures commands per second through {@code SeatEngine.apply} on one thread: hold two seats
+ * chosen uniformly from all events, then release them. One operation is one command.
  */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.Throughput)

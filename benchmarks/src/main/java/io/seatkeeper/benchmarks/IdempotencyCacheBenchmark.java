@@ -13,11 +13,13 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * What it costs a shard to remember the outcomes of holds of two seats: heap for each, the longest
- * command until the memory is full and for a quarter longer, and the time of an image.
+ * Measures the cost of caching the outcomes of two-seat holds in a shard: heap per outcome, the
+ * slowest command while the cache fills and for a quarter as long again, and the time to take a
+ * snapshot image.
  *
- * <p>All is done several times, and each command counts with its shortest time: pauses of the
- * machine and of the collector come at another command each time. Argument: how many outcomes.
+ *
+ * <p>The run is repeated and each command's fastest time is used, because machine and GC pauses
+ * hit a different command each time. Argument: the number of outcomes.
  */
 public final class IdempotencyCacheBenchmark {
   private static final int TIMES = 4;

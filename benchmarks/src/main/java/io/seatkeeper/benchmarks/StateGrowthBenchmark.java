@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * What a shard's engine needs as a seat, an idle hold and an order become ten and a hundred times
- * as many: heap for each, the time of a hold and its release meanwhile, and that of an image, for
- * which the log stands still.
+ * Measures how a shard's engine scales with 10 and 100 times as many seats, idle holds and orders:
+ * heap per item, the time of a hold and its release, and the time to take a snapshot image, during
+ * which the log stalls.
  */
 public final class StateGrowthBenchmark {
   private static final int HOUSE = 20_000;

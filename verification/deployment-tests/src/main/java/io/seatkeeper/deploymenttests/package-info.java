@@ -1,4 +1,6 @@
-/** Tests of what operators get to deploy: units, image, chart and job. */
+/**
+ * Tests of the deployment artefacts: units, image, chart and job.
+ */
 @NullMarked
 package io.seatkeeper.deploymenttests;
 

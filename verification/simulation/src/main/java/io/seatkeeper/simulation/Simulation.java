@@ -5,7 +5,9 @@ import io.seatkeeper.simulation.modelcheck.ParallelSeedRunner;
 import io.seatkeeper.simulation.modelcheck.ParallelSeedRunner.FailedSeed;
 import java.util.Locale;
 
-/** Runs seeded worlds from the command line: {@code [first seed [seeds [commands]]]}. */
+/**
+ * Command-line entry point that runs seeded simulations: {@code [first seed [seeds [commands]]]}.
+ */
 public final class Simulation {
   private Simulation() {}
 

@@ -1,4 +1,6 @@
-/** The seeded world that the engine is checked in. */
+/**
+ * Deterministic, seeded simulation testing of the engine.
+ */
 @NullMarked
 package io.seatkeeper.simulation;
 

@@ -1,4 +1,6 @@
-/** Tests of the whole: real nodes, real faults, a real browser. */
+/**
+ * End-to-end tests with real nodes, real faults and a real browser.
+ */
 @NullMarked
 package io.seatkeeper.systemtests;
 

@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 
-/** Looks at a page with axe-core. */
+/**
+ * Checks a page's accessibility with axe-core.
+ */
 public final class Accessibility {
   private static final String AXE = read();
 

@@ -16,8 +16,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 
 /**
- * The browsers of a test, each a process of its own, driven by Playwright. The next test goes on
- * with them, without their pages: new ones would take seconds of the processors.
+ * A test's browsers, each in its own process, driven by Playwright. The next test reuses them
+ * without their pages, because launching new ones costs seconds of CPU time.
  */
 public final class Chromium implements AutoCloseable {
   private static final List<String> FLAGS =

@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds files of the checkout from the tests of any module. */
+/**
+ * Locates files in the checkout from the tests of any module.
+ */
 public final class Repository {
   private static final Pattern MODULE = Pattern.compile("<module>(.+?)</module>");
 

@@ -10,10 +10,11 @@ import org.opentest4j.AssertionFailedError;
 import org.opentest4j.TestAbortedException;
 
 /**
- * A program that a test needs from the machine, such as a browser.
+ * An external program that a test needs, such as a browser.
  *
- * <p>Where it is missing the test is skipped with the reason; with {@value #REQUIRE} set to {@code
- * true}, as {@code .ci/run} does, the test fails instead.
+ *
+ * <p>If it is missing, the test is skipped with the reason. If {@value #REQUIRE} is {@code true},
+ * as in {@code .ci/run}, the test fails instead.
  */
 public final class RequiredProgram {
   public static final String REQUIRE = "SEATKEEPER_REQUIRE_PROGRAMS";

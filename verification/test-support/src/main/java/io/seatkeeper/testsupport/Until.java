@@ -4,7 +4,9 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** Waits for what comes about on some other thread. */
+/**
+ * Waits for a condition that another thread makes true.
+ */
 public final class Until {
   private static final Duration POLL = Duration.ofMillis(5);
 

@@ -1,4 +1,6 @@
-/** What the tests of several modules share. */
+/**
+ * Test utilities shared by several modules.
+ */
 @NullMarked
 package io.seatkeeper.testsupport;
 

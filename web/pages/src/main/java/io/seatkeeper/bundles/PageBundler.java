@@ -23,8 +23,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes few files of the pages' many modules: one of all that a page needs at once. Each answers at
- * the address of the module that it begins with, in its place.
+ * Bundles the pages' JavaScript modules: one file with everything that a page needs up front. Each
+ * bundle is served at the URL of its entry module, in place of that module.
  */
 public final class PageBundler {
   /**

@@ -22,8 +22,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The pages' modules and those of the libraries that they import, by name. All are as if they were
- * in one folder: imports name files in it, also where a page's import map would lead there.
+ * The pages' modules and the library modules that they import, by name. All are treated as if they
+ * were in one directory: imports name files in it, including those that a page's import map would
+ * resolve.
  */
 final class PageModules {
   private static final String LIBRARIES = "/META-INF/resources/webjars/";

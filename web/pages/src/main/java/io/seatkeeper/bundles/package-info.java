@@ -1,4 +1,6 @@
-/** Makes few files of the pages' many modules. */
+/**
+ * Bundles the pages' JavaScript modules into a few files.
+ */
 @NullMarked
 package io.seatkeeper.bundles;
 

@@ -13,8 +13,8 @@ import java.util.Map;
 import org.teavm.jso.JSExport;
 
 /**
- * Reads a QR code from a picture. The build turns this class into a module for browsers, so that it
- * may use only what TeaVM knows of Java.
+ * Reads a QR code from an image. The build compiles this class to a browser module, so it may use
+ * only the parts of Java that TeaVM supports.
  */
 public final class PictureReader {
   private PictureReader() {}

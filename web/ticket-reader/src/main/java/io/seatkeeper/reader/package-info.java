@@ -1,4 +1,6 @@
-/** The reader of pictures that a browser runs. */
+/**
+ * The QR code reader that runs in the browser.
+ */
 @NullMarked
 package io.seatkeeper.reader;
 

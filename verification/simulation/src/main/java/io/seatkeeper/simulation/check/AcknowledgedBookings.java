@@ -32,8 +32,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bookings that were acknowledged to callers, written down by somebody who saw only requests
- * and answers: I3, nothing acknowledged is lost and nothing is done twice.
+ * The bookings acknowledged to callers, recorded from requests and responses only. Checks I3:
+ * nothing acknowledged is lost and nothing is applied twice.
  */
 final class AcknowledgedBookings {
   private final Map<HeldObjectRef, Map<String, Integer>> booked = new LinkedHashMap<>();

@@ -25,11 +25,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When tokens and open orders end, as it was answered: I4. A token's deadline only moves when it is
- * extended, an order is opened on it, a waiting room gives more time, or something it holds was
- * stopped for a while; after it nothing of the token's is booked.
+ * Checks I4 against the deadlines that responses gave for tokens and open orders. A token's
+ * deadline moves only when it is extended, an order is opened on it, a waiting room grants more
+ * time, or something it holds was frozen for a while. After the deadline, none of its holds may be
+ * booked.
  *
- * <p>An ended token stays as a tombstone until its deadline. Every group that moves carries the
+ *
+ * <p>An ended token remains as a tombstone until its deadline. Every group that moves carries the
  * source shard's tombstones, so their deadlines also move when a group arrives.
  */
 final class DeadlineInvariant {

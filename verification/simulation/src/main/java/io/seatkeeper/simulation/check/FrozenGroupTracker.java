@@ -21,8 +21,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Groups for which time stands still: what is held of them is parked with the time it had left, and
- * held again when the group goes on, here or elsewhere.
+ * Tracks frozen placement groups. Their holds are suspended with their remaining time and resume
+ * when the group becomes active again, on this shard or another.
  */
 final class FrozenGroupTracker {
   private final DeadlineInvariant deadlineInvariant;

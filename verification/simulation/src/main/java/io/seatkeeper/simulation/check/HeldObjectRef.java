@@ -1,4 +1,6 @@
 package io.seatkeeper.simulation.check;
 
-/** An object of an event, of which somebody has something. */
+/**
+ * A reference to an event's object that is wholly or partly taken.
+ */
 record HeldObjectRef(int event, int object) {}

@@ -38,13 +38,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the promises I1 to I7 of one shard after every request, from outside: it sees requests,
- * answers, changes and views, and knows nothing of how they come about.
+ * Black-box checker of invariants I1 to I7 for one shard. It sees requests, responses, changes and
+ * views, and knows nothing about the implementation.
  *
- * <p>After every request: who has which object of every event, how full every area is, the first
- * deadline there is, and everything that the request or its changes speak of: its token, buyer,
- * order and key. {@link #checkEverything} goes through all tokens, buyers, orders and keys as well,
- * and compares the state hash with one from scratch.
+ *
+ * <p>After every request it checks the owner of each object of every event, the occupancy of every
+ * area, the earliest deadline, and everything that the request or its changes refer to: its token,
+ * buyer, order and key. {@link #checkEverything} also checks all tokens, buyers, orders and keys,
+ * and compares the state hash with one computed from scratch.
  */
 public final class InvariantChecker {
   private final Map<Integer, ShadowEventState> events = new TreeMap<>();

@@ -6,7 +6,9 @@ import io.seatkeeper.simulation.check.IdempotencyInvariant.Answer;
 import java.util.List;
 import java.util.Map;
 
-/** All that one shard's checker knows of a placement group, for the checker of another shard. */
+/**
+ * A checker's state for one placement group, handed to the target shard's checker in a move.
+ */
 public final class MovedGroupCheckerState {
   final Stopped stopped;
   final List<Tombstone> tombstones;

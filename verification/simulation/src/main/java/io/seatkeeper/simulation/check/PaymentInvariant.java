@@ -29,9 +29,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The money of a sale as somebody writes it down who sees only requests and answers: every captured
- * payment ends in seats that are booked under its order, or in money that is to be returned or was;
- * an order costs what its lines cost, as long as it lives; an open order's places are its token's.
+ * Checks the payments of a sale from requests and responses only: every captured payment ends in
+ * seats booked under its order or in a refund that is due or made; an order's total always equals
+ * the sum of its lines; an open order's places are held by its token.
  */
 final class PaymentInvariant {
   private static final Set<OrderState> MONEY_TAKEN =

@@ -24,10 +24,13 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Who has how many places, counted from requests and changes alone: I7, no buyer exceeds a limit.
+ * Counts each buyer's places from requests and changes only. Checks I7: no buyer exceeds a
+ * purchase limit.
  *
- * <p>An order may have people of several buyers in one area, and a change does not say whose leave
- * first: such an event's counts are no longer compared, its limits are.
+ *
+ * <p>An order may contain several buyers' places in one area, and a change does not say whose are
+ * released first. For such an event the counts are no longer compared, but the limits are still
+ * checked.
  */
 final class PurchaseLimitInvariant {
   private final Map<Long, String> buyerOfToken = new LinkedHashMap<>();

@@ -8,7 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/** An event's receipts have the numbers from 1 on, and its codes as many uses as there are. */
+/**
+ * Checks that an event's receipts are numbered from 1 without gaps, and that its promo code usage
+ * matches its orders.
+ */
 final class ReceiptAndPromoInvariant {
   private ReceiptAndPromoInvariant() {}
 

@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** An event as somebody knows it who only ever heard of its changes. */
+/**
+ * An event's state, reconstructed only from its changes.
+ */
 final class ShadowEventState {
   final int event;
   final String group;

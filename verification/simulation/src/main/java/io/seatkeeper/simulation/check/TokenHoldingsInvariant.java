@@ -11,7 +11,9 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What each token holds, as somebody knows it who only ever heard of changes: I1. */
+/**
+ * The objects that each token holds, reconstructed only from changes. Checks I1.
+ */
 final class TokenHoldingsInvariant {
   private final Map<Long, Map<HeldObjectRef, Integer>> byToken = new HashMap<>();
 

@@ -1,4 +1,6 @@
-/** What must hold after every command, looked at from outside. */
+/**
+ * Black-box checks of the invariants that must hold after every command.
+ */
 @NullMarked
 package io.seatkeeper.simulation.check;
 

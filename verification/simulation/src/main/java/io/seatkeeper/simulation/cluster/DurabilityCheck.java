@@ -17,8 +17,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What clients heard, held at the end against what every replica has: each booking they were told
- * of is there, unless a later command gave it up.
+ * Compares acknowledged bookings with every replica's state at the end of a run. Each booking must
+ * be present unless a later command released it.
  */
 final class DurabilityCheck {
   private final ClientClusterView clientClusterView;

@@ -5,7 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A failed seed in words: what does not hold, how to see it again, and as few steps as possible.
+ * Describes a failed seed: the violated invariant, how to reproduce it, and a minimised list of
+ * steps.
  */
 public final class FailureReport {
   private static final int ATTEMPTS = 500;

@@ -3,8 +3,8 @@ package io.seatkeeper.simulation.cluster;
 import io.seatkeeper.simulation.workload.SeededRandom;
 
 /**
- * How often what goes wrong in one seed's world; 0 for never. Each seed has weather of its own, so
- * that some worlds are calm in some ways and stormy in others.
+ * The rate of each kind of fault in one simulation; 0 means never. Each seed has its own rates, so
+ * a run may have few faults of one kind and many of another.
  *
  * @param requestsLost requests in a hundred that never arrive
  * @param answersLost answers in a hundred that are never heard

@@ -19,8 +19,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Alters one thing in a copy of a state, which must not restore: a hash that does not see the
- * difference would let two replicas that differ in it pass for equal.
+ * Alters one value in a copy of the state and checks that restoring the copy fails. A state hash
+ * that misses the change would let diverged replicas appear equal.
  */
 final class HashCoverage {
   private HashCoverage() {}

@@ -4,7 +4,9 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Outcome;
 import org.jspecify.annotations.Nullable;
 
-/** A request as the client sees it that sent it: until it hears an answer, it knows nothing. */
+/**
+ * A request as seen by its client, which does not know the outcome until a response arrives.
+ */
 final class InFlightRequest {
   final Request request;
 

@@ -20,8 +20,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sees every replica of one shard apply every command. Whoever applies a command first is held
- * against the promises and the model; everyone else must answer the same and have the same hash.
+ * Observes every command on every replica of one shard. The first replica to apply a command is
+ * checked against the invariants and the model; all others must produce the same response and
+ * state hash.
  */
 final class ReplicaAgreementCheck {
   /** Everything is checked after each such number of commands, and what they touched after each. */

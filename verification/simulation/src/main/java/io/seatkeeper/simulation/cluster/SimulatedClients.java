@@ -13,8 +13,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everybody who asks for something: sends requests that may be lost, late or doubled, and asks
- * again under the same key when no answer comes.
+ * The clients of a simulation. Their requests may be lost, delayed or duplicated, and they retry
+ * with the same idempotency key when no response arrives.
  */
 final class SimulatedClients implements SimulatedResponseChannel {
   /** Requests without an answer that are still remembered. */

@@ -27,8 +27,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * One seed's world: machines, one shard or two between which groups move, clients, and weather. All
- * of it runs in one thread and follows from the seed.
+ * The simulation for one seed: machines, one shard or two with groups moving between them, clients
+ * and faults. It runs on one thread and is fully determined by the seed.
  */
 public final class SimulatedCluster {
   /** One seed in so many has two shards. */

@@ -7,8 +7,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An entry of a simulated log: several requests with the times that its leader stamped. One entry
- * in four is kept as the bytes that a real log has, which costs as much as applying it.
+ * An entry of a simulated log: several requests with the leader's timestamps. One entry in four is
+ * stored in the real log's binary encoding, which costs as much as applying it.
  */
 final class SimulatedEntry {
   final long index;

@@ -6,7 +6,9 @@ import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.simulation.workload.SeededRandom;
 import java.util.List;
 
-/** What goes wrong with machines and leaders, as often as the weather says. */
+/**
+ * Injects machine and leader faults at the configured {@link FaultRates}.
+ */
 final class SimulatedFaultInjector {
   private static final long DAY = 24L * 60 * 60 * 1000;
 

@@ -1,8 +1,9 @@
 package io.seatkeeper.simulation.cluster;
 
 /**
- * The two times that a leader stamps: log time goes on from the last entry with the world's own
- * time; wall time follows the machine's clock but never falls while one machine leads.
+ * The source of a leader's two timestamps. Log time continues from the last entry at the pace of
+ * simulation time. Wall time follows the machine's clock, but never goes backwards under the same
+ * leader.
  */
 final class SimulatedLeaderClock {
   private long baseLogMillis;

@@ -3,7 +3,9 @@ package io.seatkeeper.simulation.cluster;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A machine with a replica of every shard and a wall clock that nobody should trust. */
+/**
+ * A machine with a replica of every shard and an unreliable wall clock.
+ */
 final class SimulatedMachine {
   private static final long EPOCH_MILLIS = 1_800_000_000_000L;
 

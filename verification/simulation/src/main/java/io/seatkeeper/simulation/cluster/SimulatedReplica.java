@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** One shard's engine on one machine, with the snapshot that its disk has. */
+/**
+ * One shard's engine on one machine, with the snapshot on its disk.
+ */
 final class SimulatedReplica {
   final String name;
   private final ReplicaAgreementCheck agreementCheck;

@@ -2,7 +2,9 @@ package io.seatkeeper.simulation.cluster;
 
 import org.jspecify.annotations.Nullable;
 
-/** Where answers go, or do not. */
+/**
+ * Receives the response to a request, or notice that none will come.
+ */
 interface SimulatedResponseChannel {
   /** The leader answers a request that it applied at a position. */
   void answer(InFlightRequest request, SimulatedShard shard, int position);

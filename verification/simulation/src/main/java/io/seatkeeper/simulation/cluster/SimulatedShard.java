@@ -10,7 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One shard: a log that a majority of machines keeps, a leader that may lose the end of it, and a
+ * One shard: a log stored on a majority of machines, a leader that may lose the log's tail, and a
  * replica on every machine.
  */
 final class SimulatedShard {

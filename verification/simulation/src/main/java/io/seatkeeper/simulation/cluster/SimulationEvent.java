@@ -1,6 +1,8 @@
 package io.seatkeeper.simulation.cluster;
 
-/** What happens to machines, logs and requests in a world. */
+/**
+ * The kinds of thing that happen to machines, logs and requests in a simulation.
+ */
 public enum SimulationEvent {
   /** A machine began to lead. */
   ELECTION,

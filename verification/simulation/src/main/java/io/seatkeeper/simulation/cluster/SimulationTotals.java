@@ -4,7 +4,9 @@ import io.seatkeeper.simulation.cluster.SimulatedCluster.Result;
 import java.util.EnumMap;
 import java.util.Map;
 
-/** What many worlds amount to. Safe for concurrent use. */
+/**
+ * Totals over many simulation runs. Thread-safe.
+ */
 public final class SimulationTotals {
   private final Map<SimulationEvent, Long> happened = new EnumMap<>(SimulationEvent.class);
   private long seeds;

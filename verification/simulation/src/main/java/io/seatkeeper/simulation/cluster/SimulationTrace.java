@@ -17,7 +17,9 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What happened in one world, over all its shards, and what went wrong first. */
+/**
+ * The trace of one simulation run across all its shards, including the first failure.
+ */
 final class SimulationTrace {
   private static final int NOTES = 12;
 

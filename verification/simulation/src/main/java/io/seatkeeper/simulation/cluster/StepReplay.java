@@ -19,9 +19,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The steps of a world's logs once more without the world: each shard has one replica that applies
- * everything at once, and one that begins again with its snapshot in the middle. Everything is
- * checked after every step.
+ * Replays the logged steps of a run without the simulated cluster. Each shard has one replica that
+ * applies everything straight through and one that restarts from its snapshot midway. All checks
+ * run after every step.
  */
 final class StepReplay {
   private final SimulationTrace chronicle = new SimulationTrace(true);

@@ -1,6 +1,6 @@
 /**
- * A whole cluster in one thread: replicas behind simulated logs, clients, and everything that goes
- * wrong.
+ * A single-threaded simulation of a whole cluster: replicas behind simulated logs, clients and
+ * fault injection.
  */
 @NullMarked
 package io.seatkeeper.simulation.cluster;

@@ -11,7 +11,9 @@ import io.seatkeeper.core.state.WorkspaceView;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The keys of workspaces. */
+/**
+ * Model rules for the API keys of workspaces.
+ */
 final class ApiKeyRules {
   private static final int KEYS_BEHAVIOUR = 4;
   private static final int ROLES_BEHAVIOUR = 9;

@@ -8,7 +8,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** How people enter, change hands in and leave an area's allotments. */
+/**
+ * Model rules for taking, transferring and releasing standing places in an area's allotments.
+ */
 final class AreaRules {
   private AreaRules() {}
 

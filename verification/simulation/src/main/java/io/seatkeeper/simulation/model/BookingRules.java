@@ -12,7 +12,9 @@ import io.seatkeeper.simulation.model.SelectionRules.Pick;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Selling what is free, or what a token holds. */
+/**
+ * Model rules for booking objects that are available or held by a token.
+ */
 final class BookingRules {
   private final NaiveShard shard;
   private final SaleRules saleRules;

@@ -10,7 +10,10 @@ import io.seatkeeper.core.command.OrderCommand;
 import io.seatkeeper.simulation.model.NaiveView.Remembered;
 import java.util.List;
 
-/** Which answers a full memory forgets: those about hold tokens and orders, the oldest first. */
+/**
+ * Model rules for a full idempotency cache: it evicts responses about hold tokens and orders,
+ * oldest first.
+ */
 public final class CacheEvictionRules {
   /** The first behaviour version that forgets anything early. */
   public static final int BEHAVIOUR = 6;

@@ -12,7 +12,10 @@ import io.seatkeeper.core.state.ChartView;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** An event takes another version of its chart, in which all that is taken stays where it is. */
+/**
+ * Model rules for switching an event to another version of its chart. Everything that is taken
+ * keeps its place.
+ */
 final class ChartChangeRules {
   private final NaiveShard shard;
 

@@ -21,7 +21,9 @@ import io.seatkeeper.simulation.model.SelectionRules.Pick;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Parts of paid orders that are given back, changed for other places, or made cheaper. */
+/**
+ * Model rules for correcting paid orders: partial returns, exchanges and price reductions.
+ */
 final class CorrectionRules {
   private static final long MAX_MONEY = 1_000_000_000_000L;
 

@@ -6,7 +6,9 @@ import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.StoredDocument;
 
-/** What organisers write. */
+/**
+ * Model rules for the documents that organisers store.
+ */
 final class DocumentRules {
   private static final int PAPERS_BEHAVIOUR = 8;
   private static final String NAME = "[a-z]{1,32}/[A-Za-z0-9][A-Za-z0-9._-]{0,159}";

@@ -10,7 +10,9 @@ import io.seatkeeper.core.state.JoinBatch;
 import io.seatkeeper.core.state.QueueDraw;
 import io.seatkeeper.core.waitingroom.DrawHashes;
 
-/** When the draws of a waiting room open and close, and which seeds they take. */
+/**
+ * Model rules for opening, closing and seeding the draws of a waiting room.
+ */
 final class DrawRules {
   private final NaiveShard shard;
 

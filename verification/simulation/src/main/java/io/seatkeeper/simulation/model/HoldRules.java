@@ -15,7 +15,9 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.simulation.model.SelectionRules.Pick;
 import java.util.List;
 
-/** Holding what is named, and holding the best there is. */
+/**
+ * Model rules for holding named objects and best available seats.
+ */
 final class HoldRules {
   private final NaiveShard shard;
   private final SaleRules saleRules;

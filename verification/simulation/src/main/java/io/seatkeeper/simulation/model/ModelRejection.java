@@ -4,8 +4,8 @@ import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 
 /**
- * Leaves the rules of one command at the first rule that is broken; the model turns it into the
- * outcome at once. The rules read as a list that way, which is what a model is for.
+ * Aborts a command at the first violated rule; the model immediately converts it to the outcome.
+ * This lets the rules read as a plain list, which is the purpose of a model.
  */
 final class ModelRejection extends RuntimeException {
   private static final long serialVersionUID = 1L;

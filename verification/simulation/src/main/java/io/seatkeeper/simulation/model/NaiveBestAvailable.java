@@ -13,7 +13,9 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the best places by listing every choice there is and taking the best of the list. */
+/**
+ * Finds the best available places by brute force: lists every candidate and picks the best.
+ */
 final class NaiveBestAvailable {
   /** The better of two choices comes first: no orphan, then the least distance, then the spot. */
   private static final Comparator<Choice> BETTER_NEIGHBOURS =

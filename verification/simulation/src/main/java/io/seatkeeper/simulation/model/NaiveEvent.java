@@ -18,7 +18,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** One event as the model knows it. */
+/**
+ * An event in the reference model.
+ */
 public final class NaiveEvent implements EventView {
   private final NaiveShard shard;
   final int number;

@@ -7,7 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** One seat, table, booth or area of an event, as the model knows it. */
+/**
+ * A seat, table, booth or area of an event in the reference model.
+ */
 public final class NaiveObject {
   static final String FREE = "free";
   static final String HELD = "held";

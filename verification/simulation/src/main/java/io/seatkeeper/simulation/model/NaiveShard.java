@@ -43,15 +43,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A shard in plain lists and maps: each rule of the engine once, in the most obvious way, with
- * everything counted afresh whenever it is asked for.
+ * The reference model of a shard, in plain lists and maps. It implements each engine rule once, in
+ * the most obvious way, and recomputes every count on demand.
  *
- * <p>Each story has its rules: {@link CatalogueRules} with {@link ApiKeyRules}, {@link EventRules},
- * {@link DeletionRules}, {@link HoldRules} with {@link NaiveBestAvailable}, {@link BookingRules},
- * {@link ReleaseRules}, {@link StatusRules}, {@link SaleRules}, {@link WaitingRoomRules} with
- * {@link DrawRules}, {@link OrderRules}, {@link TokenRules}, {@link PlacementRules} and {@link
- * CacheEvictionRules}. A rule checks everything first, in the order of the engine's refusals; below
- * the blank line it changes.
+ *
+ * <p>The rules are grouped by topic: {@link CatalogueRules} with {@link ApiKeyRules}, {@link
+ * EventRules}, {@link DeletionRules}, {@link HoldRules} with {@link NaiveBestAvailable}, {@link
+ * BookingRules}, {@link ReleaseRules}, {@link StatusRules}, {@link SaleRules}, {@link
+ * WaitingRoomRules} with {@link DrawRules}, {@link OrderRules}, {@link TokenRules}, {@link
+ * PlacementRules} and {@link CacheEvictionRules}. A rule first validates everything, in the order
+ * of the engine's rejections, and changes state only below the blank line.
  */
 public final class NaiveShard extends NaiveView {
   static final String ALONE = "the model is one shard, and no group ever leaves it";

@@ -9,7 +9,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** A hold token as the model knows it. */
+/**
+ * A hold token in the reference model.
+ */
 final class NaiveToken {
   final long token;
   final String workspace;

@@ -10,7 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A waiting room as the model knows it: everything counted afresh. */
+/**
+ * A waiting room in the reference model. Every count is recomputed on demand.
+ */
 final class NaiveWaitingRoom implements WaitingRoomView {
   WaitingRoomSettings plan = WaitingRoomSettings.NONE;
   AdmissionPolicy rule = AdmissionPolicy.MEASURED;

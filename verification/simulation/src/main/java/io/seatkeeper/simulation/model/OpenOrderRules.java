@@ -17,7 +17,9 @@ import io.seatkeeper.simulation.model.SelectionRules.Pick;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Opening orders: who may, on what, and what it costs. */
+/**
+ * Model rules for opening an order: who may open it, what it may contain, and its price.
+ */
 final class OpenOrderRules {
   private static final int MAX_ITEMS = 100;
   private static final int MAX_ORDERS_A_TOKEN = 10;

@@ -16,7 +16,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/** Codes that make orders cheaper, more time to pay, receipts, and refunds that came back. */
+/**
+ * Model rules for promo codes, payment deadline extensions, receipts and bounced refunds.
+ */
 final class OrderMarkRules {
   private static final long MAX_MONEY = 1_000_000_000_000L;
 

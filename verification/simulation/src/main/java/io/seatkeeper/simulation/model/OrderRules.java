@@ -27,7 +27,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Orders from their opening to the return of their money. */
+/** Model rules for the life cycle of an order, from opening to refund. */
 final class OrderRules {
   private static final Comparator<OrderView> BY_DEADLINE =
       Comparator.comparingLong(OrderView::payByLogMillis)

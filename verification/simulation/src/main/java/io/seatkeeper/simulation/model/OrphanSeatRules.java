@@ -10,8 +10,8 @@ import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 
 /**
- * Whether a buyer's choice leaves a single seat that it could just as well have had. Seats are
- * named by their spots.
+ * Checks whether a buyer's selection leaves an avoidable orphan seat. Seats are identified by
+ * their spot number.
  */
 final class OrphanSeatRules {
   private final NaiveEvent event;

@@ -12,7 +12,10 @@ import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.simulation.model.SelectionRules.Pick;
 import java.util.List;
 
-/** Giving things back: by their owner, by whoever may, and all that a token holds. */
+/**
+ * Model rules for releasing objects: by their owner, by an authorised caller, or everything that a
+ * token holds.
+ */
 final class ReleaseRules {
   private final NaiveShard shard;
   private final SelectionRules selectionRules;

@@ -21,7 +21,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** What tickets cost, and when buyers may have them. */
+/**
+ * Model rules for ticket prices and sale schedules.
+ */
 final class SaleRules {
   private static final long HIGHEST_AMOUNT = 1_000_000_000_000L;
   private static final String KEY = "[A-Za-z0-9_-]{1,64}";

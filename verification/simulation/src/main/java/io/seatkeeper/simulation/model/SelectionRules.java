@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What all commands that name objects check in the same way. */
+/**
+ * Validation shared by all commands that name objects.
+ */
 final class SelectionRules {
   private static final int MAX_OBJECTS = 100;
 

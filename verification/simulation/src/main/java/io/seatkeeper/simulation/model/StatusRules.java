@@ -24,7 +24,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Statuses that the organiser sets: one for many seats, or step by step, all or none. */
+/**
+ * Model rules for statuses set by the organiser: one status for many seats, or an atomic sequence
+ * of changes.
+ */
 final class StatusRules {
   static final String CUSTOM_STATUS = "[A-Za-z0-9_-]{1,32}";
   static final int MAX_CUSTOM_STATUSES = 60;

@@ -10,7 +10,9 @@ import io.seatkeeper.core.state.TokenLifecycle;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
-/** What may be done to tokens, and to what they hold, while they have time or an order. */
+/**
+ * Model rules for operations on tokens and their holds while a token is unexpired or has an order.
+ */
 final class TokenRules {
   private static final Comparator<NaiveToken> BY_DEADLINE =
       Comparator.<NaiveToken>comparingLong(known -> known.deadlineLogMillis)

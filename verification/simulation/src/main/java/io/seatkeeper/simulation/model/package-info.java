@@ -1,4 +1,7 @@
-/** A slow model of a shard that anyone can read in ten minutes: what the engine must agree with. */
+/**
+ * The reference model that the engine must agree with: a slow shard implementation that can be
+ * read in ten minutes.
+ */
 @NullMarked
 package io.seatkeeper.simulation.model;
 

@@ -4,7 +4,7 @@ import io.seatkeeper.simulation.workload.SimulationStep;
 import java.util.List;
 
 /**
- * What went wrong first.
+ * The first failure of a model check.
  *
  * @param step the number of the step that failed, from 0
  * @param steps what to run to see it again: at least all steps up to and with the one that failed

@@ -15,9 +15,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One engine and one model that are given the same steps, compared and checked after each.
+ * Applies the same steps to an engine and a model, and compares and checks them after each step.
  *
- * <p>After the first failure a trial is over.
+ *
+ * <p>A run ends at its first failure.
  */
 public final class ModelComparisonRun {
   private final SystemUnderTest systemUnderTest;

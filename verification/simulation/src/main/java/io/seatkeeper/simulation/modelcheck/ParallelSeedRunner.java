@@ -10,7 +10,9 @@ import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Many seeds, on as many cores as there are. */
+/**
+ * Runs many seeds in parallel on all cores.
+ */
 public final class ParallelSeedRunner {
   private static final int STEPS_SHOWN = 25;
 

@@ -14,7 +14,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** The tokens, keys and buyers that requests named lately: what there is to ask a view about. */
+/**
+ * The tokens, keys and buyers named in recent requests, used to query views.
+ */
 public final class RecentIdentifiers {
   private final Set<Long> tokens = newest(40);
   private final Set<RequestKey> keys = newest(40);

@@ -14,9 +14,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that is tried with one seed: the trial against the model, the same log replayed by a second
- * replica out of its bytes, and a third replica that is restored from the second's snapshot, which
- * is written down only when the second has gone on.
+ * All checks for one seed: the comparison with the model, a replay of the encoded log on a second
+ * replica, and a third replica restored from the second's snapshot. That snapshot is serialised
+ * only after the second replica has moved on.
  */
 public final class SeedRun {
   private static final int SHRINKING_ATTEMPTS = 600;

@@ -7,8 +7,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a failing list of steps shorter: leaves out runs of steps, long ones first, for as long as
- * what remains still fails. Bounded by a number of attempts.
+ * Minimises a failing list of steps by removing runs of steps, longest first, as long as the rest
+ * still fails. The number of attempts is limited.
  */
 public final class Shrinker {
   private final Function<List<SimulationStep>, @Nullable ModelCheckFailure> attempt;

@@ -6,7 +6,9 @@ import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.state.ShardView;
 import java.util.function.Supplier;
 
-/** An engine under trial, or something between it and the trial. */
+/**
+ * The engine under test, or a wrapper around it.
+ */
 public interface SystemUnderTest {
   /** See {@link SeatEngine#apply}. */
   ApplyResult apply(long index, long logMillis, long wallMillis, Request request);

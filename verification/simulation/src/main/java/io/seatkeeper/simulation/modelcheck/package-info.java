@@ -1,4 +1,7 @@
-/** Runs seeded worlds through an engine and its model side by side, and shrinks what fails. */
+/**
+ * Runs seeded workloads through the engine and its reference model side by side, and shrinks
+ * failing cases.
+ */
 @NullMarked
 package io.seatkeeper.simulation.modelcheck;
 

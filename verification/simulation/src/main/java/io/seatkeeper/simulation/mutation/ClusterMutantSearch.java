@@ -6,7 +6,9 @@ import io.seatkeeper.simulation.cluster.SimulatedCluster.Options;
 import io.seatkeeper.simulation.cluster.SimulatedCluster.Result;
 import org.jspecify.annotations.Nullable;
 
-/** A hunt through worlds of the usual size. */
+/**
+ * A mutant search that runs cluster simulations of the default size.
+ */
 public final class ClusterMutantSearch implements MutantSearch {
   /** A hunt; made as a service. */
   public ClusterMutantSearch() {}

@@ -3,7 +3,9 @@ package io.seatkeeper.simulation.mutation;
 import io.seatkeeper.simulation.mutation.EngineMutant.Edit;
 import java.util.List;
 
-/** Engines that are wrong about what ends when. */
+/**
+ * Mutants with bugs in deadlines and expiry.
+ */
 final class ExpiryMutants {
   private ExpiryMutants() {}
 

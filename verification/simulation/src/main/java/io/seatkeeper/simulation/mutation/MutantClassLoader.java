@@ -13,8 +13,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads core and the simulation a second time, with a folder of broken classes in front. The
- * libraries, and the way to call the hunt, are those of the program.
+ * Loads core and the simulation a second time, with a directory of mutated classes first on the
+ * class path. Libraries and the search interface are shared with the main program.
  */
 final class MutantClassLoader extends URLClassLoader {
   private static final String OWN = "io.seatkeeper.";

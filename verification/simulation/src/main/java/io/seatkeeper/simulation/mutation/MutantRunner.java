@@ -11,7 +11,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Lets the simulation loose on a broken engine. */
+/**
+ * Runs the simulation against an engine mutant.
+ */
 public final class MutantRunner {
   private MutantRunner() {}
 

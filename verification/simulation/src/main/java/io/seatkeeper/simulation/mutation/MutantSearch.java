@@ -3,8 +3,8 @@ package io.seatkeeper.simulation.mutation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simulation that runs on whatever engine its class loader has. Found as a service, so that a
- * loader with a broken engine in front of core has a hunt of its own.
+ * A simulation that runs on the engine provided by its class loader. It is loaded as a service, so
+ * a loader with a mutant ahead of core gets its own instance.
  */
 public interface MutantSearch {
   /**

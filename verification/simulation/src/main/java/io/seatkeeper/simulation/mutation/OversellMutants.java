@@ -3,7 +3,9 @@ package io.seatkeeper.simulation.mutation;
 import io.seatkeeper.simulation.mutation.EngineMutant.Edit;
 import java.util.List;
 
-/** Engines that sell what they must not. */
+/**
+ * Mutants that sell what must not be sold.
+ */
 final class OversellMutants {
   private OversellMutants() {}
 

@@ -3,7 +3,10 @@ package io.seatkeeper.simulation.mutation;
 import io.seatkeeper.simulation.mutation.EngineMutant.Edit;
 import java.util.List;
 
-/** Engines that forget: what they answered, what a snapshot, a move or a hash must carry. */
+/**
+ * Mutants that lose state: earlier responses, or data that a snapshot, a move or a hash must
+ * include.
+ */
 final class StateLossMutants {
   private StateLossMutants() {}
 

@@ -1,4 +1,6 @@
-/** Engines that are broken on purpose, to show that the checks can fail. */
+/**
+ * Deliberately broken engines (mutants) that show that the checks can fail.
+ */
 @NullMarked
 package io.seatkeeper.simulation.mutation;
 

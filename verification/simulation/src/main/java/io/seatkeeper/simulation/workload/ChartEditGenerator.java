@@ -10,7 +10,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Draws a venue anew as people do: places come, go, move, and get other names and sizes. */
+/**
+ * Generates realistic chart edits: places are added, removed, moved, renamed and resized.
+ */
 final class ChartEditGenerator {
   private final SeededRandom random;
   private final Venue before;

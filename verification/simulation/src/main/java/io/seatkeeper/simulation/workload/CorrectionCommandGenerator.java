@@ -12,7 +12,9 @@ import io.seatkeeper.core.state.OrderView;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Makes the commands of clerks who change paid orders, and of tills that take the difference. */
+/**
+ * Generates commands that correct paid orders and collect the price difference.
+ */
 final class CorrectionCommandGenerator {
   private final SeededRandom random;
   private final GeneratorContext context;

@@ -1,6 +1,8 @@
 package io.seatkeeper.simulation.workload;
 
-/** The times that people go by who make commands. */
+/**
+ * The clock that command generators read.
+ */
 public interface GeneratorClock {
   /** The log's own time: the latest one. */
   long logMillis();

@@ -9,7 +9,9 @@ import io.seatkeeper.simulation.model.NaiveShard;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What whoever makes commands sees of the world, so that the commands have a chance. */
+/**
+ * The state visible to command generators, so that their commands have a chance of succeeding.
+ */
 public interface GeneratorContext {
   /** The behaviour version that the world has come to. */
   int behaviourVersion();

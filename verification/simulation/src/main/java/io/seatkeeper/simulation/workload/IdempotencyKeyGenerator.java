@@ -6,7 +6,9 @@ import io.seatkeeper.core.command.RequestKey;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Gives commands idempotency keys, and sends earlier requests again. */
+/**
+ * Assigns idempotency keys to commands and resends earlier requests.
+ */
 final class IdempotencyKeyGenerator {
   private static final int REMEMBERED = 60;
 

@@ -7,7 +7,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Who has what of an event's objects, areas and all others alike. */
+/**
+ * The owners of an event's objects, with areas and other objects treated alike.
+ */
 final class ObjectOwners {
   private ObjectOwners() {}
 

@@ -22,7 +22,9 @@ import io.seatkeeper.core.state.TokenView;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Makes the commands of tills and payment providers: in time, twice, too late, and mixed up. */
+/**
+ * Generates checkout and payment provider commands: on time, duplicated, late and mixed up.
+ */
 final class OrderCommandGenerator {
   private static final int REMEMBERED = 20;
 

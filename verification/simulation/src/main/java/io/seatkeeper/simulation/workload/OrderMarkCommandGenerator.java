@@ -10,7 +10,9 @@ import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
 import java.util.List;
 
-/** Makes codes for orders, and the commands of buyers and banks that take their time. */
+/**
+ * Generates promo codes for orders, and the commands caused by slow buyers and banks.
+ */
 final class OrderMarkCommandGenerator {
   private final SeededRandom random;
 

@@ -7,7 +7,9 @@ import io.seatkeeper.core.command.Command.FinishMove;
 import io.seatkeeper.core.command.Command.PlaceGroup;
 import io.seatkeeper.core.state.PlacementView;
 
-/** Makes the commands of a catalogue whose groups are placed and moved by several at once. */
+/**
+ * Generates catalogue commands from several actors that place and move groups concurrently.
+ */
 final class PlacementCommandGenerator {
   private final SeededRandom random;
   private final GeneratorContext context;

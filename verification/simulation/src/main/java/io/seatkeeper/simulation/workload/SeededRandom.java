@@ -3,7 +3,9 @@ package io.seatkeeper.simulation.workload;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Seeded chance. */
+/**
+ * A seeded source of random values.
+ */
 public final class SeededRandom {
   private final SplittableRandom random;
 

@@ -7,7 +7,9 @@ import io.seatkeeper.core.state.EventView;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Selects objects: mostly such that a command has a chance, often such that it just fails. */
+/**
+ * Generates object selections: most let a command succeed, and many make it narrowly fail.
+ */
 final class SelectionGenerator {
   private final SeededRandom random;
 

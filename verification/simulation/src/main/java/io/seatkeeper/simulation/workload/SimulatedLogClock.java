@@ -1,8 +1,8 @@
 package io.seatkeeper.simulation.workload;
 
 /**
- * Log time that mostly creeps, sometimes stands, sometimes falls back (the shard must not), and
- * sometimes jumps past every deadline.
+ * A log clock that usually advances slowly, but sometimes stalls, goes backwards (the shard's time
+ * must not) or jumps past every deadline.
  */
 final class SimulatedLogClock implements GeneratorClock {
   private static final long HOUR = 60 * 60 * 1000;

@@ -16,7 +16,10 @@ import io.seatkeeper.core.outcome.Outcome.ObjectsHeld;
 import io.seatkeeper.core.outcome.Outcome.OrderOpened;
 import io.seatkeeper.core.outcome.Outcome.TokenExtended;
 
-/** The same deadlines in another shard's time: commands and answers, so many milliseconds later. */
+/**
+ * Converts the deadlines in commands and responses to another shard's log time by adding an offset
+ * in milliseconds.
+ */
 public final class TimeShift {
   private TimeShift() {}
 

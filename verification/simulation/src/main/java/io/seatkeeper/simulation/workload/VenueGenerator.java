@@ -11,9 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Makes small venues with everything a venue can have: rows cut by aisles, tables sold whole and by
- * the chair, booths, areas, sections, zones, accessible places, companions' seats, restricted
- * views, and many equal distances.
+ * Generates small venues with every feature: rows split by aisles, tables sold whole or by the
+ * seat, booths, areas, sections, zones, accessible places, companion seats, restricted views, and
+ * many equal distances.
  */
 final class VenueGenerator {
   /** The last row may be two runs of nine, begun when one object was missing. */

@@ -26,7 +26,9 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the commands of waiting rooms: people who join, the draw, the door, and who comes in. */
+/**
+ * Generates waiting room commands: joins, the draw, admission and entries.
+ */
 final class WaitingRoomCommandGenerator {
   private static final int BATCHES_AT_ONCE = 30;
   private static final Bytes PUZZLE = Bytes.copyOf(new byte[DrawHashes.SECRET_BYTES]);

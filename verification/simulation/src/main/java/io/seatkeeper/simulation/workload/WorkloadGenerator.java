@@ -16,11 +16,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A seeded world: venues, events, and an endless stream of commands by people who want the same
- * places at the same time, make mistakes, ask twice and come too late.
+ * Generates a seeded workload: venues, events, and an endless stream of commands from clients that
+ * compete for the same places, make mistakes, send duplicates and arrive too late.
  *
- * <p>It looks at a scene to make commands that have a chance: the model, to which every step it
- * gives must be applied before the next is asked for, or whatever replica somebody asks.
+ *
+ * <p>It reads a {@link GeneratorContext} so that its commands have a chance of succeeding. The
+ * context is either the model, to which each step must be applied before the next is requested, or
+ * whichever replica a client queries.
  */
 public final class WorkloadGenerator {
   private final SeededRandom random;

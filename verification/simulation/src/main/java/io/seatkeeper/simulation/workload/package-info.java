@@ -1,4 +1,6 @@
-/** Seeded worlds: venues, events and streams of commands that collide. */
+/**
+ * Seeded workloads: venues, events and streams of conflicting commands.
+ */
 @NullMarked
 package io.seatkeeper.simulation.workload;
 

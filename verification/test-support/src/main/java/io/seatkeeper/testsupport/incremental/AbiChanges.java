@@ -9,7 +9,9 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What has changed for those who use some classes. */
+/**
+ * The ABI changes of a set of classes, as they affect dependent classes.
+ */
 final class AbiChanges {
   /** Our classes, as class files name them. */
   private static final Pattern OURS = Pattern.compile("io/seatkeeper/[\\w/$]+");

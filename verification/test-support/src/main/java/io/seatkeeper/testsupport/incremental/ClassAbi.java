@@ -22,8 +22,8 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * What other classes are compiled against. While it stays as it is, they need not be compiled
- * again.
+ * The ABI of a class: the parts that other classes are compiled against. While it is unchanged,
+ * they need no recompilation.
  *
  * @param above the class and the interfaces that it extends
  * @param ownOnly whether only its own source can name it

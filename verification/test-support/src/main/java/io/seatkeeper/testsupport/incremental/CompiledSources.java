@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What a folder's classes were made from.
+ * A record of the sources from which a directory's classes were compiled.
  *
  * @param libraries what else they were compiled with
  * @param sources each source, as it was, by its path

@@ -21,8 +21,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A module's own sources or its tests, and the classes that they become. Compiles those that have
- * changed, then those that use what is different, until nothing is.
+ * A module's main or test sources and their compiled classes. Compiles changed sources, then the
+ * sources that depend on what changed, until nothing changes.
  *
  * @param roots where the sources are
  * @param classes where the classes are, beside the resources

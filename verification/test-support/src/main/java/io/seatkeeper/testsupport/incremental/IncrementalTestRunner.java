@@ -23,8 +23,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Compiles what has changed in the modules that some tests need, without the checks of a build, and
- * runs these tests. The script {@code try} starts it after Maven has found the libraries.
+ * Incrementally compiles the modules that the given tests need, without the build's checks, and
+ * runs those tests. The {@code try} script starts it after Maven has resolved the dependencies.
  */
 final class IncrementalTestRunner {
   private static final int MAX_ERRORS = 10;

@@ -26,7 +26,7 @@ import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
 
 /**
- * Compiles some sources of a folder against the classes that the others became.
+ * Compiles some of a directory's sources against the compiled classes of the rest.
  *
  * @param classes the folder's classes, which stay as they are
  * @param made where the new classes go

@@ -5,7 +5,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
-/** Finds what somebody may have meant. */
+/**
+ * Suggests similar names for a mistyped one.
+ */
 final class NameSuggestions {
   private static final int MOST = 5;
 

@@ -20,7 +20,9 @@ import org.w3c.dom.Node;
 import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 
-/** What a {@code pom.xml} says of resources and of the tests' JVM. */
+/**
+ * The resource and test JVM settings of a {@code pom.xml}.
+ */
 final class PomFile {
   private static final Pattern PROPERTY = Pattern.compile("[$@]\\{([^}]+)}");
 

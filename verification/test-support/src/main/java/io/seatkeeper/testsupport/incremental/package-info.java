@@ -1,4 +1,6 @@
-/** The script {@code try}: compiles what has changed, and runs the tests that it is told. */
+/**
+ * The implementation of the {@code try} script: compiles incrementally and runs the named tests.
+ */
 @NullMarked
 package io.seatkeeper.testsupport.incremental;
 

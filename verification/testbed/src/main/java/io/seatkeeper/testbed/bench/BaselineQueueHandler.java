@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Gives a node's answers about a line again, without any work. */
+/**
+ * A baseline handler that replays a node's recorded queue responses without doing any work.
+ */
 final class BaselineQueueHandler {
   private BaselineQueueHandler() {}
 

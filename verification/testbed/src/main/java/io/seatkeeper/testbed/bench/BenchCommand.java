@@ -16,14 +16,15 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Measures how many holds and releases a node answers in a second. */
+/**
+ * Measures how many holds and releases a node serves per second.
+ */
 @Command(
     name = "bench",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Measures a node: each connection holds two free seats of its own and releases them again, as"
-          + " fast as it is answered. Nothing is sold.",
+      "Benchmarks a node: each connection holds and releases its own two available seats as fast as the node responds. Nothing is sold.",
       "The event must belong to a test workspace."
     },
     subcommands = {
@@ -36,7 +37,7 @@ import picocli.CommandLine.Spec;
       WatchersBenchCommand.class
     },
     exitCodeListHeading = "%nExit codes:%n",
-    exitCodeList = {"0:measured", "2:the command was not called right, or a request was refused"})
+    exitCodeList = {"0:measured", "2:invalid usage, or a request was rejected"})
 public final class BenchCommand implements Callable<Integer> {
   // A group, so that nothing of it is required where a subcommand follows.
   @ArgGroup(exclusive = false, multiplicity = "0..1")
@@ -47,20 +48,20 @@ public final class BenchCommand implements Callable<Integer> {
   @Option(
       names = "--connections",
       defaultValue = "256",
-      description = "How many hold and release at once (default: ${DEFAULT-VALUE}).")
+      description = "Number of concurrent connections (default: ${DEFAULT-VALUE}).")
   private int connections;
 
   @Option(
       names = "--warm",
       paramLabel = "SECONDS",
       defaultValue = "25",
-      description = "What does not count yet: a JVM needs a while (default: ${DEFAULT-VALUE}).")
+      description = "JVM warm-up time, excluded from the results (default: ${DEFAULT-VALUE}).")
   private long warmSeconds;
 
   @Option(
       names = "--seconds",
       defaultValue = "10",
-      description = "How long to measure after that (default: ${DEFAULT-VALUE}).")
+      description = "Measurement time after the warm-up (default: ${DEFAULT-VALUE}).")
   private long seconds;
 
   @Override

@@ -21,12 +21,12 @@ import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
 /**
- * A measurement of what further nodes cost on one machine: the same house is sold to the same fans
- * on one cluster and on another, in turn, and whatever process takes processor time meanwhile is
- * named.
+ * Measures the cost of additional nodes on one machine. The same venue is sold to the same
+ * simulated buyers on each cluster in turn, and CPU time is reported per process.
  *
- * <p>All clusters run all the time, so that none begins cold in its second turn; those whose turn
- * it is not take next to nothing, which is measured too.
+ *
+ * <p>All clusters keep running, so that none starts its second turn cold. Idle clusters use almost
+ * no CPU, which is also measured.
  */
 final class ClusterSizeBench {
   private static final String SHARD = "main";

@@ -18,59 +18,59 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Measures what several nodes on this machine sell against what one sells. */
+/**
+ * Compares the sales throughput of several nodes on this machine with that of one node.
+ */
 @Command(
     name = "nodes",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Sells the same house to the same fans on one node and on several, in turn, all of them real"
-          + " processes of their own on this machine, and says how fast, and what processor time"
-          + " each process took.",
-      "Each cluster sells for a while before that does not count. The last line is JSON."
+      "Sells the same venue to the same simulated buyers on one node and on several in turn, each node a separate process on this machine. Reports the throughput and each process's CPU time.",
+      "Each cluster first runs a warm-up sale that is not measured. The last line of output is JSON."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:measured: every sale sold out, and every count from the outside is right",
-      "1:not so",
-      "2:the command was not called right, or a cluster did not work"
+      "0:every sale sold out and passed client-side verification",
+      "1:a sale did not sell out or failed verification",
+      "2:invalid usage, or a cluster failed"
     })
 public final class ClusterSizeBenchCommand implements Callable<Integer> {
   @Option(
       names = "--chart",
       paramLabel = "FILE",
-      description = "A drawing to sell, Seats.io's or pretix' format (default: the arena).")
+      description = "Seating chart to sell, in Seats.io or pretix format (default: the arena).")
   private @Nullable Path chart;
 
   @Option(
       names = "--nodes",
       defaultValue = "3",
-      description = "How many nodes are measured against one (default: ${DEFAULT-VALUE}).")
+      description = "Number of nodes to compare with a single node (default: ${DEFAULT-VALUE}).")
   private int nodes;
 
   @Option(
       names = "--fans",
       defaultValue = "250",
-      description = "How many fans (default: ${DEFAULT-VALUE}).")
+      description = "Number of simulated buyers (default: ${DEFAULT-VALUE}).")
   private int fans;
 
   @Option(
       names = "--turns",
       defaultValue = "2",
-      description = "How many sales of each, one after the other (default: ${DEFAULT-VALUE}).")
+      description = "Number of sales per cluster, run in turn (default: ${DEFAULT-VALUE}).")
   private int turns;
 
   @Option(
       names = "--warm",
       paramLabel = "SECONDS",
       defaultValue = "25",
-      description = "How long each sells before (default: ${DEFAULT-VALUE}).")
+      description = "Warm-up time per cluster (default: ${DEFAULT-VALUE}).")
   private long warmSeconds;
 
   @Option(
       names = "--seconds",
       defaultValue = "300",
-      description = "The most a sale may take (default: ${DEFAULT-VALUE}).")
+      description = "Maximum duration of a sale (default: ${DEFAULT-VALUE}).")
   private long seconds;
 
   @Override

@@ -13,7 +13,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
 /**
- * What the same sale showed on clusters of different sizes.
+ * The results of the same sale on clusters of different sizes.
  *
  * @param cores of this machine, which all processes shared
  * @param diskWritesPerSecond small writes its disk made durable

@@ -24,22 +24,20 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Measures Seatkeeper beside what people would build instead. */
+/**
+ * Benchmarks Seatkeeper against typical home-grown alternatives.
+ */
 @Command(
     name = "peers",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Measures Seatkeeper beside a table in PostgreSQL (behind a pool of 16 connections), scripts"
-          + " in Redis (appendfsync always) and a bare HTTP handler that does nothing. All run on"
-          + " this machine, on folders of their own, and do the same work in turn.",
-      "postgres3 has two standbys, and answers when one of them has the change on disk. It is"
-          + " compared with three nodes, the others with one.",
-      "Needs PostgreSQL and Redis (Debian: apt install postgresql redis-server), and a machine with"
-          + " nothing else to do. It takes a quarter of an hour or more."
+      "Benchmarks Seatkeeper against a PostgreSQL table (with a pool of 16 connections), Redis scripts (appendfsync always) and a bare HTTP handler that does no work. All run on this machine, each in its own directory, and run the same workload in turn.",
+      "postgres3 has two standbys and responds once one of them has the change on disk. It is compared with three nodes, the other systems with one.",
+      "Requires PostgreSQL and Redis (Debian: apt install postgresql redis-server) and an otherwise idle machine. Takes 15 minutes or more."
     },
     exitCodeListHeading = "%nExit codes:%n",
-    exitCodeList = {"0:measured", "2:the command was not called right, or a system did not work"})
+    exitCodeList = {"0:measured", "2:invalid usage, or a system failed"})
 public final class ComparisonBenchCommand implements Callable<Integer> {
   private static final int MAX_CLIENTS = 5_000;
 
@@ -48,7 +46,7 @@ public final class ComparisonBenchCommand implements Callable<Integer> {
       split = ",",
       paramLabel = "WORK",
       defaultValue = "random2,bestAvailable2",
-      description = "What they do: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
+      description = "Workloads to run: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
   private List<BenchWorkload> works = new ArrayList<>();
 
   @Option(
@@ -56,7 +54,7 @@ public final class ComparisonBenchCommand implements Callable<Integer> {
       split = ",",
       paramLabel = "SYSTEM",
       defaultValue = "postgres,postgres3,redis,seatkeeper1,seatkeeper3,bare",
-      description = "Who is measured (default: ${DEFAULT-VALUE}).")
+      description = "Systems to benchmark (default: ${DEFAULT-VALUE}).")
   private List<BenchmarkedSystemKind> systems = new ArrayList<>();
 
   @Option(
@@ -64,19 +62,19 @@ public final class ComparisonBenchCommand implements Callable<Integer> {
       split = ",",
       paramLabel = "NUMBER",
       defaultValue = "16,64,256",
-      description = "How many ask at once (default: ${DEFAULT-VALUE}).")
+      description = "Number of concurrent clients (default: ${DEFAULT-VALUE}).")
   private List<Integer> clients = new ArrayList<>();
 
   @Option(
       names = "--seconds",
       defaultValue = "4",
-      description = "How long a window lasts (default: ${DEFAULT-VALUE}).")
+      description = "Duration of a measurement window (default: ${DEFAULT-VALUE}).")
   private long seconds;
 
   @Option(
       names = "--windows",
       defaultValue = "5",
-      description = "How many windows each has; the medians count (default: ${DEFAULT-VALUE}).")
+      description = "Number of windows per system; medians are reported (default: ${DEFAULT-VALUE}).")
   private int windows;
 
   @Option(
@@ -84,33 +82,29 @@ public final class ComparisonBenchCommand implements Callable<Integer> {
       paramLabel = "SECONDS",
       defaultValue = "25",
       description =
-          "How long each works before that (default: ${DEFAULT-VALUE}); up to ten times as long"
-              + " while its JVMs compile.")
+          "Warm-up time per system (default: ${DEFAULT-VALUE}); up to ten times as long while its JVMs are still compiling.")
   private long warmSeconds;
 
   @Option(
       names = "--on-schedule",
       description =
-          "Measures each also at half of what it did at most, with requests that come on schedule,"
-              + " whatever it does: the times that people would feel.")
+          "Also measures each system at half its peak throughput, with requests sent at a fixed rate (open loop). This shows the latency that users would see.")
   private boolean onSchedule;
 
   @Option(
       names = "--ask-leader",
       description =
-          "Clients ask only the leader of three nodes, as they ask only PostgreSQL's primary."
-              + " Without it they ask all three.")
+          "Sends requests only to the leader of three nodes, as with PostgreSQL's primary. By default, clients use all three.")
   private boolean askLeader;
 
   @Option(
       names = "--earlier",
       paramLabel = "JAR",
       description =
-          "Measures one node of another build, too: what a change has brought. With --system"
-              + " earlier3 it is three nodes.")
+          "Also benchmarks one node of another build, to show the effect of a change. With --system earlier3, three nodes.")
   private @Nullable Path earlier;
 
-  @Option(names = "--json", paramLabel = "FILE", description = "Writes the figures there, too.")
+  @Option(names = "--json", paramLabel = "FILE", description = "Also writes the results to this file.")
   private @Nullable Path json;
 
   @Override

@@ -7,7 +7,9 @@ import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** The count from the outside, made again and again while a sale goes on. */
+/**
+ * Repeats the client-side verification while a sale is running.
+ */
 public final class ContinuousSaleVerifier {
   private static final long EVERY_NANOS = Duration.ofSeconds(3).toNanos();
 

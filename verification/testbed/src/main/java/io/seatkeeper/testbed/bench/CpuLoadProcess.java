@@ -12,11 +12,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Another program on a node's core that takes half of it all the time, at the same priority, as a
- * neighbour on a shared machine may.
+ * A competing process that constantly uses half of a node's core at the same priority, like a
+ * noisy neighbour on a shared machine.
  *
- * <p>It is a process of its own. Like a node it ends with its parent, however the parent ends: when
- * its standard input comes to its end.
+ *
+ * <p>Like a node, it exits when its standard input closes, so it ends with its parent however the
+ * parent ends.
  */
 final class CpuLoadProcess implements ShutdownCleanup.Part {
   /** More than a node's busy threads: the system shares a core out by threads. */

@@ -17,11 +17,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * A measurement of what clients see when the leader of a shard is killed, and when its leadership
- * is moved as planned.
+ * Measures what clients see when a shard's leader is killed, and during a planned leadership
+ * transfer.
  *
- * <p>The cluster has one shard, so that the event's leader is known. A killed node is kept down
- * until the gap is measured: what its start costs on a shared machine is no part of it.
+ *
+ * <p>The cluster has one shard, so the event's leader is known. A killed node stays down until the
+ * gap has been measured, which keeps the cost of its restart on a shared machine out of the
+ * result.
  */
 final class FailoverBench {
   private static final String SHARD = "main";

@@ -14,53 +14,53 @@ import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Measures how long nobody gets a hold when a leader dies, and when it gives up as planned. */
+/**
+ * Measures how long holds are unavailable after a leader crash and during a planned leadership
+ * transfer.
+ */
 @Command(
     name = "failover",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Measures a cluster of its own on this machine: while clients hold and release seats on all"
-          + " nodes, asking again until they are answered, the leader is killed with SIGKILL, again"
-          + " and again; then its leadership is moved as planned as often.",
-      "A run's figure is the longest time between two acknowledged holds, of whichever client."
+      "Measures failover on a cluster that it starts on this machine. While clients hold and release seats on all nodes, retrying until they get a response, the leader is repeatedly killed with SIGKILL. The same number of planned leadership transfers follows.",
+      "A run's result is the longest gap between two acknowledged holds, across all clients."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:killed leaders: median below 1.5 s, none above 4 s; transfers: median below 0.5 s",
-      "1:not so",
-      "2:the command was not called right, or the cluster did not work"
+      "1:a target was missed",
+      "2:invalid usage, or the cluster failed"
     })
 public final class FailoverBenchCommand implements Callable<Integer> {
   @Option(
       names = "--runs",
       defaultValue = "20",
-      description = "How many kills, and how many transfers (default: ${DEFAULT-VALUE}).")
+      description = "Number of kills, and of transfers (default: ${DEFAULT-VALUE}).")
   private int runs;
 
   @Option(
       names = "--freeze",
       description =
-          "Instead of SIGKILL the leader gets SIGSTOP for five seconds. Its port neither answers"
-              + " nor refuses, as when its machine is gone.")
+          "Pauses the leader with SIGSTOP for five seconds instead of killing it with SIGKILL. Its port neither responds nor refuses connections, as if its machine were down.")
   private boolean freeze;
 
   @Option(
       names = "--nodes",
       defaultValue = "3",
-      description = "How many nodes (default: ${DEFAULT-VALUE}).")
+      description = "Number of nodes (default: ${DEFAULT-VALUE}).")
   private int nodes;
 
   @Option(
       names = "--warm",
       paramLabel = "SECONDS",
       defaultValue = "25",
-      description = "How long clients hold and release before (default: ${DEFAULT-VALUE}).")
+      description = "Warm-up time (default: ${DEFAULT-VALUE}).")
   private long warmSeconds;
 
   @Option(
       names = "--json",
-      description = "Prints the figures as one JSON line; all else goes to standard error.")
+      description = "Prints the results as one JSON line; other output goes to standard error.")
   private boolean json;
 
   @Override

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What clients saw of leaders that died and of leaderships that were moved.
+ * The results of leader crashes and leadership transfers, as seen by clients.
  *
  * @param nodes of the cluster
  * @param cores of this machine

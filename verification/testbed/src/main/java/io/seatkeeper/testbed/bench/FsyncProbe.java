@@ -9,8 +9,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How fast a disk makes small writes durable: a figure about a durable log means nothing without
- * it, and disks differ a hundredfold.
+ * Measures how fast a disk syncs small writes. Results for a durable log are meaningless without
+ * this figure, because disks differ a hundredfold.
  */
 public final class FsyncProbe {
   private static final int BLOCK_BYTES = 4096;

@@ -7,8 +7,8 @@ import java.util.Locale;
 import java.util.function.Consumer;
 
 /**
- * Measures one node with meters and one without in turn, so that whatever changes with time (the
- * disk, the machine's other work) meets both; who is first changes from pair to pair.
+ * Alternates between a node with metrics and one without, so that variation over time (the disk,
+ * other load on the machine) affects both. The order swaps from pair to pair.
  */
 final class MetricsBench {
   private final Subject on;

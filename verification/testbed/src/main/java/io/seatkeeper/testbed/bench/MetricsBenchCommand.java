@@ -14,59 +14,59 @@ import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Measures what a node's meters cost. */
+/**
+ * Measures the overhead of a node's metrics.
+ */
 @Command(
     name = "metrics",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Measures two nodes of its own, one with 'metrics: enabled: true' and one with false, in"
-          + " turn: each holds and releases as fast as it can while /metrics is read every 5 s.",
-      "Both stand on one core, the load comes from another. Needs Linux and two cores, and a"
-          + " machine with nothing else to do. The last line is JSON."
+      "Measures the overhead of metrics. Starts two nodes, one with 'metrics: enabled: true' and one with false. Each in turn serves holds and releases at full speed while /metrics is scraped every 5 s.",
+      "Both nodes are pinned to one core and the load generator to another. Requires Linux, two cores and an otherwise idle machine. The last line of output is JSON."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:with 95 % confidence the meters cost at most 5 % of the throughput",
-      "1:not so, or the runs differ too much to tell: try more pairs, or a quieter machine",
-      "2:the command was not called right, or a node did not work"
+      "0:with 95 % confidence, metrics cost at most 5 % of the throughput",
+      "1:they cost more, or the runs vary too much to tell: try more pairs or a quieter machine",
+      "2:invalid usage, or a node failed"
     })
 public final class MetricsBenchCommand implements Callable<Integer> {
   @Option(
       names = "--pairs",
       defaultValue = "10",
-      description = "How many runs of each (default: ${DEFAULT-VALUE}).")
+      description = "Number of runs per node (default: ${DEFAULT-VALUE}).")
   private int pairs;
 
   @Option(
       names = "--seconds",
       defaultValue = "10",
-      description = "How long a run lasts (default: ${DEFAULT-VALUE}).")
+      description = "Duration of a run (default: ${DEFAULT-VALUE}).")
   private long seconds;
 
   @Option(
       names = "--warm",
       paramLabel = "SECONDS",
       defaultValue = "25",
-      description = "How long each node is warmed up before (default: ${DEFAULT-VALUE}).")
+      description = "Warm-up time per node (default: ${DEFAULT-VALUE}).")
   private long warmSeconds;
 
   @Option(
       names = "--connections",
       defaultValue = "128",
-      description = "How many hold and release at once (default: ${DEFAULT-VALUE}).")
+      description = "Number of concurrent connections (default: ${DEFAULT-VALUE}).")
   private int connections;
 
   @Option(
       names = "--node-core",
       defaultValue = "0",
-      description = "Where the nodes run (default: ${DEFAULT-VALUE}).")
+      description = "CPU core for the nodes (default: ${DEFAULT-VALUE}).")
   private int nodeCore;
 
   @Option(
       names = "--load-core",
       defaultValue = "1",
-      description = "Where the load comes from (default: ${DEFAULT-VALUE}).")
+      description = "CPU core for the load generator (default: ${DEFAULT-VALUE}).")
   private int loadCore;
 
   @Override

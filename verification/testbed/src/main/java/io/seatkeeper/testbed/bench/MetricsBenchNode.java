@@ -21,7 +21,9 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** A node in a process of its own, with meters or without, that is scraped while it is measured. */
+/**
+ * A node in its own process, with or without metrics, that is scraped during the benchmark.
+ */
 final class MetricsBenchNode implements MetricsBench.Subject, ShutdownCleanup.Part {
   private static final String EVENT = "metered";
   private static final String HEAP_MEGABYTES = "1024";

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What the meters cost: pairs of runs with them and without, one right after the other.
+ * The overhead of metrics, from pairs of back-to-back runs with and without them.
  *
  * @param cores of this machine
  * @param diskWritesPerSecond small writes its disk made durable

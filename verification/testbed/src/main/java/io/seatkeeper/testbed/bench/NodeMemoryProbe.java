@@ -11,7 +11,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What a node's process takes of the machine's memory, asked from outside. */
+/**
+ * Measures the memory usage of a node's process from outside the process.
+ */
 final class NodeMemoryProbe {
   private static final long ANSWER_SECONDS = 30;
   private static final Pattern RESIDENT = Pattern.compile("VmRSS:\\s+(\\d+) kB");

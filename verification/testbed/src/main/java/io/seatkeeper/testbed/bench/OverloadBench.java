@@ -17,9 +17,9 @@ import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
 
 /**
- * Sends a node more people than it can serve: first as many as it serves, which shows the most
- * seats that it sells a second; then three and ten times as many, with the most measured again
- * around each storm. The node has a core of its own, and so has this process.
+ * Overloads a node. It first sends as many buyers as the node can serve, to find the peak rate of
+ * seats sold per second, then three and ten times as many. The peak is measured again around each
+ * overload phase. The node and this process each have their own core.
  */
 final class OverloadBench {
   private static final String CHART = "house";

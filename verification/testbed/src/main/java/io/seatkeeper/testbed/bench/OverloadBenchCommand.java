@@ -12,70 +12,65 @@ import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Measures how a node fares under more than it can do. */
+/**
+ * Measures how a node behaves under overload.
+ */
 @Command(
     name = "overload",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Measures how many seats a node sells when more people come than it can serve: first the"
-          + " most that it sells a second, then three and ten times as many people as buy those."
-          + " Each storm has a calm time before and after it.",
-      "People come when they are due, whatever the node answers. Each gets a hold token, holds two"
-          + " seats, thinks for a moment and books them; who is turned away comes back when told.",
-      "The node runs on one core and has no limit configured; the people come from another core."
-          + " Needs Linux and two cores."
+      "Measures how many seats a node sells under overload. Finds its peak rate of seats per second, then sends three and ten times the buyers needed for that rate. A period of normal load precedes and follows each overload phase.",
+      "Buyers arrive on schedule regardless of the node's responses (open loop). Each gets a hold token, holds two seats, thinks briefly and books them. Rejected buyers retry when the node tells them to.",
+      "The node runs on one core with no limit configured, and the load generator on another. Requires Linux and two cores."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:in both storms at least 0.9 of the most seats a second are sold, holds that are let in"
-          + " take no longer than 1 s and refusals no longer than 100 ms (p99), every refusal says"
-          + " when to come back, memory stays flat, and after 5 s all is as before",
-      "1:not so",
-      "2:the command was not called right, or the node did not work"
+      "0:in both overload phases, sales reach at least 0.9 of the peak rate, admitted holds take at most 1 s and rejections at most 100 ms (p99), every rejection says when to retry, memory stays flat, and the node recovers within 5 s",
+      "1:a target was missed",
+      "2:invalid usage, or the node failed"
     })
 public final class OverloadBenchCommand implements Callable<Integer> {
   @Option(
       names = "--node-core",
       defaultValue = "0",
-      description = "Where the node runs (default: ${DEFAULT-VALUE}).")
+      description = "CPU core for the node (default: ${DEFAULT-VALUE}).")
   private int nodeCore;
 
   @Option(
       names = "--load-core",
       defaultValue = "1",
-      description = "Where the load comes from (default: ${DEFAULT-VALUE}).")
+      description = "CPU core for the load generator (default: ${DEFAULT-VALUE}).")
   private int loadCore;
 
   @Option(
       names = "--warm",
       paramLabel = "SECONDS",
       defaultValue = "25",
-      description = "How long the node is warmed up (default: ${DEFAULT-VALUE}).")
+      description = "Warm-up time (default: ${DEFAULT-VALUE}).")
   private int warmSeconds;
 
   @Option(
       names = "--seconds",
       defaultValue = "20",
-      description = "How long a storm lasts (default: ${DEFAULT-VALUE}).")
+      description = "Duration of an overload phase (default: ${DEFAULT-VALUE}).")
   private int seconds;
 
   @Option(
       names = "--connections",
       defaultValue = "4000",
       description =
-          "How many connections all people share (default: ${DEFAULT-VALUE}). Who finds none free"
-              + " waits in line.")
+          "Number of connections shared by all buyers (default: ${DEFAULT-VALUE}). Buyers queue when all are busy.")
   private int connections;
 
   @Option(
       names = "--compete",
-      description = "Has another program take half of the node's core all the time.")
+      description = "Runs a competing process that constantly uses half of the node's core.")
   private boolean compete;
 
   @Option(
       names = "--json",
-      description = "Prints the figures as one JSON line; all else goes to standard error.")
+      description = "Prints the results as one JSON line; other output goes to standard error.")
   private boolean json;
 
   @Override

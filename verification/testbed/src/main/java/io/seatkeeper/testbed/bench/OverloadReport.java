@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * How a node fared when more people came than it could serve.
+ * The results of the overload benchmark.
  *
  * @param cores of the machine; the node had one
  * @param competingShare of the node's core that another program took meanwhile

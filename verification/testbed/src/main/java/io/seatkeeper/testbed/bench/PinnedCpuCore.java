@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A processor core that a measurement keeps a process on, by {@code taskset}: Linux only.
+ * A CPU core to which a benchmark pins a process with {@code taskset}. Linux only.
  *
  * @param number as the system counts them, from 0
  */

@@ -12,7 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Has people join a node's line and look at it, in turn with a bare handler. */
+/**
+ * Measures queue joins and polls on a node, alternating with a baseline handler.
+ */
 final class QueueBench {
   private final Options options;
   private final Consumer<String> progress;

@@ -12,67 +12,65 @@ import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Measures how fast people join the line of a waiting room, and look at it. */
+/**
+ * Measures the throughput of joining and polling a waiting room's queue.
+ */
 @Command(
     name = "line",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Measures the line of a waiting room. It starts a node, and beside it a handler on the same"
-          + " HTTP server that gives the node's answers again without any work. People join the"
-          + " line without a puzzle, and look at it, at both in turn. Figures are medians.",
-      "Each client has a connection to both (ulimit -n). People who join the node's line are"
-          + " answered some times a second, so more of them join at once."
+      "Benchmarks the queue of a waiting room. Starts a node, and a baseline handler on the same HTTP server that replays the node's responses without doing any work. Clients join the queue (without proof of work) and poll it, on each server in turn. Results are medians.",
+      "Each client has a connection to both servers (check ulimit -n). The node responds to joins only a few times per second, so more clients join it concurrently."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:the node answered at least 0.4 as many joins as the bare handler, and 0.8 as many looks",
-      "1:not so",
-      "2:the command was not called right, or a server did not work"
+      "0:the node reached at least 0.4 of the baseline handler's join rate and 0.8 of its poll rate",
+      "1:a target was missed",
+      "2:invalid usage, or a server failed"
     })
 public final class QueueBenchCommand implements Callable<Integer> {
   @Option(
       names = "--clients",
       defaultValue = "3000",
-      description = "How many ask at once (default: ${DEFAULT-VALUE}).")
+      description = "Number of concurrent clients (default: ${DEFAULT-VALUE}).")
   private int clients;
 
   @Option(
       names = "--joiners",
       defaultValue = "12000",
-      description = "How many join the node's line at once (default: ${DEFAULT-VALUE}).")
+      description = "Number of clients that join the node's queue concurrently (default: ${DEFAULT-VALUE}).")
   private int joiners;
 
   @Option(
       names = "--seconds",
       defaultValue = "5",
-      description = "How long a window lasts (default: ${DEFAULT-VALUE}).")
+      description = "Duration of a measurement window (default: ${DEFAULT-VALUE}).")
   private long seconds;
 
   @Option(
       names = "--windows",
       defaultValue = "5",
-      description = "Windows of each server, for joins and for looks (default: ${DEFAULT-VALUE}).")
+      description = "Number of windows per server, for joins and for polls (default: ${DEFAULT-VALUE}).")
   private int windows;
 
   @Option(
       names = "--warm",
       paramLabel = "SECONDS",
       defaultValue = "10",
-      description = "What does not count yet, for each of these (default: ${DEFAULT-VALUE}).")
+      description = "Warm-up time per server, for joins and for polls (default: ${DEFAULT-VALUE}).")
   private long warmSeconds;
 
   @Option(
       names = "--people",
       defaultValue = "1000000",
       description =
-          "How many join at least until the node's memory is looked at again (default:"
-              + " ${DEFAULT-VALUE}).")
+          "Minimum number of joins before the node's memory is measured again (default: ${DEFAULT-VALUE}).")
   private long people;
 
   @Option(
       names = "--json",
-      description = "Prints the figures as one JSON line; all else goes to standard error.")
+      description = "Prints the results as one JSON line; other output goes to standard error.")
   private boolean json;
 
   @Override

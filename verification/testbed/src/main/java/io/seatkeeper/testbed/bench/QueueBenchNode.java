@@ -23,7 +23,9 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A node in a process of its own, with an event whose line people can join without a puzzle. */
+/**
+ * A node in its own process, with an event whose queue can be joined without proof of work.
+ */
 record QueueBenchNode(NodeProcess process) implements ShutdownCleanup.Part {
   static final String EVENT = "line";
 

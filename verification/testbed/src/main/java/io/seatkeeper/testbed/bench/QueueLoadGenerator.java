@@ -16,8 +16,8 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * People who join one line or look at it, each on a connection that stays, all on the thread that
- * calls: whoever is answered asks again.
+ * Closed-loop clients that join or poll one queue, each on a persistent connection. All run on the
+ * calling thread; each sends its next request as soon as it has a response.
  */
 final class QueueLoadGenerator
     implements AutoCloseable, NonBlockingConnectionPool.Listener<QueueLoadGenerator.Person> {

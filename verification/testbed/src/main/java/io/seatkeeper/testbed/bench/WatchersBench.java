@@ -27,7 +27,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 
-/** Has people watch an event through a gateway of the default size while it sells beside them. */
+/**
+ * Streams an event's live map to many watchers through a gateway of the default size while the
+ * event is on sale.
+ */
 final class WatchersBench {
   private static final String EVENT = "watched";
 

@@ -12,41 +12,39 @@ import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Measures what those cost a gateway who watch live maps. */
+/**
+ * Measures the load that live map watchers put on a gateway.
+ */
 @Command(
     name = "watchers",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Measures what a watcher of a live map costs a gateway. It starts a data node and a gateway"
-          + " with the heap that a container of 1 GiB gives it, has people watch an event, each on"
-          + " a connection of their own, and holds and releases seats beside them. Then all leave"
-          + " at once.",
-      "The gateway may open two files a watcher for a moment (ulimit -n)."
+      "Measures a gateway's cost per live map watcher. Starts a data node, and a gateway with the heap that it would have in a 1 GiB container. Watchers follow an event, each on its own connection, while seats are held and released. Then all disconnect at once.",
+      "The gateway may briefly use two file descriptors per watcher (check ulimit -n)."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:everybody was told of the last change, a watcher took at most 15 KB of heap, and the"
-          + " gateway wrote nothing into its log when they left",
-      "1:not so",
-      "2:the command was not called right, or the node or the gateway did not work"
+      "0:every watcher received the last change and used at most 15 KB of heap, and the gateway logged nothing when they disconnected",
+      "1:a target was missed",
+      "2:invalid usage, or the node or the gateway failed"
     })
 public final class WatchersBenchCommand implements Callable<Integer> {
   @Option(
       names = "--watchers",
       defaultValue = "9000",
-      description = "How many watch (default: ${DEFAULT-VALUE}).")
+      description = "Number of watchers (default: ${DEFAULT-VALUE}).")
   private int watchers;
 
   @Option(
       names = "--seconds",
       defaultValue = "20",
-      description = "How long it sells beside them (default: ${DEFAULT-VALUE}).")
+      description = "How long to sell while they watch (default: ${DEFAULT-VALUE}).")
   private int seconds;
 
   @Option(
       names = "--json",
-      description = "Prints the figures as one JSON line; all else goes to standard error.")
+      description = "Prints the results as one JSON line; other output goes to standard error.")
   private boolean json;
 
   @Override

@@ -4,7 +4,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.Locale;
 
 /**
- * What many watchers cost a gateway.
+ * The gateway resources used by many watchers.
  *
  * @param logBytes what it wrote into its log when all left at once
  * @param alive whether it still ran afterwards

@@ -1,4 +1,6 @@
-/** The commands that measure a node or a cluster. */
+/**
+ * Commands that benchmark a node or a cluster.
+ */
 @NullMarked
 package io.seatkeeper.testbed.bench;
 

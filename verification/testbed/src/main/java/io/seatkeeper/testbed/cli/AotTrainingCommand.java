@@ -25,14 +25,15 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 
 /**
- * Sells a small house on a node in this very process, so that the JDK sees, and can keep for later
- * starts, what a node and its fans use. The {@code seatkeeper} script runs it after a build.
+ * The training run for the JDK's AOT cache. Sells a small venue on an in-process node, so that the
+ * JDK can cache the code that a node and its simulated buyers use. The {@code seatkeeper} script
+ * runs it after a build.
  */
 @Command(
     name = "prepare",
     hidden = true,
     mixinStandardHelpOptions = true,
-    description = "Sells a small house in this process: a training run for the JDK's cache.")
+    description = "Sells a small venue in this process, as a training run for the JDK's AOT cache.")
 public final class AotTrainingCommand implements Callable<Integer> {
   private static final String NAME = "training";
   private static final int FANS = 50;

@@ -30,15 +30,14 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Runs a cluster on this machine: a process a node, each started again when it ends, and"
-          + " HAProxy in front of them where it is installed.",
-      "Between the nodes nothing is encrypted: this is for trying and testing.",
-      "q or Ctrl-C ends all of them in order."
+      "Runs a cluster on this machine: one process per node, each restarted when it exits, with HAProxy in front if it is installed.",
+      "Traffic between the nodes is not encrypted. Use this for evaluation and testing only.",
+      "Press q or Ctrl-C to shut everything down cleanly."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:ended in order",
-      "2:the command was not called right, or the cluster did not start"
+      "0:clean shutdown",
+      "2:invalid usage, or the cluster did not start"
     })
 public final class ClusterCommand implements Callable<Integer> {
   private static final long REDRAW_MILLIS = 500;
@@ -47,27 +46,26 @@ public final class ClusterCommand implements Callable<Integer> {
   @Option(
       names = "--nodes",
       defaultValue = "3",
-      description = "How many nodes (default: ${DEFAULT-VALUE}).")
+      description = "Number of nodes (default: ${DEFAULT-VALUE}).")
   private int nodes;
 
   @Option(
       names = "--shards",
       defaultValue = "2",
-      description = "How many shards events are spread over (default: ${DEFAULT-VALUE}).")
+      description = "Number of shards to spread events over (default: ${DEFAULT-VALUE}).")
   private int shards;
 
   @Option(
       names = "--port",
       defaultValue = "8080",
       description =
-          "Where HAProxy listens; the nodes answer on the next free ports (default:"
-              + " ${DEFAULT-VALUE}).")
+          "HAProxy's port; the nodes listen on the next free ports (default: ${DEFAULT-VALUE}).")
   private int port;
 
   @Option(
       names = "--data",
       paramLabel = "DIR",
-      description = "Where the cluster keeps everything (default: a temporary folder).")
+      description = "Directory for all cluster data (default: a temporary directory).")
   private @Nullable Path data;
 
   @Option(
@@ -75,8 +73,7 @@ public final class ClusterCommand implements Callable<Integer> {
       paramLabel = "SECONDS",
       defaultValue = "0",
       description =
-          "How long a node that has ended stays away before it is started again, to see what"
-              + " happens meanwhile (default: ${DEFAULT-VALUE}).")
+          "Delay before a node that has exited is restarted, to observe the outage (default: ${DEFAULT-VALUE}).")
   private int restartAfter;
 
   @Option(
@@ -89,15 +86,14 @@ public final class ClusterCommand implements Callable<Integer> {
   @Option(
       names = "--webhook",
       paramLabel = "URL",
-      description = "With --monitoring: where alerts go instead.")
+      description = "With --monitoring: sends alerts to this URL instead.")
   private @Nullable URI webhook;
 
   @Option(
       names = "--build",
       paramLabel = "JAR",
       description =
-          "Another build for the nodes to run, until 'admin upgrade' gives them one (default: this"
-              + " program).")
+          "Build for the nodes to run until 'admin upgrade' assigns another (default: this program).")
   private @Nullable Path build;
 
   @Override
@@ -152,12 +148,12 @@ public final class ClusterCommand implements Callable<Integer> {
       return;
     }
     if (!monitoring) {
-      throw new CommandException(ExitCode.USAGE, "--webhook is for --monitoring: give both.");
+      throw new CommandException(ExitCode.USAGE, "--webhook requires --monitoring.");
     }
     String scheme = webhook.getScheme();
     if (webhook.getHost() == null || !("http".equals(scheme) || "https".equals(scheme))) {
       throw new CommandException(
-          ExitCode.USAGE, "--webhook: " + webhook + " is no URL like http://host:port/path.");
+          ExitCode.USAGE, "--webhook: " + webhook + " is not a valid URL. Use the form http://host:port/path.");
     }
   }
 

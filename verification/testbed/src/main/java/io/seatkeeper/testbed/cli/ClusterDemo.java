@@ -27,7 +27,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** One demonstration on a cluster: an event for each shard, all sold at once, nodes killed. */
+/**
+ * A demo run on a cluster: sells one event per shard concurrently while nodes are killed.
+ */
 final class ClusterDemo {
   private static final String CHART = "demo";
   private static final int EVENTS_TRIED = 1_000;

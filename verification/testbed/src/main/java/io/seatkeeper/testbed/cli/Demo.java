@@ -26,7 +26,9 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** One demonstration: a node in a process of its own, an event on it, fans who buy it. */
+/**
+ * A demo run: a node in its own process, one event, and simulated buyers.
+ */
 final class Demo {
   private static final String CHART = "demo";
   private static final int EVENTS_TRIED = 1_000;

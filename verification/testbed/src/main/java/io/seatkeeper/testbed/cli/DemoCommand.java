@@ -13,23 +13,23 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Shows a house selling out to simulated fans, on a node or a cluster of its own. */
+/**
+ * Demonstrates an event selling out to simulated buyers, on a node or cluster that it starts.
+ */
 @Command(
     name = "demo",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Starts a node, puts an arena on sale and sends simulated fans: the doors open after five"
-          + " seconds, then watch the map sell out, and try to win two seats on its page.",
-      "While it runs, k kills the node with SIGKILL and starts it again, and q quits.",
-      "With --nodes it does so on a cluster on this machine, selling an event for each shard at"
-          + " once: k then kills the leader of a shard, of each in turn."
+      "Starts a node, puts an arena on sale and runs simulated buyers. The sale opens after five seconds: watch the map sell out, and try to get two seats on the event's page.",
+      "While it runs, press k to kill the node with SIGKILL and restart it, or q to quit.",
+      "With --nodes, it runs a cluster on this machine and sells one event per shard concurrently; k then kills each shard's leader in turn."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:all went well",
-      "1:the count from the outside is not right, or not everything was sold in time",
-      "2:the command was not called right"
+      "0:success",
+      "1:client-side verification failed, or the sale did not sell out in time",
+      "2:invalid usage"
     })
 public final class DemoCommand implements Callable<Integer> {
   private static final int USUAL_PORT = 8080;
@@ -40,85 +40,80 @@ public final class DemoCommand implements Callable<Integer> {
   @Option(
       names = "--chart",
       paramLabel = "FILE",
-      description = "A drawing to sell, Seats.io's or pretix' format (default: the arena).")
+      description = "Seating chart to sell, in Seats.io or pretix format (default: the arena).")
   private @Nullable Path chart;
 
   @Option(
       names = "--fans",
-      description = "How many fans (default: 3000; with --waiting-room 20000).")
+      description = "Number of simulated buyers (default: 3000, or 20000 with --waiting-room).")
   private @Nullable Integer fans;
 
   @Option(
       names = "--waiting-room",
       description =
-          "Has everybody come through a waiting room: people join, a draw puts them in order, and"
-              + " the sale lets them in. Join them in a browser before the doors open.")
+          "Sends all buyers through a waiting room: they join the queue, a draw sets their order, and they are admitted to the sale. You can join in a browser before the sale opens.")
   private boolean waitingRoom;
 
   @Option(
       names = "--port",
-      description = "Where the node answers (default: " + USUAL_PORT + ", or a free one).")
+      description = "The node's port (default: " + USUAL_PORT + ", or a free one).")
   private @Nullable Integer port;
 
   @Option(
       names = "--seconds",
       description =
-          "How long selling out should take (default: 60); with --exit-when-sold-out, the most it"
-              + " may take (default: 300).")
+          "Target time to sell out (default: 60). With --exit-when-sold-out, the time limit (default: 300).")
   private @Nullable Long seconds;
 
   @Option(
       names = "--data",
       paramLabel = "DIR",
       description =
-          "The node's data directory, or the cluster's folder, kept (default: a temporary one).")
+          "Data directory of the node or cluster, kept after exit (default: a temporary directory).")
   private @Nullable Path data;
 
   @Option(
       names = "--exit-when-sold-out",
       description =
-          "Sells as fast as it goes, with short holds, prints the report as one JSON line and"
-              + " ends.")
+          "Sells as fast as possible with short holds, prints the report as one JSON line and exits.")
   private boolean exitWhenSoldOut;
 
   @Option(
       names = "--nodes",
       defaultValue = "1",
-      description = "How many nodes (default: ${DEFAULT-VALUE}).")
+      description = "Number of nodes (default: ${DEFAULT-VALUE}).")
   private int nodes;
 
   @Option(
       names = "--shards",
-      description = "With --nodes: how many shards, and as many events (default: 1).")
+      description = "With --nodes: number of shards, each with one event (default: 1).")
   private @Nullable Integer shards;
 
   @Option(
       names = "--kill-every",
       paramLabel = "SECONDS",
       description =
-          "With --nodes: kills a node drawn at random with SIGKILL each so many seconds, and starts"
-              + " it again.")
+          "With --nodes: kills a random node with SIGKILL at this interval and restarts it.")
   private @Nullable Long killEvery;
 
   @Option(
       names = "--seed",
       defaultValue = "1",
-      description = "The seed of --kill-every (default: ${DEFAULT-VALUE}).")
+      description = "Random seed for --kill-every (default: ${DEFAULT-VALUE}).")
   private long seed;
 
   @Option(
       names = "--history",
       paramLabel = "FILE",
       description =
-          "Writes what each fan asked and saw, for 'check'; with several events to a file each,"
-              + " FILE.EVENT. Whoever buys on the page meanwhile is not in it.")
+          "Records each buyer's requests and responses for 'check'. With several events, writes one file per event, FILE.EVENT. Purchases made on the page are not recorded.")
   private @Nullable Path history;
 
   @Option(
       names = "--pages",
       paramLabel = "FOLDER",
       hidden = true,
-      description = "Shows the pages as they are in this folder: for developers, who edit them.")
+      description = "Serves the pages from this directory, for developers who are editing them.")
   private @Nullable Path pages;
 
   @Override
@@ -137,7 +132,7 @@ public final class DemoCommand implements Callable<Integer> {
     if (nodes < 1 || shards != null || killEvery != null) {
       throw new CommandException(
           ExitCode.USAGE,
-          "--shards and --kill-every are for clusters: say --nodes with a number above 1 too.");
+          "--shards and --kill-every are for clusters: also set --nodes to more than 1.");
     }
     Demo.Options options =
         new Demo.Options(
@@ -172,7 +167,7 @@ public final class DemoCommand implements Callable<Integer> {
       return Files.readAllBytes(chart);
     } catch (IOException e) {
       throw new CommandException(
-          ExitCode.USAGE, "The drawing " + chart + " cannot be read: " + e.getMessage(), e);
+          ExitCode.USAGE, "The seating chart " + chart + " cannot be read: " + e.getMessage(), e);
     }
   }
 }

@@ -6,7 +6,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 
-/** The waiting room of a demonstration: there is time to join it by hand, and not much to wait. */
+/**
+ * The demo's waiting room, timed so that a user can join by hand without waiting long.
+ */
 final class DemoWaitingRoom {
   static final int USUAL_FANS = 20_000;
 

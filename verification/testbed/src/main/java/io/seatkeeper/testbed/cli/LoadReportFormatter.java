@@ -6,7 +6,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.StringJoiner;
 
-/** A sale in words for people. */
+/**
+ * Formats the results of a sale as human-readable text.
+ */
 public final class LoadReportFormatter {
   private static final int BAR = 40;
 

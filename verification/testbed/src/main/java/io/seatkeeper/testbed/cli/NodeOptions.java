@@ -4,13 +4,16 @@ import java.net.URI;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** The options that name a running node, or the nodes of one cluster, and the key that opens it. */
+/**
+ * Command-line options that identify a running node, or the nodes of one cluster, and the key to
+ * access it.
+ */
 final class NodeOptions {
   @Option(
       names = "--url",
       required = true,
       split = ",",
-      description = "The node, http://host:port; several of one cluster with commas, or repeated.")
+      description = "Node URL, http://host:port. For several nodes of one cluster, separate with commas or repeat the option.")
   private List<URI> urls = List.of();
 
   @Option(

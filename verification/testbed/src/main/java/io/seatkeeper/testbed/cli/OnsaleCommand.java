@@ -17,21 +17,21 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Sends simulated fans to events and counts from the outside what they were sold. */
+/**
+ * Runs simulated buyers against events and verifies their purchases from the client side.
+ */
 @Command(
     name = "onsale",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Sends simulated fans to events over HTTP: they choose, collide, ask for the best, change"
-          + " their minds, come back and book, until everything is sold or the time is up.",
-      "Then counts from the outside: every acknowledged booking is there, nothing is sold twice.",
-      "Several events are sold at once, and fans and connections shared out among them.",
-      "The events must belong to a test workspace, and nobody should expect to get their seats"
-          + " back."
+      "Runs simulated buyers against events over HTTP. They pick seats, compete for them, request best available, change their minds, return and book until everything is sold or time runs out.",
+      "Then verifies from the client side that every acknowledged booking exists and nothing was sold twice.",
+      "Several events are sold concurrently, with buyers and connections divided among them.",
+      "The events must belong to a test workspace. Booked seats are not released afterwards."
     },
     exitCodeListHeading = "%nExit codes:%n",
-    exitCodeList = {"0:the count is right", "1:it is not", "2:the command was not called right"})
+    exitCodeList = {"0:verification passed", "1:verification failed", "2:invalid usage"})
 public final class OnsaleCommand implements Callable<Integer> {
   @Mixin private NodeOptions target = new NodeOptions();
 
@@ -39,51 +39,50 @@ public final class OnsaleCommand implements Callable<Integer> {
       names = "--event",
       required = true,
       split = ",",
-      description = "The event's key; several with commas, or repeated: all are sold at once.")
+      description = "The event's key. To sell several events at once, separate with commas or repeat the option.")
   private List<String> events = List.of();
 
   @Option(
       names = "--fans",
       defaultValue = "1000",
-      description = "How many fans (default: ${DEFAULT-VALUE}).")
+      description = "Number of simulated buyers (default: ${DEFAULT-VALUE}).")
   private int fans;
 
   @Option(
       names = "--seconds",
       defaultValue = "300",
-      description = "When to stop although something is left (default: ${DEFAULT-VALUE}).")
+      description = "Time limit; the run stops even if seats remain (default: ${DEFAULT-VALUE}).")
   private long seconds;
 
   @Option(
       names = "--pace",
       paramLabel = "SECONDS",
       defaultValue = "0",
-      description = "How long selling out should take; 0 for as fast as it goes (the default).")
+      description = "Target time to sell out; 0 means as fast as possible (the default).")
   private long pace;
 
   @Option(
       names = "--connections",
-      description = "The most connections the fans share (default: each fan has one).")
+      description = "Maximum number of connections shared by the buyers (default: one per buyer).")
   private @Nullable Integer connections;
 
   @Option(
       names = "--seed",
       defaultValue = "1",
-      description = "The seed of what fans choose (default: ${DEFAULT-VALUE}).")
+      description = "Random seed for the buyers' choices (default: ${DEFAULT-VALUE}).")
   private long seed;
 
   @Option(
       names = "--history",
       paramLabel = "FILE",
       description =
-          "Writes what each fan asked and saw, as JSON lines; with several events to a file each,"
-              + " FILE.EVENT.")
+          "Records each buyer's requests and responses as JSON lines. With several events, writes one file per event, FILE.EVENT.")
   private @Nullable Path history;
 
   @Option(
       names = "--json",
       paramLabel = "FILE",
-      description = "Writes the report, as one JSON object.")
+      description = "Writes the report as one JSON object.")
   private @Nullable Path json;
 
   @Override

@@ -6,7 +6,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How far a search through seeds is: a bar that moves on a terminal, a line now and then elsewhere.
+ * Shows the progress of a seed search: a progress bar on a terminal, an occasional line otherwise.
  */
 final class SeedProgressBar implements AutoCloseable {
   private static final int BAR = 30;

@@ -24,63 +24,62 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Runs seeded worlds in which everything goes wrong, and checks every promise after every step. */
+/**
+ * Runs seeded simulations with fault injection and checks every invariant after every step.
+ */
 @Command(
     name = "simulate",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Runs whole clusters in memory, each from a seed: replicas behind logs that lose their end,"
-          + " machines that die, clocks that jump, groups that move, clients who ask twice.",
-      "After every step every promise is checked and replicas are compared. The same seed is the"
-          + " same world: a failure is seen again with --seed.",
-      "With --broken, deliberately broken engines are made from this checkout's sources, and must"
-          + " be caught."
+      "Simulates whole clusters in memory, each from a seed, with lost log tails, machine crashes, clock jumps, group moves and duplicate requests.",
+      "After every step, all invariants are checked and the replicas are compared. Runs are deterministic: reproduce a failure with --seed.",
+      "With --broken, builds deliberately broken engines (mutants) from this checkout's sources and checks that they are caught."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:every promise held, or every broken engine was caught",
-      "1:not so",
-      "2:the command was not called right"
+      "0:every invariant held, or every broken engine was caught",
+      "1:an invariant was violated, or a broken engine was not caught",
+      "2:invalid usage"
     })
 public final class SimulateCommand implements Callable<Integer> {
   private static final long DEFAULT_SEEDS = 100;
   private static final long MILLIS_A_MINUTE = 60_000;
   private static final long NANOS_A_MILLI = 1_000_000;
 
-  @Option(names = "--seed", description = "The first seed, and the only one without --seeds.")
+  @Option(names = "--seed", description = "The first seed. Without --seeds, only this seed runs.")
   private @Nullable Long seed;
 
   @Option(
       names = "--seeds",
-      description = "How many seeds (default: 100, or as many as --minutes allows).")
+      description = "Number of seeds (default: 100, or as many as --minutes allows).")
   private @Nullable Long seeds;
 
-  @Option(names = "--minutes", description = "After how many minutes no further seed begins.")
+  @Option(names = "--minutes", description = "Starts no new seed after this many minutes.")
   private @Nullable Integer minutes;
 
   @Option(
       names = "--steps",
       defaultValue = "5000",
-      description = "Commands each world applies, at least (default: ${DEFAULT-VALUE}).")
+      description = "Minimum number of commands per simulation (default: ${DEFAULT-VALUE}).")
   private int steps;
 
   @Option(
       names = "--replicas",
       defaultValue = "3",
-      description = "Machines in each world (default: ${DEFAULT-VALUE}).")
+      description = "Number of machines per simulation (default: ${DEFAULT-VALUE}).")
   private int replicas;
 
   @Option(
       names = "--objects",
       defaultValue = "200",
-      description = "Places in each world, at least (default: ${DEFAULT-VALUE}).")
+      description = "Minimum number of places per simulation (default: ${DEFAULT-VALUE}).")
   private int objects;
 
   @Option(
       names = "--broken",
       paramLabel = "NAME",
-      description = "Hunts a broken engine, or 'all' of them; needs a checkout and a JDK.")
+      description = "Runs against the named broken engine, or 'all' of them. Requires a checkout and a JDK.")
   private @Nullable String broken;
 
   @Override
@@ -190,7 +189,7 @@ public final class SimulateCommand implements Callable<Integer> {
       }
     } catch (ExecutionException e) {
       throw new CommandException(
-          ExitCode.USAGE, "The broken engines cannot be made: " + e.getMessage(), e);
+          ExitCode.USAGE, "The broken engines cannot be built: " + e.getMessage(), e);
     }
     System.out.printf("%d of %d broken engines caught%n", engines.size() - escaped, engines.size());
     return escaped == 0 ? ExitCode.WELL : ExitCode.NOT_VERIFIED;

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Where a command shows how it goes: lines that are drawn over on a terminal, plain lines every
- * other second elsewhere.
+ * A command's progress display: lines redrawn in place on a terminal, plain lines every two
+ * seconds otherwise.
  */
 final class TerminalDisplay {
   private static final long PLAIN_EVERY_MILLIS = 2_000;

@@ -9,9 +9,11 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Single keys from standard input, without waiting for Enter where that is a terminal.
+ * Reads single key presses from standard input, without waiting for Enter if it is a terminal.
  *
- * <p>Line buffering is switched off by the program {@code stty}; without it keys arrive with Enter.
+ *
+ * <p>It turns off line buffering with {@code stty}. Without that program, keys arrive only after
+ * Enter.
  */
 final class TerminalKeyReader implements AutoCloseable {
   private static final int WAITING_KEYS = 64;

@@ -1,4 +1,6 @@
-/** The commands that show, sell out and simulate, and what they draw on the screen. */
+/**
+ * The demo, load test and simulation commands, and their terminal output.
+ */
 @NullMarked
 package io.seatkeeper.testbed.cli;
 

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The program's {@code admin} in a process of its own, on the same Java.
+ * The result of running the {@code admin} command in a separate process, on the same Java runtime.
  *
  * @param exitCode one of {@link ExitCode}
  * @param words what it said, on one line

@@ -12,8 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Somebody else's program that ends with this one, however this one ends: a shell beside it waits
- * for the end of a pipe that this program holds.
+ * A third-party process that ends with this program, however this program ends. A companion shell
+ * waits for EOF on a pipe that this program holds open.
  */
 public final class AttachedProcess implements ProcessSupervisor.Child, ShutdownCleanup.Part {
   private static final long END_SECONDS = 5;

@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** A cluster in words for people. */
+/**
+ * Formats a cluster's status as human-readable text.
+ */
 public final class ClusterStatusFormatter {
   private ClusterStatusFormatter() {}
 

@@ -6,14 +6,15 @@ import java.lang.management.ManagementFactory;
 import java.util.List;
 
 /**
- * The configuration of an HAProxy in front of a cluster on this machine.
+ * The configuration of HAProxy in front of a local cluster.
  *
- * <p>A request is sent to another node only while none has seen it: what breaks later is the
- * client's to ask again, with its key. The feed of a map does not end, and a node says something on
- * it every ten seconds. How many connections fit HAProxy finds out by itself: a number above what
- * the machine allows would keep it from starting. Watchers get three quarters of what fits, so that
- * buyers are always answered. Connections to the nodes are reused in a crowd too, for the reason
- * that {@code deploy/haproxy/haproxy.cfg} gives.
+ *
+ * <p>A request is sent to another node only if no node has seen it; after any later failure the
+ * client must retry with its idempotency key. A map's live feed never ends, and the node writes to
+ * it every ten seconds. HAProxy determines the connection limit itself, because a value above the
+ * machine's limit would prevent it from starting. Watchers get three quarters of the limit, so
+ * that buyers are always served. Connections to the nodes are reused even under heavy load, for
+ * the reason given in {@code deploy/haproxy/haproxy.cfg}.
  */
 final class HaproxyConfig {
   /** Where nobody says how many files a process may open. */

@@ -5,7 +5,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** HAProxy as a process that ends with this program. */
+/**
+ * An HAProxy process that ends with this program.
+ */
 final class HaproxyProcess {
   private HaproxyProcess() {}
 

@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The file that {@code serve} writes the first start's keys to. */
+/**
+ * The file to which {@code serve} writes the keys on its first start.
+ */
 public final class KeysFile {
   private static final String SECRET_KEY_PREFIX = "sk_";
 

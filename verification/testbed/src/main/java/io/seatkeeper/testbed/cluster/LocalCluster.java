@@ -22,11 +22,12 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster of real processes on this machine, each under a {@link ProcessSupervisor}, with HAProxy
- * in front where it is installed.
+ * A cluster of real processes on this machine, each under a {@link ProcessSupervisor}, with
+ * HAProxy in front if it is installed.
  *
- * <p>Its folder holds all of it: a folder a node, the keys, HAProxy's configuration. What is
- * started on a folder that was used before is the same cluster again.
+ *
+ * <p>One directory holds all its state: a subdirectory per node, the keys and HAProxy's
+ * configuration. Starting on a previously used directory resumes the same cluster.
  */
 public final class LocalCluster implements ShutdownCleanup.Part {
   private static final long READY_MILLIS = 120_000;

@@ -11,7 +11,9 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Looks at a cluster four times a second: at its processes, and at what its nodes say. */
+/**
+ * Polls a local cluster's processes and node status four times per second.
+ */
 final class LocalClusterPoller implements AutoCloseable {
   private static final long LOOK_MILLIS = 250;
   private static final long WAIT_MILLIS = 20;

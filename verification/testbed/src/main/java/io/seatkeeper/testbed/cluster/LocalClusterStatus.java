@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** A cluster on this machine at one moment: its processes and what its nodes say. */
+/**
+ * The status of a local cluster at one moment: its processes and what its nodes report.
+ */
 public record LocalClusterStatus(List<Member> members) {
   /** One node. */
   public record Member(

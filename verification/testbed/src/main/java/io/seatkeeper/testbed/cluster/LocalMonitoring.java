@@ -21,8 +21,8 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Prometheus and Alertmanager beside a cluster on this machine, each under a {@link
- * ProcessSupervisor}, with the alert rules that operators get. Only this machine reaches them.
+ * Runs Prometheus and Alertmanager for a local cluster, each under a {@link ProcessSupervisor},
+ * with the alert rules shipped to operators. Both are reachable only from this machine.
  */
 public final class LocalMonitoring implements ShutdownCleanup.Part {
   private static final String HOST = "127.0.0.1";

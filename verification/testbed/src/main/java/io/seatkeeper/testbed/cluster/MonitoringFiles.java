@@ -12,8 +12,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The files that Prometheus and Alertmanager start from: those of {@code deploy/monitoring}, and
- * beside them the ones that say where this cluster is.
+ * The configuration files of Prometheus and Alertmanager: those in {@code deploy/monitoring}, plus
+ * files with this cluster's addresses.
  */
 final class MonitoringFiles {
   /** What operators get and this program brings along, word for word. */

@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts a supervised node anew when another build is named for it, which {@code admin upgrade}
- * does in another process.
+ * Restarts a supervised node when it is assigned another build, which {@code admin upgrade} does
+ * from another process.
  */
 final class NodeBuildWatcher implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(NodeBuildWatcher.class);

@@ -2,7 +2,9 @@ package io.seatkeeper.testbed.cluster;
 
 import java.util.SplittableRandom;
 
-/** Which node is killed next, and when: one drawn from a seed, each so many seconds. */
+/**
+ * The schedule for killing nodes: at a fixed interval, one node chosen from a seed.
+ */
 public final class NodeKillSchedule {
   private final long everyMillis;
   private final SplittableRandom random;

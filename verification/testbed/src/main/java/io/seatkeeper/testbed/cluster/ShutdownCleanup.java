@@ -4,8 +4,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * What must be ended when a command is done or the program is told to stop, whichever comes first:
- * the last that was added first, each once.
+ * Cleanup actions that run when a command finishes or the program is told to stop, whichever comes
+ * first. Each runs once, in reverse order of registration.
  */
 public final class ShutdownCleanup implements AutoCloseable {
   private final Deque<Part> parts = new ArrayDeque<>();

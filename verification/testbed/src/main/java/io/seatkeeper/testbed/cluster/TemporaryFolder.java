@@ -11,7 +11,9 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import org.jspecify.annotations.Nullable;
 
-/** A folder that is deleted with everything in it when it is closed. */
+/**
+ * A directory that is deleted recursively when it is closed.
+ */
 public record TemporaryFolder(Path path) implements ShutdownCleanup.Part {
 
   public static TemporaryFolder create(String prefix) {

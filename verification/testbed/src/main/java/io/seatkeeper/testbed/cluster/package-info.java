@@ -1,5 +1,5 @@
 /**
- * A cluster on this machine: its nodes, load balancer and monitoring, each in a process of its own.
+ * A local cluster: nodes, load balancer and monitoring, each in its own process.
  */
 @NullMarked
 package io.seatkeeper.testbed.cluster;

@@ -17,7 +17,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The nodes' HTTP library with nothing behind it, on all cores: shows what HTTP itself costs. */
+/**
+ * The nodes' HTTP library with no application logic, running on all cores. Shows the cost of HTTP
+ * alone.
+ */
 public final class BaselineHttpPeer extends VerticleBase {
   private static final int BACKLOG = 8192;
 

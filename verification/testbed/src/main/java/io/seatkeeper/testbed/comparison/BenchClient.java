@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.SplittableRandom;
 
-/** One client: it does a piece of work again and again, one request after the other. */
+/**
+ * A benchmark client that repeats one workload, one request at a time.
+ */
 final class BenchClient {
   private static final byte[] NOTHING = {};
 

@@ -7,8 +7,8 @@ import java.nio.channels.SocketChannel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How clients talk to a system: requests as bytes, and what the last answer meant. Used by one
- * thread; a request is to be sent before the next one is made.
+ * The client protocol of a benchmarked system: encodes requests and interprets the last response.
+ * Single-threaded; each request must be sent before the next is encoded.
  */
 interface BenchProtocol extends ResponseParser {
   /** Makes a new connection ready; it still waits for answers. */

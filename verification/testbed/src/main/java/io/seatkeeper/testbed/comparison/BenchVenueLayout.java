@@ -5,7 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 
-/** The houses that every system has: 500 rows of 100 seats, the best in front. */
+/**
+ * The venue layout used by every system: 500 rows of 100 seats, with the best seats at the front.
+ */
 enum BenchVenueLayout {
   /** Seats are chosen one by one. */
   SHOW("show"),

@@ -1,6 +1,8 @@
 package io.seatkeeper.testbed.comparison;
 
-/** What every system is asked to do. */
+/**
+ * The workloads that every system runs.
+ */
 public enum BenchWorkload {
   RANDOM2("random2", "two seats chosen by chance out of 50,000, held and released"),
   BEST_AVAILABLE2("bestAvailable2", "the best two seats of one event, held and released"),

@@ -16,7 +16,10 @@ import java.net.http.HttpClient;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Nodes as {@code serve} starts them: with both of the JVM's compilers, however many they are. */
+/**
+ * Seatkeeper nodes as {@code serve} starts them: with both JIT compilers, regardless of the number
+ * of nodes.
+ */
 final class BenchmarkedSeatkeeper implements BenchmarkedSystem {
   private static final int MAX_OBJECTS = 100;
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * A system on a folder of its own, whose clients ask one server.
+ * A benchmarked system with its own directory, whose clients all connect to one server.
  *
  * @param servers that one, and those that keep its copies
  * @param dialects makes what talks to it

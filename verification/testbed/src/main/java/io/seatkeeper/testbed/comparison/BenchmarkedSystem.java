@@ -4,7 +4,9 @@ import io.seatkeeper.testbed.cluster.ShutdownCleanup;
 import java.net.InetSocketAddress;
 import java.util.List;
 
-/** A system that was started, with all houses in it. */
+/**
+ * A running system under benchmark, loaded with all venues.
+ */
 interface BenchmarkedSystem extends ShutdownCleanup.Part {
   BenchmarkedSystemKind kind();
 

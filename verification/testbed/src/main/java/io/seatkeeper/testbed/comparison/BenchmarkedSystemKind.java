@@ -1,6 +1,8 @@
 package io.seatkeeper.testbed.comparison;
 
-/** Who is measured. */
+/**
+ * The systems that can be benchmarked.
+ */
 public enum BenchmarkedSystemKind {
   POSTGRES("postgres"),
   /** With two standbys; a change is answered when one of them has it on disk, too. */

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Has several systems do the same work in turn, in short windows: what changes with time (the disk,
- * the machine's other work) meets all of them.
+ * Runs the same workload on several systems in alternating short windows, so that variation over
+ * time (the disk, other load on the machine) affects all of them.
  */
 public final class ComparisonBench {
   private static final long FIRST_NUMBER = 1;

@@ -11,11 +11,13 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Clients of one system, all on the thread that calls: each asks again as soon as it is answered,
- * or all of them together ask so often a second, whatever the system does.
+ * Generates load on one system from the calling thread. In closed-loop mode each client sends its
+ * next request as soon as it has a response; in open-loop mode the clients send at a fixed total
+ * rate, whatever the system does.
  *
- * <p>Where there are fewer connections than clients, they wait in line for one, first come, first
- * served; this wait counts.
+ *
+ * <p>If there are fewer connections than clients, clients queue for one in FIFO order, and the
+ * wait counts towards latency.
  */
 final class ComparisonLoadGenerator
     implements AutoCloseable, NonBlockingConnectionPool.Listener<BenchClient> {

@@ -11,7 +11,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
 
-/** What was measured: medians of each system's windows. */
+/**
+ * The results of the comparison: the medians of each system's windows.
+ */
 public final class ComparisonReport {
   private final Map<Run, List<Window>> windows = new LinkedHashMap<>();
 

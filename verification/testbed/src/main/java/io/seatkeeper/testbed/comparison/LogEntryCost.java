@@ -1,8 +1,8 @@
 package io.seatkeeper.testbed.comparison;
 
 /**
- * What all nodes together spend on one log entry, with the requests in it; all 0 for a system that
- * does not count entries.
+ * The cost of one log entry and its requests, summed over all nodes. All values are 0 for a system
+ * that does not count entries.
  *
  * @param millis of processor time
  * @param switches how often a thread waited for another one, the disk or the network

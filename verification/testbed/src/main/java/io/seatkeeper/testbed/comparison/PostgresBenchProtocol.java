@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * PostgreSQL's protocol, version 3: statements are prepared once a connection, parameters are
- * binary, and each request is one round trip that is a transaction of its own.
+ * The PostgreSQL wire protocol, version 3. Statements are prepared once per connection, parameters
+ * are binary, and each request is one round trip and one transaction.
  */
 final class PostgresBenchProtocol implements BenchProtocol {
   static final String USER = "postgres";

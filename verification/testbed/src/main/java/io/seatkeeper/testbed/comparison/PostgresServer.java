@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * PostgreSQL with a table of seats for each house, behind a pool of connections: more of them make
- * it slower.
+ * PostgreSQL with one table of seats per venue, behind a connection pool, because more connections
+ * make it slower.
  */
 final class PostgresServer {
   private static final int POOL = 16;

@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** What processes, and all that they have started, take of the processors. */
+/**
+ * The CPU time used by processes and all their descendants.
+ */
 public final class ProcessorTime {
   private final List<Long> pids;
   private final Map<ProcessHandle, Duration> before = new LinkedHashMap<>();

@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-/** Redis' protocol, with the scripts of a shop that keeps its seats there. */
+/**
+ * The Redis protocol, with the scripts of a shop that stores its seats in Redis.
+ */
 final class RedisBenchProtocol implements BenchProtocol {
   /** A key a seat, which ends by itself with the hold. */
   static final String HOLD =

@@ -13,7 +13,10 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Redis with its seats in keys, changed by scripts; each change is durable before its answer. */
+/**
+ * Redis with seats stored in keys and changed by scripts. Each change is durable before its
+ * response is sent.
+ */
 final class RedisServer {
   /** A house whose seats are all free, and one whose seats are all sold. */
   private static final String FILL =

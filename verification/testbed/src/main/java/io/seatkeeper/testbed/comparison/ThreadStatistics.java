@@ -12,7 +12,9 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/** What Linux says of the threads of some processes at one moment; elsewhere there are none. */
+/**
+ * Linux statistics for the threads of a set of processes at one moment. Empty on other systems.
+ */
 final class ThreadStatistics {
   private static final String WAITS = "voluntary_ctxt_switches:";
 

@@ -1,6 +1,6 @@
 /**
- * Seatkeeper beside what people would build instead: the same work for PostgreSQL, Redis and a bare
- * HTTP handler, in turn.
+ * Benchmarks Seatkeeper against typical home-grown alternatives: PostgreSQL, Redis and a bare HTTP
+ * handler run the same workload in turn.
  */
 @NullMarked
 package io.seatkeeper.testbed.comparison;

@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Checks everybody who was let in. */
+/**
+ * Verifies every admission from the queue.
+ */
 final class AdmissionOrderCheck {
   private static final int NAMED = 5;
 

@@ -28,21 +28,22 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Checks the draw of a waiting room, as anybody can. */
+/**
+ * Verifies the draw of a waiting room. Anyone can run it.
+ */
 @Command(
     name = "check-draw",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Checks the draw of an event's waiting room: who was in it, how its seed was made, and"
-          + " whether everybody who was let in had a place that was called. It needs no key.",
-      "The seed takes as long as one core of the node needed for it, divided by the cores here."
+      "Verifies the draw of an event's waiting room: who took part, how its seed was derived, and whether everyone admitted had a queue position that had been called. No API key is needed.",
+      "Verifying the seed takes as long as the node took to compute it on one core, divided by the number of cores on this machine."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:the draw is right",
-      "1:something is wrong with it, too little is proved, or your own place is not in line",
-      "2:the node does not answer, the event has no draw yet, or the file is none"
+      "0:the draw is valid",
+      "1:the draw is invalid, the evidence is insufficient, or your own entry is not in the queue",
+      "2:the node does not respond, the event has no draw yet, or the file is invalid"
     })
 public final class CheckDrawCommand implements Callable<Integer> {
 
@@ -52,7 +53,7 @@ public final class CheckDrawCommand implements Callable<Integer> {
       index = "0",
       arity = "0..1",
       paramLabel = "NODE_URL",
-      description = "The node, http://host:port.")
+      description = "Node URL, http://host:port.")
   private @Nullable URI node;
 
   @Parameters(index = "1", arity = "0..1", paramLabel = "EVENT", description = "The event's key.")
@@ -61,7 +62,7 @@ public final class CheckDrawCommand implements Callable<Integer> {
   @Option(
       names = "--line",
       paramLabel = "HASH",
-      description = "The line's hash that your page has kept: it must be the same.")
+      description = "The queue hash that your page saved. It must match the draw's.")
   private @Nullable String line;
 
   @ArgGroup(exclusive = false, multiplicity = "0..1")
@@ -69,42 +70,42 @@ public final class CheckDrawCommand implements Callable<Integer> {
 
   @Option(
       names = "--watch",
-      description = "Records the line until the draw has its seed, as a witness. Give --save, too.")
+      description = "Records the queue as a witness until the draw has its seed. Use with --save.")
   private boolean watch;
 
   @Option(
       names = "--witness",
       paramLabel = "FILE",
-      description = "Compares the draw with what --watch has saved.")
+      description = "Compares the draw with a recording saved by --watch.")
   private @Nullable Path witness;
 
   @Option(
       names = "--least-steps",
       paramLabel = "STEPS",
-      description = "The work that you ask of a seed without a beacon (${DEFAULT-VALUE}).")
+      description = "Minimum work required of a seed that has no beacon (default: ${DEFAULT-VALUE}).")
   private long leastSteps = SeedFairnessCheck.LEAST_STEPS;
 
   @Option(
       names = "--beacon-key",
       paramLabel = "KEY",
-      description = "The public key of a beacon that you trust, besides quicknet.")
+      description = "Public key of a beacon to trust in addition to quicknet.")
   private List<String> beaconKeys = new ArrayList<>();
 
   @Option(
       names = "--save",
       paramLabel = "FILE",
-      description = "Keeps all that the node shows of the draw in a file.")
+      description = "Saves the draw's public data to a file.")
   private @Nullable Path save;
 
   @Option(
       names = "--from",
       paramLabel = "FILE",
-      description = "Checks such a file, without a node.")
+      description = "Verifies a file written by --save, without contacting a node.")
   private @Nullable Path from;
 
   @Option(
       names = "--json",
-      description = "Prints the findings as one JSON line; all else goes to standard error.")
+      description = "Prints the findings as one JSON line; other output goes to standard error.")
   private boolean json;
 
   @Spec private @Nullable CommandSpec spec;
@@ -114,24 +115,24 @@ public final class CheckDrawCommand implements Callable<Integer> {
     @Option(
         names = "--slip",
         required = true,
-        description = "Your slip: says your place in line. With --batch, --leaf and --path.")
+        description = "Your hashed queue entry (slip), to show your queue position. Requires --batch, --leaf and --path.")
     private String slip = "";
 
-    @Option(names = "--batch", required = true, description = "The batch that you joined with.")
+    @Option(names = "--batch", required = true, description = "The batch in which you joined.")
     private int batch;
 
-    @Option(names = "--leaf", required = true, description = "Your number in it.")
+    @Option(names = "--leaf", required = true, description = "Your index in that batch.")
     private int leaf;
 
     @Option(
         names = "--path",
         required = true,
-        description = "What proves it; empty when you were alone in it.")
+        description = "Your entry's Merkle path; empty if you were alone in the batch.")
     private String path = "";
 
     @Option(
         names = "--receipt",
-        description = "What the node has signed for it, as your page says.")
+        description = "The node's signed receipt for your entry, as shown on your page.")
     private @Nullable String receipt;
   }
 
@@ -173,7 +174,7 @@ public final class CheckDrawCommand implements Callable<Integer> {
     }
     QueueJoinReceipt receipt = QueueJoinReceipt.of(own.receipt);
     if (receipt == null) {
-      throw wrong("--receipt is none: give it as your page shows it");
+      throw wrong("--receipt is not a valid receipt: enter it exactly as your page shows it");
     }
     return receipt;
   }
@@ -182,7 +183,7 @@ public final class CheckDrawCommand implements Callable<Integer> {
     if (read(file).getValue(WITNESS) instanceof JsonObject seen) {
       return seen;
     }
-    throw new DrawException(file + " has no witness: --watch with --save writes such a file.");
+    throw new DrawException(file + " has no witness recording. Create one with --watch and --save.");
   }
 
   private JsonObject data(PrintWriter talk) throws DrawException, InterruptedException {
@@ -190,7 +191,7 @@ public final class CheckDrawCommand implements Callable<Integer> {
       return read(from);
     }
     if (from != null || node == null || event == null) {
-      throw wrong("Say either NODE_URL and EVENT, or --from FILE.");
+      throw wrong("Specify either NODE_URL and EVENT, or --from FILE.");
     }
     try (PublicDrawClient client = new PublicDrawClient(node, event)) {
       JsonObject seen = watch ? new DrawRecorder(client, talk::println).watch(this::keep) : null;
@@ -210,7 +211,7 @@ public final class CheckDrawCommand implements Callable<Integer> {
     } catch (IOException e) {
       throw new DrawException(file + " cannot be read: " + e, e);
     } catch (DecodeException e) {
-      throw new DrawException(file + " is no file that --save has written.", e);
+      throw new DrawException(file + " is not a file written by --save.", e);
     }
   }
 
@@ -236,7 +237,7 @@ public final class CheckDrawCommand implements Callable<Integer> {
     try {
       return HashEncoding.bytes(text);
     } catch (IllegalArgumentException _) {
-      throw wrong(option + " is neither base64url nor hexadecimal: give it as you got it");
+      throw wrong(option + " is neither base64url nor hexadecimal: enter it exactly as you received it");
     }
   }
 

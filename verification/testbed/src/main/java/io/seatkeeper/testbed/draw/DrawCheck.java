@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All checks of a draw, one after the other.
+ * Runs all checks of a draw in sequence.
  *
  * @param kept the line's hash that somebody's page has kept; null for none
  * @param own somebody's own place; null for nobody's

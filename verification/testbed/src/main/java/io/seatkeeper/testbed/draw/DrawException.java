@@ -1,6 +1,8 @@
 package io.seatkeeper.testbed.draw;
 
-/** There is no draw to check; the message says why and what to do. */
+/**
+ * Thrown when there is no draw to check. The message gives the reason and the remedy.
+ */
 final class DrawException extends Exception {
   private static final long serialVersionUID = 1L;
 

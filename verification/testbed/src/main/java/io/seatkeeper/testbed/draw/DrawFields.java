@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the fields of what a node has answered; what is missing is an IllegalArgumentException. */
+/**
+ * Reads the fields of a node's response. A missing field causes an IllegalArgumentException.
+ */
 final class DrawFields {
 
   private DrawFields() {}

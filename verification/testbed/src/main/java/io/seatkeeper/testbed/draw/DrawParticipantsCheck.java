@@ -8,7 +8,9 @@ import java.util.Locale;
 import java.util.SortedSet;
 import java.util.function.Consumer;
 
-/** Checks who is in a draw, and that its seed was made from nothing else. */
+/**
+ * Verifies the participants of a draw, and that its seed was derived from nothing else.
+ */
 final class DrawParticipantsCheck {
   private final PublicDraw shown;
   private final PublicDraw.Draw draw;

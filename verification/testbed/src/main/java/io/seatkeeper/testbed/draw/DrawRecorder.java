@@ -10,7 +10,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Records a line while people join it, until its draws have their seeds. */
+/**
+ * Records a queue while people join it, until its draws have their seeds.
+ */
 final class DrawRecorder {
 
   private static final long EVERY_MILLIS = 1000;
@@ -90,7 +92,7 @@ final class DrawRecorder {
       }
       return !sawOpen && draws.stream().noneMatch(PublicDraw.Draw::awaitsSeed);
     } catch (ClassCastException | IllegalArgumentException e) {
-      throw new DrawException("This is no draw of a waiting room: " + e.getMessage(), e);
+      throw new DrawException("The data is not a waiting room draw: " + e.getMessage(), e);
     }
   }
 

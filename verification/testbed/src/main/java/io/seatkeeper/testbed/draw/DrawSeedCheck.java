@@ -13,7 +13,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Works the milestones of a seed out again, on all cores. */
+/**
+ * Recomputes the milestones of a seed's hash chain on all cores.
+ */
 final class DrawSeedCheck {
   private static final long TELL_NANOS = TimeUnit.SECONDS.toNanos(2);
 

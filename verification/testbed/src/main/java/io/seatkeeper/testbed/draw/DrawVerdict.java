@@ -6,7 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** What was checked of a draw, in that order. */
+/**
+ * The results of a draw's checks, in the order in which they ran.
+ */
 final class DrawVerdict {
 
   private final List<Finding> findings = new ArrayList<>();

@@ -4,7 +4,9 @@ import io.seatkeeper.core.command.Bytes;
 import java.util.Base64;
 import java.util.HexFormat;
 
-/** Bytes as the API writes them. */
+/**
+ * The API's text encoding of bytes.
+ */
 final class HashEncoding {
   private static final int HEX = 64;
 

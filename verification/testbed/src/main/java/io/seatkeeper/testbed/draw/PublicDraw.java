@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that everybody may know of a line whose first draw has closed.
+ * The public data of a queue whose first draw has closed.
  *
  * @param key checks receipts; empty where a node of an earlier release has answered
  * @param draws those that have closed, in their order
@@ -146,7 +146,7 @@ record PublicDraw(
           DrawFields.batches(data, "batches"),
           items(data, "entries").stream().map(PublicDraw::entry).toList());
     } catch (ClassCastException | IllegalArgumentException | DecodeException e) {
-      throw new DrawException("This is no draw of a waiting room: " + e.getMessage(), e);
+      throw new DrawException("The data is not a waiting room draw: " + e.getMessage(), e);
     }
   }
 

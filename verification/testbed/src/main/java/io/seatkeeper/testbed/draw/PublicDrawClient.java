@@ -14,7 +14,9 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 
-/** Asks a node, without a key, for all that it shows of a draw. */
+/**
+ * Fetches all public data of a draw from a node, without an API key.
+ */
 final class PublicDrawClient implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final int OK = 200;
@@ -63,7 +65,7 @@ final class PublicDrawClient implements AutoCloseable {
         }
         after = next;
       } catch (ClassCastException e) {
-        throw new DrawException(node + " is no node: it answers something else.", e);
+        throw new DrawException(node + " is not a Seatkeeper node: its response was not recognised.", e);
       }
     }
     return all;
@@ -87,9 +89,9 @@ final class PublicDrawClient implements AutoCloseable {
     } catch (IOException e) {
       throw new DrawException(node + " does not answer: " + e, e);
     } catch (IllegalArgumentException e) {
-      throw new DrawException("'" + node + "' is no node's URL, like http://host:8080.", e);
+      throw new DrawException("'" + node + "' is not a valid node URL. Use the form http://host:8080.", e);
     } catch (DecodeException e) {
-      throw new DrawException(node + " is no node: it answers something else.", e);
+      throw new DrawException(node + " is not a Seatkeeper node: its response was not recognised.", e);
     }
   }
 

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What somebody was answered who joined, as the line's page writes it: {@code
+ * The receipt for joining a queue, in the format that the queue page shows: {@code
  * PEOPLE.MILLIS.drawn.SIGNATURE}, or with {@code late}.
  */
 record QueueJoinReceipt(int people, long atMillis, boolean late, Bytes signature) {

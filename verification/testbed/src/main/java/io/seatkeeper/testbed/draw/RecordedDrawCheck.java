@@ -15,7 +15,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 
-/** Compares what a node says of a draw with what somebody has seen while people joined. */
+/**
+ * Compares a node's account of a draw with what a witness recorded while people were joining.
+ */
 final class RecordedDrawCheck {
 
   private final JsonObject seen;
@@ -40,7 +42,7 @@ final class RecordedDrawCheck {
       checkPages();
       items(seen, "closes").forEach(this::checkClose);
     } catch (ClassCastException | IllegalArgumentException e) {
-      throw new DrawException("This is no record of a witness: " + e.getMessage(), e);
+      throw new DrawException("The data is not a witness recording: " + e.getMessage(), e);
     }
   }
 

@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Checks that nobody could choose a draw's seed: by its beacon, or else by the work that it takes.
+ * Verifies that nobody could have chosen a draw's seed, based on its randomness beacon or, without
+ * one, on the work needed to compute it.
  *
  * @param leastSteps what the checker asks of a draw without a beacon
  * @param beaconKeys those that the checker trusts besides quicknet's, hexadecimal

@@ -1,4 +1,6 @@
-/** Does the draw of a waiting room again, from what its node shows to everybody. */
+/**
+ * Verifies the draw of a waiting room by recomputing it from the node's public data.
+ */
 @NullMarked
 package io.seatkeeper.testbed.draw;
 

@@ -14,11 +14,12 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The wall clock of one process, which somebody steps and lets drift; its monotonic clock stays
- * real.
+ * Injects jumps and drift into the wall clock of one process. Its monotonic clock is unaffected.
  *
- * <p>Works by libfaketime, which reads an offset from a file at each look at the clock. A drift is
- * many small steps: libfaketime's own rates ({@code x1.1}) make a JVM's timed waits spin for ever.
+ *
+ * <p>Uses libfaketime, which reads an offset from a file on every clock read. Drift is applied as
+ * many small steps, because libfaketime's own rates ({@code x1.1}) make a JVM's timed waits spin
+ * forever.
  */
 public final class ClockSkewInjector implements AutoCloseable {
   private static final String LIBRARY = "libfaketimeMT.so.1";

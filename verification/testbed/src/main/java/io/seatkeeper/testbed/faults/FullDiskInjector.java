@@ -15,11 +15,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A small file system of its own under a directory, which can be filled to its last page: whoever
- * writes there then gets "no space left on device" from the kernel.
+ * Mounts a small file system on a directory and can fill it completely, so that writes fail with
+ * the kernel's "no space left on device".
  *
- * <p>It lies in memory. Its name carries this process's id; what a process that died has left
- * mounted is unmounted by the next one that opens a lab.
+ *
+ * <p>The file system is in memory. Its name contains this process's id; mounts left by a dead
+ * process are removed by the next process that opens an injector.
  */
 public final class FullDiskInjector implements AutoCloseable {
   private static final String NAME = "seatkeeper-disk-";

@@ -10,11 +10,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A small file system of its own under a directory, which can hang: whoever writes or flushes there
- * then waits, and cannot even be killed, until it goes on.
+ * Mounts a small file system on a directory and can freeze it. Writes and flushes then block until
+ * it is thawed, and the blocked process cannot even be killed.
  *
- * <p>It lies in a file beside the directory, whose name carries this process's id; what a process
- * that died has left is let go on and unmounted by the next one that opens a lab.
+ *
+ * <p>It is backed by a file next to the directory, whose name contains this process's id. Mounts
+ * left by a dead process are thawed and removed by the next process that opens an injector.
  */
 public final class HangingDisk implements AutoCloseable {
   private static final String NAME = "seatkeeper-hanging-disk-";

@@ -1,6 +1,9 @@
 package io.seatkeeper.testbed.faults;
 
-/** This machine cannot have a lab, or this user may not; the message says why. */
+/**
+ * Thrown when this machine does not support a fault injector or this user lacks the permissions.
+ * The message gives the reason.
+ */
 public final class LabUnavailableException extends Exception {
   private static final long serialVersionUID = 1L;
 

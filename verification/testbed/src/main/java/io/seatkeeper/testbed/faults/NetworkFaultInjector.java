@@ -8,12 +8,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 /**
- * A network of its own: a namespace for each node, {@code n1} and on, joined by a bridge, with this
- * process itself as {@link #CLIENT} on it. Packets are dropped where they would arrive, as on a
- * cable that is cut: also those of connections that exist, and without a word to the sender.
+ * An isolated network for injecting partitions: one namespace per node ({@code n1} and so on),
+ * connected by a bridge, with this process attached as {@link #CLIENT}. As with a cut cable,
+ * packets are dropped silently at the receiver, including those of established connections.
  *
- * <p>Every name it gives the machine carries this process's id; what a process that died has left
- * is removed by the next one that opens a lab.
+ *
+ * <p>Every name that it creates on the machine contains this process's id. Leftovers of a dead
+ * process are removed by the next process that opens an injector.
  */
 public final class NetworkFaultInjector implements AutoCloseable {
   /** The name of this process's own side. */

@@ -2,7 +2,9 @@ package io.seatkeeper.testbed.faults;
 
 import java.io.IOException;
 
-/** A process that is stopped, as a machine that swaps or a virtual one that is moved stops it. */
+/**
+ * A suspended process. Simulates a pause caused by swapping or by migrating a virtual machine.
+ */
 public final class PausedProcess implements AutoCloseable {
   private final long pid;
 

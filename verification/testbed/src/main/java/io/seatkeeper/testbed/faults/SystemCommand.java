@@ -11,7 +11,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** A short command of the machine's, run to its end. */
+/**
+ * Runs a short operating system command to completion.
+ */
 final class SystemCommand {
   private static final String[] USUAL_FOLDERS = {"/usr/sbin", "/sbin", "/usr/bin", "/bin"};
   private static final long END_SECONDS = 20;

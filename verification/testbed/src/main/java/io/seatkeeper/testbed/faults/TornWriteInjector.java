@@ -16,11 +16,12 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
- * The end of a log of a node that does not run, torn as a power cut tears it: behind the last whole
- * entry stands the next one, of whose sectors only some have reached the disk.
+ * Simulates a torn write after a power cut at the tail of a stopped node's log: the last complete
+ * entry is followed by one whose sectors reached the disk only in part.
  *
- * <p>Nobody was ever told of such an entry: a node answers for one only after the disk has
- * confirmed all of it. Whatever stands before it is left as it is.
+ *
+ * <p>Such an entry was never acknowledged, because a node acknowledges an entry only after the
+ * disk has confirmed all of it. Earlier entries are left unchanged.
  */
 public final class TornWriteInjector {
   private static final byte[] HEADER = "RaftLog1".getBytes(US_ASCII);

@@ -1,8 +1,9 @@
 /**
- * What can be done to the machine under a node, for real: its network is cut, its wall clock set,
- * its disk filled, its process paused, what it was writing torn.
+ * Real fault injection on a node's machine: network partitions, clock skew, full disks, paused
+ * processes and torn writes.
  *
- * <p>Each lab says so where this machine or this user cannot have it, and takes down what it made.
+ *
+ * <p>Each injector reports when this machine or user cannot run it, and cleans up what it created.
  */
 @NullMarked
 package io.seatkeeper.testbed.faults;

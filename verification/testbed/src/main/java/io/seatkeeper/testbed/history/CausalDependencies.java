@@ -7,11 +7,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What each read with a causal token must show: what its client, or whoever was given the token,
- * had been told by then.
+ * Determines what each read with a causal token must show: everything that its client, or the
+ * client that received the token, had been told by then.
  *
- * <p>An answer without a causal token is in no client's session: nothing can be asked for that is
- * at least as new.
+ *
+ * <p>A response without a causal token belongs to no client's session, because no read can ask for
+ * a state at least as new.
  */
 final class CausalDependencies {
   private final Map<Integer, Cover> covers = new HashMap<>();

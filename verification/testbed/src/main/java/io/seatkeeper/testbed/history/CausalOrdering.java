@@ -5,7 +5,9 @@ import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
 
-/** Puts reads with causal tokens behind what they must show. */
+/**
+ * Orders reads with causal tokens after the operations that they must show.
+ */
 final class CausalOrdering {
   private CausalOrdering() {}
 

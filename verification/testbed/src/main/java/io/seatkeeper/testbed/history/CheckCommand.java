@@ -9,26 +9,25 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Checks what clients saw against what can have happened. */
+/**
+ * Checks recorded client histories for linearizability and session guarantees.
+ */
 @Command(
     name = "check",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Checks histories that 'onsale --history' wrote: decides object by object whether one order"
-          + " of events explains what every client was told (linearizability), and whether reads"
-          + " with a causal token showed what their client knew already.",
-      "What clashes is named with both facts and their lines. What could not be decided is not"
-          + " well."
+      "Checks histories written by 'onsale --history'. Decides, object by object, whether one order of events explains every response (linearizability), and whether reads with a causal token showed everything that their client already knew.",
+      "Each conflict is reported with both facts and their line numbers. An undecided object counts as a failure."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:everything was decided and is well",
-      "1:something clashes, or was not decided",
-      "2:a file cannot be read, is not whole or is no history"
+      "0:every object was decided and no conflict was found",
+      "1:a conflict was found, or an object is undecided",
+      "2:a file is unreadable, incomplete or not a history"
     })
 public final class CheckCommand implements Callable<Integer> {
-  @Parameters(paramLabel = "FILE", arity = "1..*", description = "Histories, one of an event each.")
+  @Parameters(paramLabel = "FILE", arity = "1..*", description = "History files, one per event.")
   private List<Path> files = List.of();
 
   @Override

@@ -3,7 +3,7 @@ package io.seatkeeper.testbed.history;
 import java.util.List;
 
 /**
- * One request of a client with all its retries, as the client saw it: a line of a history.
+ * One line of a history: a client's request with all its retries, as the client saw it.
  *
  * @param line the line's number in its file, from 1
  * @param fan the client's number; what one client asks, it asks one after the other

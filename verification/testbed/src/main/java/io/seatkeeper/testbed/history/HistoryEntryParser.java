@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Makes an entry of a line's fields; {@code docs/internals/testing.md} describes them. */
+/**
+ * Parses the fields of a history line into an entry. {@code docs/internals/testing.md} describes
+ * the fields.
+ */
 final class HistoryEntryParser {
   private HistoryEntryParser() {}
 

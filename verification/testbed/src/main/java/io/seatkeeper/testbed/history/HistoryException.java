@@ -1,6 +1,8 @@
 package io.seatkeeper.testbed.history;
 
-/** A history that cannot be checked: it cannot be read, is not whole, or is no history. */
+/**
+ * Thrown when a history cannot be checked: the file is unreadable, incomplete or not a history.
+ */
 public final class HistoryException extends Exception {
   private static final long serialVersionUID = 1L;
 

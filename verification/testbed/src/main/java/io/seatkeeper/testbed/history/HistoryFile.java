@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A history as it was read: one event, told on one monotonic clock.
+ * A parsed history: one event, timed by one monotonic clock.
  *
  * @param areas the capacities of what is sold by quantity; everything else is there once
  * @param tokenNames the hold tokens by the short names that reads show
@@ -78,7 +78,7 @@ record HistoryFile(
       if (!Integer.valueOf(FORMAT).equals(header.getValue("history"))) {
         throw new HistoryException(
             path
-                + " is no history of format "
+                + " is not a history of format "
                 + FORMAT
                 + ": its first line says "
                 + header.getValue("history")
@@ -141,7 +141,7 @@ record HistoryFile(
                 + " did.");
       }
       if (reader.readLine() != null) {
-        throw new HistoryException(path + " goes on after its last line. Give each history apart.");
+        throw new HistoryException(path + " continues after its last line. Pass each history as a separate file.");
       }
     }
 
@@ -154,7 +154,7 @@ record HistoryFile(
             path
                 + (last
                     ? " is cut off in the middle of line " + number + ": it is not whole."
-                    : ", line " + number + ", is no JSON object: this is no history."),
+                    : ", line " + number + ", is not a JSON object: the file is not a history."),
             e);
       }
     }

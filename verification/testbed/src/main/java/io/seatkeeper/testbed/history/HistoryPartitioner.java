@@ -12,7 +12,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Takes a history apart into what it tells of each object. */
+/**
+ * Partitions a history by object.
+ */
 final class HistoryPartitioner {
   private final HistoryFile file;
   private final TokenLifetimes lifetimes;

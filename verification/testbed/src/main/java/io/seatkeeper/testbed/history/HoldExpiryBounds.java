@@ -5,13 +5,14 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * When a hold's deadline passes, told by the clock of the clients.
+ * Bounds on when a hold expires, measured by the clients' clock.
  *
- * <p>Deadlines live in the log's elapsed time, which runs with the leader's monotonic clock and
- * stands still without a leader. It is never faster than the clients' clock, but for what two
- * quartzes differ by: a hold cannot have ended before what remained of it has passed since its
- * request was sent. By how much it was slower is not known: a time in which no change was
- * acknowledged promptly may have been one without a leader, and counts for nothing.
+ *
+ * <p>Deadlines are in the log's elapsed time, which follows the leader's monotonic clock and
+ * stalls while there is no leader. Apart from clock drift, it never runs faster than the clients'
+ * clock, so a hold cannot expire until its remaining time has passed since its request was sent.
+ * How much slower it ran is unknown: a period in which no change was acknowledged promptly may
+ * have had no leader, and is not counted.
  */
 final class HoldExpiryBounds {
   /** Two clocks differ by at most one part in so many. */

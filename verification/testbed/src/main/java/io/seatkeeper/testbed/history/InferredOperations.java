@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Requests whose answer never came and which reads show to have been carried out all the same. One
- * command is all or nothing: what shows on one of its objects has happened to all.
+ * Finds requests that got no response but that reads show were applied. A command is atomic, so an
+ * effect seen on one of its objects applies to all of them.
  */
 final class InferredOperations {
   private final Map<Integer, Long> provenMicros = new HashMap<>();

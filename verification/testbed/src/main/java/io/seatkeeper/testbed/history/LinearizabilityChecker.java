@@ -7,9 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Decides whether histories could have come from a house in which each change happened at one
- * moment, one after the other; {@code docs/internals/testing.md} says what is decided and what is
- * not.
+ * Decides whether histories are linearizable: whether every change could have taken effect at a
+ * single moment, one after another. {@code docs/internals/testing.md} describes what is and is not
+ * checked.
  */
 public final class LinearizabilityChecker {
   private static final int MAX_CLASHES = 100;

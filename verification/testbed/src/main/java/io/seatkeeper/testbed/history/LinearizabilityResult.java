@@ -3,7 +3,7 @@ package io.seatkeeper.testbed.history;
 import java.util.List;
 
 /**
- * What checking histories came to.
+ * The result of checking histories.
  *
  * @param linearizable whether every object's history was found linearizable; false also when one
  *     could not be decided

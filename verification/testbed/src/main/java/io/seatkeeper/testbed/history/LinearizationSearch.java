@@ -10,14 +10,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The search for one order of an object's steps that explains all of them: Wing and Gong's, which
- * never looks again at the same steps done with the same state (Lowe's refinement).
+ * Searches for an order of an object's operations that explains all of them. Uses Wing and Gong's
+ * algorithm with Lowe's refinement, which never revisits the same set of operations with the same
+ * state.
  *
- * <p>Each step takes effect between its start and its end. What must have happened before a moment
- * comes before everything that started after it; reads by causal token come after what their token
- * stands for, and before what started after their end. Observations that hold are taken at once,
- * which loses nothing: they change nothing. Everything else is tried in turn, first what lets the
- * step happen that ends first.
+ *
+ * <p>Each operation takes effect between its start and its end. An operation that must have
+ * happened by a given moment precedes everything that started after it. Reads with a causal token
+ * follow what their token stands for, and precede whatever started after they ended. Observations
+ * that match the state are applied immediately, which is safe because they change nothing.
+ * Everything else is tried in turn, starting with whatever enables the operation that ends first.
  */
 final class LinearizationSearch {
   /** What is remembered besides a bit for each step, about. */

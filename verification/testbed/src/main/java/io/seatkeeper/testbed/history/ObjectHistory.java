@@ -3,7 +3,7 @@ package io.seatkeeper.testbed.history;
 import java.util.List;
 
 /**
- * All that a history tells of one object.
+ * The part of a history that concerns one object.
  *
  * @param tokens how many hold tokens it knows, the {@link #PHANTOM} and {@link #STRANGER} in it
  * @param orders how many orders, the {@link #STRANGER} in it

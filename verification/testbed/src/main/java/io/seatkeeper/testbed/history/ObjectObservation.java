@@ -3,7 +3,7 @@ package io.seatkeeper.testbed.history;
 import java.util.List;
 
 /**
- * What a read showed of one object.
+ * The state of one object as seen by a read.
  *
  * @param heldTotal places held by whomever; below 0 when it does not say
  * @param bookedTotal places booked by whomever; below 0 when it does not say

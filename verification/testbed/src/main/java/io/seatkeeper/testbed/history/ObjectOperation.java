@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one request did to, or said about, one object; or a hold's end by itself.
+ * One request's effect on, or observation of, one object; or the expiry of a hold.
  *
  * @param token the number of the hold token among those of the object; -1 for none
  * @param order the number of the order among those of the object; -1 for none

@@ -4,9 +4,11 @@ import io.seatkeeper.testbed.history.ObjectObservation.Share;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One object at one moment: who holds and who has booked how much of it. A seat is an area for one.
+ * The state of one object at one moment: the quantity that each owner has held or booked. A seat
+ * is treated as an area of capacity one.
  *
- * <p>What is applied can be taken back, last first.
+ *
+ * <p>Applied operations can be undone in reverse order.
  */
 final class ObjectOwnershipState {
   private final int capacity;

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The steps that have not been placed yet, in the order of their starts, and those of them that
- * must happen in the order of their ends. Removing and restoring, last first, takes constant time.
+ * The operations not yet linearized, ordered by start time, and the mandatory ones among them,
+ * ordered by end time. Removing them and restoring them in reverse order takes constant time.
  */
 final class PendingOperations {
   private final List<ObjectOperation> steps;

@@ -1,8 +1,8 @@
 package io.seatkeeper.testbed.history;
 
 /**
- * Which step to try first, so that the step can happen that ends first. It decides how long a
- * search takes, never what it finds.
+ * Chooses which operation to try first in order to enable the operation that ends first. It
+ * affects only the duration of a search, never its result.
  */
 final class SearchHeuristic {
   /** The rank of what hardly ever helps. */

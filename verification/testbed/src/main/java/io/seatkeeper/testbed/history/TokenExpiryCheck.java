@@ -6,7 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What must be true of a hold token over all objects: it ends once, and not too early. */
+/**
+ * Checks a hold token across all objects: it must end only once, and not too early.
+ */
 final class TokenExpiryCheck {
   private final TokenLifetimes lives;
   private final ViolationFormatter violationFormatter;

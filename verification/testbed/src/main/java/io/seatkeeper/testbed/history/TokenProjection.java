@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What an area's history tells of one hold token and its orders, as if there were room for
- * everybody. Where the whole can be explained each of these can, and they are quickly decided: what
- * is wrong with one owner's share shows here.
+ * Projects an area's history onto one hold token and its orders, as if capacity were unlimited. If
+ * the whole history is linearizable, so is each projection. Projections are quick to check and
+ * expose errors in a single owner's share.
  */
 final class TokenProjection {
   private static final int ROOM = Integer.MAX_VALUE / 2;

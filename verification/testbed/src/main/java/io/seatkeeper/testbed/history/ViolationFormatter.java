@@ -6,7 +6,9 @@ import java.util.Map;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
-/** Facts of a history in words for people, each with its line. */
+/**
+ * Formats the facts of a history as human-readable text, each with its line number.
+ */
 final class ViolationFormatter {
   private static final int TOKEN_CHARACTERS = 16;
 

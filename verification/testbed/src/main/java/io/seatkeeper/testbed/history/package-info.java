@@ -1,10 +1,11 @@
 /**
- * The checker of histories: whether what clients were told can be explained by one order of events,
- * object by object, and whether every client saw its own changes and nothing older than it had
- * seen.
+ * The history checker. It verifies, object by object, that one order of events explains all
+ * responses (linearizability), and that every client saw its own changes and never an older state
+ * than before.
  *
- * <p>It knows nothing of the server but what {@code docs/internals/testing.md} says: the lines that
- * clients write, and what holding, booking and giving back mean.
+ *
+ * <p>It knows only what {@code docs/internals/testing.md} says about the server: the format of the
+ * history, and the meaning of holding, booking and releasing.
  */
 @NullMarked
 package io.seatkeeper.testbed.history;

@@ -3,7 +3,9 @@ package io.seatkeeper.testbed.load;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 
-/** Work on a thread of its own that does not keep the program alive. */
+/**
+ * A task that runs on its own daemon thread.
+ */
 final class BackgroundTask {
   private BackgroundTask() {}
 

@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Every booking that was ever asked for, and what the server said to it. */
+/**
+ * A record of every booking request and the server's response to it.
+ */
 final class BookingLedger {
   private final Map<String, Entry> entries = new ConcurrentHashMap<>();
 

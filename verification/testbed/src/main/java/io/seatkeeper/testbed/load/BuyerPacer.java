@@ -8,9 +8,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Lets fans in to shop: as many as the pace allows, and towards the end no more than there is
- * something left for. A fan who is not let in costs nothing, and one who was told to come back
- * later takes nobody's place.
+ * Admits simulated buyers at the configured pace and, towards the end, only as many as the
+ * remaining inventory can serve. A buyer who is not admitted uses no resources, and one who was
+ * told to retry later does not occupy a slot.
  */
 final class BuyerPacer {
   /** People a fan buys for, on average. */

@@ -3,7 +3,7 @@ package io.seatkeeper.testbed.load;
 import java.util.random.RandomGenerator;
 
 /**
- * What fans are like.
+ * The behaviour parameters of simulated buyers.
  *
  * @param holdMillis how long their hold tokens last
  * @param thinkMillis how long they think at most before they pay

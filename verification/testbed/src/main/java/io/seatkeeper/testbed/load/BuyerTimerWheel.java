@@ -5,8 +5,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * People who come back later, by the hundredth of a second: a list for each, so that hundreds of
- * thousands may wait and none of them costs anything until then.
+ * A timer wheel for buyers who return later, with one list per hundredth of a second. Hundreds of
+ * thousands can wait at no cost until they are due.
  */
 final class BuyerTimerWheel {
   private static final long SLOT_NANOS = TimeUnit.MILLISECONDS.toNanos(10);

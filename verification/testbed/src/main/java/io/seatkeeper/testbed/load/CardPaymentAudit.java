@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * The end of the money of orders that were paid by card: the provider's word against the orders',
- * and theirs against the places.
+ * A reconciliation of card orders: compares the provider's records with the orders, and the orders
+ * with the booked places.
  *
  * @param orders how many were opened
  * @param paid how many are paid

@@ -8,9 +8,10 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * A venue as fans know it: what there is, what stands next to what, and what is good.
+ * The simulated buyers' model of a venue: its objects, which are adjacent, and how good they are.
  *
- * <p>Objects are numbered as in the map's answers.
+ *
+ * <p>Objects are numbered as in the map responses.
  */
 final class ClientVenueModel {
   private final String[] labels;

@@ -2,7 +2,9 @@ package io.seatkeeper.testbed.load;
 
 import java.io.IOException;
 
-/** What requests to the nodes of one cluster go over. */
+/**
+ * The transport for requests to the nodes of one cluster.
+ */
 @FunctionalInterface
 interface ClusterTransport {
   /**

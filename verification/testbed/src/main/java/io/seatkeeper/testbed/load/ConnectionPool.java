@@ -7,8 +7,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 
 /**
- * At most so many keep-alive connections, spread over the nodes of one cluster and lent to one
- * exchange at a time, in turn: a request that is asked again most likely goes to another node.
+ * A bounded pool of keep-alive connections, spread over the nodes of one cluster. Connections are
+ * lent in turn, to one exchange at a time, so a retry most likely goes to another node.
  */
 final class ConnectionPool implements ClusterTransport, AutoCloseable {
   private static final int CONNECT_MILLIS = 2_000;

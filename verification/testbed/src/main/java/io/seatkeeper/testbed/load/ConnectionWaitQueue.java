@@ -5,8 +5,8 @@ import java.util.Deque;
 import java.util.NoSuchElementException;
 
 /**
- * People who wait for a connection. Those whom the node has let in go first: with a browser they
- * would have kept theirs.
+ * The queue of buyers waiting for a connection. Those already admitted by the node go first,
+ * because a browser would have kept its connection.
  */
 final class ConnectionWaitQueue {
   private final Deque<OpenLoopBuyer> letIn = new ArrayDeque<>();

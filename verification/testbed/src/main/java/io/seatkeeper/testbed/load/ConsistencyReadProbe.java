@@ -10,8 +10,9 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * One fan's looks at single objects, for the history: whether a node shows the fan's own changes to
- * who brings their causal token, and the truth to who asks for it. Without a history nobody looks.
+ * One buyer's reads of single objects, recorded in the history. They test that a read with the
+ * buyer's causal token shows the buyer's own changes, and that a strongly consistent read shows
+ * the current state. No reads are made unless a history is recorded.
  */
 final class ConsistencyReadProbe {
   private static final int SESSION_PERCENT = 12;

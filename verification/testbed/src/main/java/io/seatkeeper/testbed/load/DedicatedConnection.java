@@ -7,10 +7,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One keep-alive connection to a cluster, opened when it is first needed, used by one at a time.
+ * One keep-alive connection to a cluster, opened on first use and used by one caller at a time.
  *
- * <p>It has a node where it belongs. While that one is avoided it goes to the next that is not, and
- * comes home afterwards.
+ *
+ * <p>It has a preferred node. While that node is being avoided, it uses the next healthy one, and
+ * switches back afterwards.
  */
 final class DedicatedConnection implements ClusterTransport, AutoCloseable {
   private static final int ANSWER_MILLIS = 15_000;

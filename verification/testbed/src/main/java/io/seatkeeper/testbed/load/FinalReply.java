@@ -1,7 +1,7 @@
 package io.seatkeeper.testbed.load;
 
 /**
- * How one request ended, all its retries included.
+ * The final result of a request, after all its retries.
  *
  * @param status the last answer's HTTP status; 0 when no answer came
  * @param code the problem's stable text, such as {@code OBJECT_NOT_FREE}; empty when it is none

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What the server says at the end: who owns what, and the map that should agree.
+ * The server's final state: the owner of each object, and the map that should agree with it.
  *
  * @param quiet whether the map and every page of owners show one version of the event, so that they
  *     may be compared

@@ -20,10 +20,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What each fan asked and saw, written to a file as JSON lines; {@code docs/internals/testing.md}
- * describes them.
+ * Writes each buyer's requests and responses to a file as JSON lines. {@code
+ * docs/internals/testing.md} describes the format.
  *
- * <p>A history without a file swallows everything. Fans wait when the disk cannot keep up.
+ *
+ * <p>A recorder without a file discards everything. Buyers block when the disk cannot keep up.
  */
 final class HistoryRecorder implements AutoCloseable {
   private static final int FORMAT = 2;

@@ -16,8 +16,8 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A measurement of what a node can do: each connection holds two seats of its own and releases them
- * again, as fast as it is answered, so that nothing collides and nothing is refused.
+ * Measures a node's throughput. Each connection holds and releases its own two seats as fast as
+ * the node responds, so there are no conflicts or rejections.
  */
 public final class HoldBench {
   private static final long LONGEST_MICROS = TimeUnit.MINUTES.toMicros(1);
@@ -88,7 +88,7 @@ public final class HoldBench {
                 + needed
                 + " free seats, the event has "
                 + seats.size()
-                + ". Use fewer connections or a larger house.");
+                + ". Use fewer connections or a larger venue.");
       }
       measureFromNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(options.warmSeconds());
       endNanos = measureFromNanos + TimeUnit.SECONDS.toNanos(options.seconds());

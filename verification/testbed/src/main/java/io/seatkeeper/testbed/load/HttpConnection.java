@@ -17,8 +17,9 @@ import java.util.Locale;
 /**
  * One keep-alive HTTP/1.1 connection, used by one thread at a time.
  *
- * <p>Speaks what the server speaks: bodies by length or chunked, no trailers, no compression (none
- * is asked for), no upgrade.
+ *
+ * <p>Supports only what the server uses: fixed-length or chunked bodies, with no trailers, no
+ * compression (none is requested) and no upgrade.
  */
 final class HttpConnection implements AutoCloseable {
   private static final int MAX_HEAD_BYTES = 64 * 1024;

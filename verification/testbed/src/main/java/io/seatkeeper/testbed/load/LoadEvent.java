@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.List;
 
-/** One event on sale in a storm, whose neighbouring seats go two by two. */
+/**
+ * An event on sale in an overload test, whose seats are sold in adjacent pairs.
+ */
 final class LoadEvent {
   private final String event;
   private final byte[] path;

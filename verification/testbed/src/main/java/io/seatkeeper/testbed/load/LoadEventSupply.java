@@ -17,10 +17,11 @@ import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Seats for as many as may come: when one show is nearly sold, the next goes on sale, in the same
- * house. So a sale can be measured for as long as one likes, seat by seat.
+ * An unlimited supply of seats. When one event is nearly sold out, the next goes on sale in the
+ * same venue, so a sale of individual seats can be measured for any length of time.
  *
- * <p>Seats are taken by one thread; another puts shows on sale meanwhile.
+ *
+ * <p>One thread takes seats while another puts events on sale.
  */
 final class LoadEventSupply implements AutoCloseable {
   /** Shows on sale that nobody has bought for yet, at least. */

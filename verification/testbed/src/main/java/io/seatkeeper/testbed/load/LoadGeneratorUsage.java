@@ -3,8 +3,8 @@ package io.seatkeeper.testbed.load;
 import java.util.List;
 
 /**
- * How much the simulated fans, and whatever else ran beside them, asked of their machine while they
- * bought.
+ * The load that the simulated buyers, and anything else running alongside them, put on their
+ * machine during a sale.
  *
  * @param cpuSeconds processor time of the fans' process
  * @param share of the machine's processors that this was, 0 to 1

@@ -1,7 +1,7 @@
 package io.seatkeeper.testbed.load;
 
 /**
- * One HTTP answer, read to its end.
+ * One fully read HTTP response.
  *
  * @param entityTag its {@code ETag}; empty for none
  * @param causalToken its {@code Seatkeeper-Token}; empty for none

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a run showed; {@code docs/internals/testing.md} says what each figure means.
+ * The results of a load run. {@code docs/internals/testing.md} explains each figure.
  *
  * @param seats objects that are no areas, plus the areas' capacities
  * @param sold of them, booked at the end

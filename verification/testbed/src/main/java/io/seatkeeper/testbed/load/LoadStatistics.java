@@ -9,7 +9,9 @@ import java.util.concurrent.atomic.LongAdder;
 import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 
-/** Counters and latencies of one run; every fan adds to them. */
+/**
+ * The counters and latencies of one run, updated by all buyers.
+ */
 final class LoadStatistics {
   private static final long LONGEST_MICROS = TimeUnit.HOURS.toMicros(1);
 

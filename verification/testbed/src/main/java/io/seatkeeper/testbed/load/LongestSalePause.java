@@ -1,8 +1,8 @@
 package io.seatkeeper.testbed.load;
 
 /**
- * The longest time in which nobody was sold anything although the sale wanted buyers. One thread
- * looks again and again.
+ * Measures the longest period without a sale while the run was open to buyers. One thread samples
+ * it repeatedly.
  */
 final class LongestSalePause {
   private long sinceNanos;

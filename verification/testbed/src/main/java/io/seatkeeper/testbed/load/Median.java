@@ -3,7 +3,9 @@ package io.seatkeeper.testbed.load;
 import java.util.Arrays;
 import java.util.List;
 
-/** The middle of measured values, which one odd run does not move. */
+/**
+ * The median of measured values, which a single outlier does not affect.
+ */
 public final class Median {
   private Median() {}
 

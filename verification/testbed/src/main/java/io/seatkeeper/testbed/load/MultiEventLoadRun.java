@@ -8,9 +8,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
 /**
- * Runs of simulated fans against several events at once, counted together.
+ * Concurrent load runs against several events, with combined results.
  *
- * <p>Progress may be read, and the runs stopped, from any thread.
+ *
+ * <p>Any thread may read the progress or stop the runs.
  */
 public final class MultiEventLoadRun implements AutoCloseable {
   private final Map<String, OnSaleLoadRun> sales;

@@ -4,12 +4,13 @@ import io.seatkeeper.replication.CausalToken;
 import io.seatkeeper.replication.CausalTokenException;
 
 /**
- * The newest state of one event that any answer has shown, for reads that must not show an older
- * one.
+ * The newest causal token seen in any response for one event, for reads that must not return an
+ * older state.
  *
- * <p>A client that does one thing after another sends the last token it got, and need not know what
- * is in it. Here many ask at once and the last token to arrive need not be the newest: this is why
- * tokens are compared.
+ *
+ * <p>A sequential client sends the last token it received and can treat it as opaque. Here many
+ * requests run concurrently and the last token to arrive may not be the newest, so tokens are
+ * compared.
  */
 final class NewestCausalToken {
   private String newest = "";

@@ -5,11 +5,12 @@ import java.net.URI;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One of the nodes that requests may go to, and how it has fared.
+ * A target node and its health.
  *
- * <p>A node that cannot be reached, or whose connection broke, is avoided for a moment, which grows
- * while it keeps failing. What broke one connection has most likely broken its others: they are
- * told by their generation.
+ *
+ * <p>A node that is unreachable, or whose connection broke, is avoided for a backoff period that
+ * grows while it keeps failing. When one connection breaks, the node's others have most likely
+ * broken too; they are identified by their generation number.
  */
 final class NodeEndpointHealth {
   private static final long FIRST_AVOIDED_MILLIS = 100;

@@ -11,8 +11,8 @@ import java.nio.channels.SocketChannel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One keep-alive connection that hears one answer at a time, without a thread of its own: thousands
- * of them share one, so that a core can send more than another can answer.
+ * A non-blocking keep-alive connection that reads one response at a time. Thousands share one
+ * thread, so that one core can send more requests than another can serve.
  */
 final class NonBlockingConnection<P> implements AutoCloseable {
   private static final byte[] NOTHING = {};

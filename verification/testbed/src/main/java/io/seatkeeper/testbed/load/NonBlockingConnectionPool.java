@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Thousands of connections that one thread asks on and listens to. They are kept and shared, as by
- * a proxy in front of the server: each is somebody's only until the answer.
+ * Thousands of connections served by one thread. They are kept open and shared, as by a reverse
+ * proxy: a buyer has a connection only until the response arrives.
  *
  * @param <P> who asks
  */

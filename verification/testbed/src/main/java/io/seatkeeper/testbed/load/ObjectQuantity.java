@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * An object and how much of it: 1, or a quantity of an area.
+ * An object and a quantity: 1, or a number of places in an area.
  *
  * @param label what the API calls the object
  */

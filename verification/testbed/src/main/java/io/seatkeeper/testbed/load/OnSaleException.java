@@ -1,6 +1,8 @@
 package io.seatkeeper.testbed.load;
 
-/** A run that cannot begin; the message is one line that says why and what to do. */
+/**
+ * Thrown when a run cannot start. The one-line message gives the reason and the remedy.
+ */
 public final class OnSaleException extends Exception {
   private static final long serialVersionUID = 1L;
 

@@ -12,10 +12,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of simulated fans against one event, and the count from the outside that ends it.
+ * A load run of simulated buyers against one event, followed by client-side verification.
  *
- * <p>{@link #open} reads the house, {@link #run} sells it. Progress may be read, and the run
- * stopped, from any thread.
+ *
+ * <p>{@link #open} loads the venue and {@link #run} sells it. Any thread may read the progress or
+ * stop the run.
  */
 public final class OnSaleLoadRun implements AutoCloseable {
   private static final long TURN_MILLIS = 10;
@@ -95,7 +96,7 @@ public final class OnSaleLoadRun implements AutoCloseable {
           "Simulated fans need the secret key of a test workspace: it begins with sk_test_.");
     }
     if (!options.event().matches("[a-z0-9._-]{1,130}")) {
-      throw new OnSaleException("'" + options.event() + "' is no event key. Check its spelling.");
+      throw new OnSaleException("'" + options.event() + "' is not a valid event key. Check its spelling.");
     }
     try {
       return new OnSaleLoadRun(

@@ -8,7 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an on-sale run is to do.
+ * The options of an on-sale load run.
  *
  * @param urls the nodes of one cluster, {@code http://host:port} each, or what stands in front of
  *     them

@@ -2,7 +2,9 @@ package io.seatkeeper.testbed.load;
 
 import org.jspecify.annotations.Nullable;
 
-/** Somebody who comes to buy two seats, and how far they are. */
+/**
+ * A simulated buyer of two seats, and their progress through the purchase.
+ */
 final class OpenLoopBuyer {
   private static final byte[] NONE = {};
 

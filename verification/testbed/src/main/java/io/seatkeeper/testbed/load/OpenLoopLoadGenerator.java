@@ -11,18 +11,21 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * People who buy two seats each and come at a rate of their own, whatever the node answers: nobody
- * stays at home because a shop is slow.
+ * An open-loop load generator: buyers of two seats each arrive at a set rate regardless of the
+ * node's responses, because real buyers do not stay away when a shop is slow.
  *
- * <p>Each gets a hold token, holds two seats, thinks for a moment, books them and is gone. Who is
- * turned away comes back as the shop's page does, and goes home after {@value #MAX_REFUSALS}
- * refusals in a row.
  *
- * <p>A request needs a connection until it is answered. People who find all of them busy wait in
- * line, first come, first served, behind those whom the node has let in: with a browser these would
- * have kept their connection. Times count from when somebody wanted to ask.
+ * <p>Each gets a hold token, holds two seats, thinks briefly, books them and leaves. A rejected
+ * buyer retries as the shop's page does, and gives up after {@value #MAX_REFUSALS} consecutive
+ * rejections.
  *
- * <p>One thread does it all, the one that calls.
+ *
+ * <p>A request occupies a connection until its response arrives. When all connections are busy,
+ * buyers queue in FIFO order behind those already admitted by the node, whose browsers would have
+ * kept their connections. Latency is measured from the intended send time.
+ *
+ *
+ * <p>Everything runs on the calling thread.
  */
 public final class OpenLoopLoadGenerator implements AutoCloseable {
   static final int MAX_REFUSALS = 8;
@@ -97,7 +100,7 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
     } catch (IOException e) {
       loadEventSupply.close();
       throw new OnSaleException(
-          "There are no " + connections + " connections to be had: " + e.getMessage(), e);
+          "Could not open " + connections + " connections: " + e.getMessage(), e);
     }
   }
 

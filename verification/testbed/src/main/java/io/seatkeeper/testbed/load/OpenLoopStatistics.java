@@ -3,7 +3,7 @@ package io.seatkeeper.testbed.load;
 import java.util.List;
 
 /**
- * What some seconds of a sale showed to which people come at a rate of their own.
+ * The statistics of one interval of an open-loop sale.
  *
  * @param seatsPerSecond sold
  * @param holds that were let in, with the token that each of them needs first

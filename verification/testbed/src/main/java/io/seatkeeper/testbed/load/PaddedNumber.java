@@ -3,7 +3,8 @@ package io.seatkeeper.testbed.load;
 import java.nio.ByteBuffer;
 
 /**
- * Writes numbers with leading zeros, which HTTP allows: a request's length is then known before.
+ * Writes numbers with leading zeros, which HTTP allows, so that a request's length is known in
+ * advance.
  */
 public final class PaddedNumber {
   private PaddedNumber() {}

@@ -10,8 +10,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * An HTTP answer as it came, of which only what a sale needs is looked for: tens of thousands a
- * second are read by one thread, and making objects of them would take most of its time.
+ * A raw HTTP response, scanned only for the fields that a sale needs. One thread reads tens of
+ * thousands per second, and parsing them into objects would take most of its time.
  */
 public final class RawHttpResponse implements ResponseParser {
   private static final int MAX_BYTES = 64 * 1024;

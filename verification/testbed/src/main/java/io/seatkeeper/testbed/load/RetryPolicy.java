@@ -1,9 +1,9 @@
 package io.seatkeeper.testbed.load;
 
 /**
- * How a request is asked again with the same idempotency key: after a pause that doubles from
- * {@code firstMillis} to {@code longestMillis}, halved at random, until {@code patienceMillis} have
- * passed since the first time.
+ * The policy for retrying a request with the same idempotency key: exponential backoff from {@code
+ * firstMillis} to {@code longestMillis}, randomly shortened by up to half, until {@code
+ * patienceMillis} have passed since the first attempt.
  */
 record RetryPolicy(long firstMillis, long longestMillis, long patienceMillis) {
   /** Outlasts the restart of a node. */

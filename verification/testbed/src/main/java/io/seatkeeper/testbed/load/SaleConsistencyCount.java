@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A count from the outside, at one moment of a sale.
+ * The result of a client-side verification at one moment of a sale.
  *
  * @param acknowledged orders acknowledged until then
  * @param sold objects and area places booked, by whomever

@@ -3,7 +3,7 @@ package io.seatkeeper.testbed.load;
 import java.util.List;
 
 /**
- * How far a sale is.
+ * The progress of a sale.
  *
  * @param elapsedMillis since its start
  * @param seats what there is to sell, whatever its state

@@ -3,7 +3,7 @@ package io.seatkeeper.testbed.load;
 import java.util.List;
 
 /**
- * How the sale of an event, or of several, has ended.
+ * The final result of the sale of one or more events.
  *
  * @param seats what there was to sell
  * @param count the count from the outside

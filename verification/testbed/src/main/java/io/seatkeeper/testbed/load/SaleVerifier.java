@@ -9,10 +9,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The count from the outside: what the fans were told against what the server says at the end.
+ * Client-side verification of a sale: compares the responses that buyers received with the
+ * server's final state.
  *
- * <p>Fans never give back what they have booked, so that every acknowledged booking must still be
- * there, and no object may ever have been acknowledged to two orders.
+ *
+ * <p>Buyers never release what they have booked, so every acknowledged booking must still exist,
+ * and no object may ever have been acknowledged to two orders.
  */
 final class SaleVerifier {
   private static final int FAULTS_TOLD = 20;

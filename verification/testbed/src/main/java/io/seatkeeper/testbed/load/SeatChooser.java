@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** How a fan picks places from the map with their own eyes. */
+/**
+ * Picks places from the map as a buyer would by hand.
+ */
 final class SeatChooser {
   private static final int LOOKS = 4;
 

@@ -5,8 +5,9 @@ import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
 
 /**
- * What one watcher of the live map saw, for the history: each map as what is different from the one
- * before, the first from an empty house. The watcher brings the causal token of its last map.
+ * Records one live map watcher's reads in the history. Each map is recorded as a delta from the
+ * previous one, and the first as a delta from an empty venue. The watcher sends the causal token
+ * of its last map.
  */
 final class SeatMapHistory {
   /** The watcher's number among the fans. */

@@ -5,10 +5,11 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One view of the live map for all fans, read anew by one poller.
+ * Polls the live map and shares one view of it among all buyers.
  *
- * <p>A poll that finds nothing new costs the server an answer without a body. The nodes are asked
- * in turn; what one shows that lags behind is not taken.
+ *
+ * <p>A poll that finds no changes costs the server only an empty response. Nodes are polled in
+ * turn, and stale responses from a lagging node are ignored.
  */
 final class SeatMapPoller implements AutoCloseable {
   private final ConnectionPool pool;

@@ -8,9 +8,10 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The live map at one moment, shared by all fans.
+ * A snapshot of the live map, shared by all buyers.
  *
- * <p>The counts take seats, tables and booths as 1 and areas by their quantities.
+ *
+ * <p>Seats, tables and booths count as 1, and areas by their quantities.
  */
 final class SeatMapSnapshot {
   private static final int STATUS_BITS = 0x3f;

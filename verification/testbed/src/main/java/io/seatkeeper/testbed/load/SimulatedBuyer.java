@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One simulated buyer, coming back until the sale is over: gets a token, holds what they like or
- * what they are given, thinks, then pays, changes their mind, walks away, or comes too late.
+ * A simulated buyer who keeps returning until the sale is over: gets a token, holds chosen or best
+ * available places, thinks, and then pays, changes their mind, abandons the hold or pays too late.
  */
 final class SimulatedBuyer implements Runnable {
   private static final int HOLD_ATTEMPTS = 4;

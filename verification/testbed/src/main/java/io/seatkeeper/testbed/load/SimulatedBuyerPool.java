@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The fans of a run: each with a connection of its own, as browsers have, or with shared ones. */
+/**
+ * The simulated buyers of a run. Each has a dedicated connection, like a browser, or they share a
+ * pool.
+ */
 final class SimulatedBuyerPool implements AutoCloseable {
   /** Longer than a new connection waits in a node's full queue, which is no sign of its loss. */
   private static final int CONNECT_MILLIS = 10_000;

@@ -10,9 +10,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * People who buy places of a priced event by card, each one order after another until they are told
- * to end. Some cards are declined, some buyers never approve their payment, and some orders are
- * cancelled once they are paid.
+ * Simulated buyers who pay by card for a priced event, each placing one order after another until
+ * stopped. Some cards are declined, some buyers never approve their payment, and some orders are
+ * cancelled after payment.
  */
 public final class SimulatedCardBuyers {
   private static final long HOLD_MILLIS = 20_000;

@@ -7,7 +7,10 @@ import java.util.Base64;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
-/** A fan's way through a waiting room: joins, waits, and comes in when it is time. */
+/**
+ * A simulated buyer's path through a waiting room: joins the queue, waits, and enters when
+ * admitted.
+ */
 final class SimulatedQueueVisitor {
   private static final long LOOK_MILLIS = 250;
   private static final int GONE_PERCENT = 10;

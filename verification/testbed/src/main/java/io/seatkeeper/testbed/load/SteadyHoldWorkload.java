@@ -14,9 +14,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A few clients that hold and release seats of their own, one after another, over all nodes of a
- * cluster, and ask again until each request is answered: what they see of a failure is how long
- * nobody got a hold.
+ * A few clients that repeatedly hold and release their own seats across all nodes of a cluster,
+ * retrying each request until it gets a response. They measure an outage as the time without a
+ * successful hold.
  */
 public final class SteadyHoldWorkload implements AutoCloseable {
   private static final long HOLD_MILLIS = TimeUnit.MINUTES.toMillis(15);

@@ -4,7 +4,9 @@ import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.HexFormat;
 
-/** The short name by which reads with the secret key tell hold tokens apart. */
+/**
+ * The short name that identifies a hold token in reads made with the secret key.
+ */
 final class TokenName {
   private static final int NUMBER_AT = 1;
 

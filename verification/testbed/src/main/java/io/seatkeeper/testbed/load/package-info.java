@@ -1,11 +1,13 @@
 /**
- * Simulated fans who buy a house over real HTTP, and the count from the outside that follows.
+ * A load generator whose simulated buyers buy out an event over real HTTP, and the client-side
+ * verification that follows.
  *
- * <p>The fans know nothing of the server but its HTTP API, and share the machine with it when the
- * demo runs. They are virtual threads over a bounded pool of plain blocking sockets with HTTP/1.1
- * spoken by hand: against an echo server, 3,000 fans over 128 connections on two shared cores took
- * 12 us of processor time a request that way, 51 us with the Vert.x client and 188 us with the
- * JDK's, and were at full speed in the first second.
+ *
+ * <p>The buyers use only the server's HTTP API, and share its machine during the demo. They are
+ * virtual threads on a bounded pool of plain blocking sockets with hand-written HTTP/1.1. Against
+ * an echo server, 3,000 buyers on 128 connections and two shared cores used 12 us of CPU time per
+ * request this way, compared with 51 us for the Vert.x client and 188 us for the JDK's, and
+ * reached full speed within the first second.
  */
 @NullMarked
 package io.seatkeeper.testbed.load;

@@ -1,8 +1,8 @@
 package io.seatkeeper.testbed.night;
 
 /**
- * When people come, as on the night of a big on-sale: some through the hour before, most in the
- * last minutes, some too late. Times are from the opening of the waiting room.
+ * The arrival times of a big on-sale: some people arrive during the hour before, most in the last
+ * minutes, and some late. Times are relative to the opening of the waiting room.
  */
 final class ArrivalDistribution {
   private static final double EARLY = 0.3;

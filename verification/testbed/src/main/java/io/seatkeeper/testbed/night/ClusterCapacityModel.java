@@ -5,7 +5,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
- * What the machines of a night can do in a second. Nodes end TLS themselves.
+ * The per-second capacity of the machines in a simulated on-sale. Nodes terminate TLS themselves.
  *
  * @param looks that one node answers
  * @param joins that one node takes

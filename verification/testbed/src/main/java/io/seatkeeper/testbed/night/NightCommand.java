@@ -6,83 +6,81 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Simulates the night of a big on-sale behind a waiting room. */
+/**
+ * Simulates a big on-sale with a waiting room.
+ */
 @Command(
     name = "night",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Simulates the night of a big on-sale in memory: people join a waiting room for an hour, are"
-          + " drawn, called and let in, and buy until the house is sold out.",
-      "A fifth of them leave. The leader dies every two minutes, and voters' clocks are wrong. The"
-          + " engine and what moves the door are those of a node.",
-      "Pages look at the line as the real one does; a quarter of the people have a second device."
-          + " It says which machine would break first, with and without a CDN; the night itself"
-          + " goes on as if none did. The last line is JSON."
+      "Simulates a big on-sale in memory: people join a waiting room for an hour, get their positions in a draw, are admitted, and buy until the event sells out.",
+      "A fifth of them leave. The leader crashes every two minutes, and the voters' clocks are skewed. The engine and the admission control are a node's real code.",
+      "Simulated pages poll the queue like the real page, and a quarter of the people have a second device. The report names the machine that would be overloaded first, with and without a CDN; the simulation continues as if none were. The last line of output is JSON."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:the house sold out, nobody overtook anybody, and holds were answered in time",
-      "1:not so",
-      "2:the command was not called right"
+      "0:the event sold out, nobody jumped the queue, and holds met the latency target",
+      "1:a target was missed",
+      "2:invalid usage"
     })
 public final class NightCommand implements Callable<Integer> {
   @Option(
       names = "--people",
       defaultValue = "10000000",
-      description = "How many come (default: ${DEFAULT-VALUE}).")
+      description = "Number of people who arrive (default: ${DEFAULT-VALUE}).")
   private int people;
 
   @Option(
       names = "--seats",
       defaultValue = "20000",
-      description = "How many seats there are (default: ${DEFAULT-VALUE}).")
+      description = "Number of seats (default: ${DEFAULT-VALUE}).")
   private int seats;
 
   @Option(
       names = "--answers",
       paramLabel = "PER-SECOND",
       defaultValue = "1000",
-      description = "What the nodes can answer to those inside (default: ${DEFAULT-VALUE}).")
+      description = "Requests from admitted visitors that the cluster can serve (default: ${DEFAULT-VALUE}).")
   private int answers;
 
   @Option(
       names = "--nodes",
       defaultValue = "3",
-      description = "How many nodes people join at (default: ${DEFAULT-VALUE}).")
+      description = "Number of nodes that accept joins (default: ${DEFAULT-VALUE}).")
   private int nodes;
 
   @Option(
       names = "--looks",
       paramLabel = "PER-SECOND",
-      description = "Looks that one node answers; see bench line (default: ${DEFAULT-VALUE}).")
+      description = "Queue polls that one node can serve; see 'bench line' (default: ${DEFAULT-VALUE}).")
   private int looks = ClusterCapacityModel.USUAL.looks();
 
   @Option(
       names = "--joins",
       paramLabel = "PER-SECOND",
-      description = "People who join at one node (default: ${DEFAULT-VALUE}).")
+      description = "Queue joins that one node can serve (default: ${DEFAULT-VALUE}).")
   private int joins = ClusterCapacityModel.USUAL.joins();
 
   @Option(
       names = "--handshakes",
       paramLabel = "PER-SECOND",
-      description = "TLS handshakes of one node (default: ${DEFAULT-VALUE}, assumed).")
+      description = "TLS handshakes that one node can perform (default: ${DEFAULT-VALUE}, an assumption).")
   private int handshakes = ClusterCapacityModel.USUAL.handshakes();
 
   @Option(
       names = "--gigabits",
       paramLabel = "PER-SECOND",
-      description = "What one node's network sends (default: ${DEFAULT-VALUE}).")
+      description = "Outbound bandwidth of one node (default: ${DEFAULT-VALUE}).")
   private int gigabits = ClusterCapacityModel.USUAL.gigabits();
 
   @Option(
       names = "--payments",
       paramLabel = "PER-SECOND",
-      description = "Payments that the provider takes (default: ${DEFAULT-VALUE}).")
+      description = "Payments that the provider accepts (default: ${DEFAULT-VALUE}).")
   private int payments = ClusterCapacityModel.USUAL.payments();
 
-  @Option(names = "--seed", defaultValue = "1", description = "The same seed is the same night.")
+  @Option(names = "--seed", defaultValue = "1", description = "Random seed. The same seed reproduces the same run.")
   private long seed;
 
   @Override

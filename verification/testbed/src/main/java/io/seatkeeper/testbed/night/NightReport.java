@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What a night was like.
+ * The results of a simulated on-sale.
  *
  * @param joined who joined the line
  * @param mostJoined in a quarter of a second

@@ -1,8 +1,8 @@
 package io.seatkeeper.testbed.night;
 
 /**
- * How often the line's page looks at a long line; {@code QueuePollingIntervalTest} holds it to the
- * page.
+ * The interval at which the queue page polls a long queue. {@code QueuePollingIntervalTest} checks
+ * that it matches the page.
  */
 public final class QueuePollingInterval {
 

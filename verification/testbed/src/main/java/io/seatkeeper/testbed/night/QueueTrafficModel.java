@@ -4,8 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What the pages of those who wait ask for, second by second. People are counted, not followed one
- * by one: those who look in one second come back spread over later ones, as the page has it.
+ * Models the requests from waiting visitors' pages, second by second. Visitors are counted, not
+ * tracked individually: those who poll in one second poll again spread over later seconds, as on
+ * the real page.
  */
 final class QueueTrafficModel {
 

@@ -4,8 +4,8 @@ import java.util.Arrays;
 import org.agrona.collections.LongArrayList;
 
 /**
- * How long people wait for an answer: the cluster answers so many a second, one after the other,
- * and nobody while it has no leader.
+ * Models response times: the cluster serves requests in order at a fixed rate, and serves none
+ * while it has no leader.
  */
 final class ResponseTimeModel {
   /** A hold that takes longer misses its goal. */

@@ -17,8 +17,9 @@ import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 
 /**
- * Those who were called: most come at once, some late, some never. Inside they choose, think, buy
- * or give back, try another card, and wait for each answer as long as it takes.
+ * The visitors whose turn has come: most enter at once, some late and some never. Once admitted,
+ * they choose seats, think, buy or release, try another card, and wait for each response however
+ * long it takes.
  */
 final class SimulatedAdmittedVisitors {
   private static final int NEVER_PERCENT = 20;

@@ -25,7 +25,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 
-/** A house with a waiting room in front: the engine, as a log of one shard would drive it. */
+/**
+ * An event with a waiting room, on the real engine, driven as a single shard's log would drive it.
+ */
 final class SimulatedNightEvent {
   static final String WORKSPACE = "night";
   static final String EVENT = "tour";

@@ -15,8 +15,9 @@ import java.util.stream.IntStream;
 import org.agrona.collections.LongArrayList;
 
 /**
- * Everybody who joins, by number in the order of joining. As real pages do, each keeps its secret
- * and its place for itself; a batch's other slips are worked out again where a path is needed.
+ * Everyone who joins the queue, numbered in joining order. As on the real page, each member keeps
+ * their own secret and position. A batch's other hashed entries (slips) are recomputed when a
+ * Merkle path is needed.
  */
 final class SimulatedQueueMembers {
   private final long seed;

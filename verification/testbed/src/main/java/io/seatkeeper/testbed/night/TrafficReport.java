@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What those who waited asked for, and which machine would have been the first to break.
+ * The traffic from waiting visitors, and the machine that would have been overloaded first.
  *
  * @param gaveUp who closed the page before being called
  */

@@ -1,4 +1,7 @@
-/** The night of a big on-sale in memory: millions in a waiting room, by the engine itself. */
+/**
+ * An in-memory simulation of a big on-sale, with millions of people in a waiting room, on the real
+ * engine.
+ */
 @NullMarked
 package io.seatkeeper.testbed.night;
 

@@ -17,7 +17,10 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** What can be done to the machine under the nodes of a rehearsal, and what cannot, and why. */
+/**
+ * The faults that can be injected on this machine in a rehearsal, and the reasons why others
+ * cannot.
+ */
 public final class FaultCapabilities implements AutoCloseable {
   private static final int DISK_MEGABYTES = 160;
 

@@ -17,9 +17,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Brings faults over nodes, one at a time, and waits until the cluster is whole again: never more
- * than a minority is away. After a machine was replaced the nodes' word that they are ready is
- * enough, as it is for operators and platforms.
+ * Injects faults into nodes one at a time and waits for the cluster to recover, so that at most a
+ * minority is ever down. After a machine is replaced, it relies only on the nodes' readiness
+ * check, as operators and platforms do.
  */
 final class FaultInjector {
   /** Longer than a start, a join and a repair take on a busy machine. */

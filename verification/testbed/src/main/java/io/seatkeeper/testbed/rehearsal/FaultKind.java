@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** A kind of fault, as people choose it, with the ways in which it befalls a node. */
+/**
+ * A kind of fault that users can select, with its variants.
+ */
 public enum FaultKind {
   /** A node's process dies at once. */
   KILL,

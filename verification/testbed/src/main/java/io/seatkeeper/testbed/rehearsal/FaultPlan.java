@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.SplittableRandom;
 
 /**
- * The faults of one seed, one after another without an end. Every kind comes once in each round,
- * and every way of a kind before one comes again: also a short rehearsal sees most of them.
+ * The endless sequence of faults for one seed. Every kind occurs once per round, and every variant
+ * of a kind occurs before any repeats, so even a short rehearsal covers most of them.
  */
 final class FaultPlan {
   private static final long LEAST_CALM_MILLIS = 300;

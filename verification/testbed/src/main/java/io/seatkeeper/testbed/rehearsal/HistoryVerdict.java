@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * What a check of a sale's histories found.
+ * The result of checking a sale's histories.
  *
  * @param linearizable whether every object's history can have happened one request after another
  * @param sessionsHold whether everybody saw what they had written, and nothing older than before

@@ -1,6 +1,8 @@
 package io.seatkeeper.testbed.rehearsal;
 
-/** Text within a page. */
+/**
+ * Escapes text for HTML.
+ */
 final class HtmlEscaper {
   private HtmlEscaper() {}
 

@@ -3,7 +3,7 @@ package io.seatkeeper.testbed.rehearsal;
 import io.vertx.core.json.JsonObject;
 
 /**
- * A fault that befell a node.
+ * A fault that was injected into a node.
  *
  * @param number from 1
  * @param kind its kind's word

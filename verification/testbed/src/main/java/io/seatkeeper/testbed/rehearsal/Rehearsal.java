@@ -21,7 +21,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** One sale on a cluster while faults befall it, and the looking afterwards. */
+/**
+ * One sale on a cluster under fault injection, and the verification afterwards.
+ */
 public final class Rehearsal {
   private static final String EVENT = "rehearsal";
   private static final int MAX_CONNECTIONS = 96;

@@ -4,7 +4,10 @@ import io.seatkeeper.testbed.load.LoadReport;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** The report for people: one page that needs nothing else, light or dark as its reader likes. */
+/**
+ * The human-readable report: a self-contained HTML page that follows the reader's light or dark
+ * theme.
+ */
 public final class RehearsalHtmlReport {
   private static final String STYLE =
       """

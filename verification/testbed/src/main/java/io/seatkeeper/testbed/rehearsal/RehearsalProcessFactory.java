@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Nodes that are rehearsed with: each with a network, a wall clock and a disk of its own, where
- * there are labs for that, and with what happens rarely happening often.
+ * Provides the node processes of a rehearsal. Each has its own network, wall clock and disk where
+ * those fault injectors are available, and is configured so that rare events happen often.
  *
  * @param classes what comes before this program's own classes in the nodes; empty for nothing
  * @param more further lines of the nodes' configuration

@@ -11,7 +11,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What came of a rehearsal; {@code docs/internals/testing.md} says what each figure means.
+ * The results of a rehearsal. {@code docs/internals/testing.md} explains each figure.
  *
  * @param setting what was rehearsed on
  * @param faults what befell the nodes, in order

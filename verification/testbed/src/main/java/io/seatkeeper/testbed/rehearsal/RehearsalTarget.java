@@ -6,7 +6,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** The cluster that is rehearsed on: its processes, and what an operator sees of it and does. */
+/**
+ * The cluster under test in a rehearsal: its processes, and the status and actions available to an
+ * operator.
+ */
 public interface RehearsalTarget {
   /** The nodes' names, in order. */
   List<String> nodes();

@@ -25,33 +25,30 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Rehearses an on-sale on a cluster of its own while faults befall it. */
+/**
+ * Rehearses an on-sale under fault injection, on a cluster that it starts.
+ */
 @Command(
     name = "rehearse",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Sells on a cluster of its own on this machine while faults befall its nodes, one after"
-          + " another, drawn from a seed: killed and stopped processes, cut networks, wall clocks"
-          + " that jump, full disks, lost data directories, torn logs, replaced machines."
-          + " Never is more than a minority of the nodes away.",
-      "With --faults payment, people also pay by card meanwhile, through a stand-in for Stripe that"
-          + " misbehaves; nodes are killed then, too.",
-      "Then counts from the outside, compares the nodes' states and checks the history of what"
-          + " every buyer saw. docs/internals/testing.md says how.",
-      "What this machine or this user cannot do is left out, and said."
+      "Starts a cluster on this machine and runs a sale while injecting seeded faults into its nodes, one at a time: killed and paused processes, network partitions, wall clock jumps, full disks, lost data directories, torn log writes and replaced machines. At most a minority of the nodes is down at any time.",
+      "With --faults payment, buyers also pay by card through a fake Stripe that misbehaves, and nodes are killed as well.",
+      "Then verifies the sale from the client side, compares the nodes' states and checks every buyer's history. See docs/internals/testing.md for details.",
+      "Faults that this machine or user cannot inject are skipped and reported."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:all promises were kept",
-      "1:they were not; the report says which",
-      "2:the command was not called right, or the cluster did not start"
+      "0:all guarantees held",
+      "1:a guarantee was violated; the report says which",
+      "2:invalid usage, or the cluster did not start"
     })
 public final class RehearseCommand implements Callable<Integer> {
   @Option(
       names = "--nodes",
       defaultValue = "3",
-      description = "How many nodes (default: ${DEFAULT-VALUE}).")
+      description = "Number of nodes (default: ${DEFAULT-VALUE}).")
   private int nodes;
 
   @Option(
@@ -64,19 +61,18 @@ public final class RehearseCommand implements Callable<Integer> {
       names = "--least-faults",
       paramLabel = "NUMBER",
       description =
-          "Sells for up to a minute longer until so many faults have come: slow machines need more"
-              + " time for each.")
+          "Extends the sale by up to a minute until this many faults have been injected. Slow machines need more time per fault.")
   private int leastFaults;
 
   @Option(
       names = "--fans",
       defaultValue = "240",
-      description = "How many people buy at a time (default: ${DEFAULT-VALUE}).")
+      description = "Number of concurrent buyers (default: ${DEFAULT-VALUE}).")
   private int fans;
 
   @Option(
       names = "--seed",
-      description = "The seed of the faults and the buyers (default: another one each time).")
+      description = "Random seed for the faults and the buyers (default: a new one each run).")
   private @Nullable Long seed;
 
   @Option(
@@ -84,41 +80,38 @@ public final class RehearseCommand implements Callable<Integer> {
       split = ",",
       paramLabel = "KIND",
       description =
-          "Which kinds: kill, pause, cut, clock, disk, replace (default: all of these); payment,"
-              + " which does not go with cut.")
+          "Kinds of fault: kill, pause, cut, clock, disk, replace (default: all of these), and payment, which cannot be combined with cut.")
   private List<String> faults = List.of();
 
-  @Option(names = "--waiting-room", description = "Has all buyers come through a waiting room.")
+  @Option(names = "--waiting-room", description = "Sends all buyers through a waiting room.")
   private boolean waitingRoom;
 
   @Option(
       names = "--json",
       paramLabel = "FILE",
-      description = "Writes the report for machines, as one JSON object.")
+      description = "Writes the report as one JSON object.")
   private @Nullable Path json;
 
   @Option(
       names = "--report",
       paramLabel = "FILE",
       description =
-          "Writes the report for people, an HTML page (default: rehearsal.html beside the JSON"
-              + " file; without one none is written).")
+          "Writes the report as an HTML page (default: rehearsal.html next to the JSON file; none without --json).")
   private @Nullable Path report;
 
   @Option(
       names = "--data",
       paramLabel = "DIR",
       description =
-          "An empty folder where nodes' logs and the history are kept (default: a temporary one).")
+          "Empty directory in which to keep the nodes' logs and the history (default: a temporary directory).")
   private @Nullable Path data;
 
   @Option(
       names = "--upgrade-from",
       paramLabel = "JAR",
       description = {
-        "Begins with another build and upgrades the cluster to this one while it sells, as 'admin"
-            + " upgrade' does; no faults then, unless --faults names some.",
-        "It takes as long as it takes: --seconds should leave it time."
+        "Starts with another build and upgrades the cluster to this one during the sale, as 'admin upgrade' does. No faults are injected unless --faults names some.",
+        "Set --seconds high enough for the upgrade to finish."
       })
   private @Nullable Path upgradeFrom;
 
@@ -132,8 +125,7 @@ public final class RehearseCommand implements Callable<Integer> {
       names = "--classes",
       paramLabel = "DIR",
       description =
-          "Classes that the nodes use instead of their own: a rehearsal with a broken engine shows"
-              + " that rehearsals can fail.")
+          "Classes that override the nodes' own. A rehearsal with a broken engine shows that rehearsals can fail.")
   private @Nullable Path classes;
 
   @Override
@@ -169,8 +161,7 @@ public final class RehearseCommand implements Callable<Integer> {
       if (kinds.contains(FaultKind.CUT)) {
         throw new CommandException(
             ExitCode.USAGE,
-            "Nodes whose network is cut have one of their own, where they do not reach the payment"
-                + " provider's stand-in. Choose either cut or payment.");
+            "The cut fault puts nodes in an isolated network, where they cannot reach the fake payment provider. Choose either cut or payment.");
       }
       kinds.add(FaultKind.KILL);
     }
@@ -190,7 +181,7 @@ public final class RehearseCommand implements Callable<Integer> {
   private RehearsedUpgrade upgrade(Path folder) {
     if (upgradeFrom == null) {
       if (upgradeTo != null) {
-        throw new CommandException(ExitCode.USAGE, "--upgrade-to goes with --upgrade-from only.");
+        throw new CommandException(ExitCode.USAGE, "--upgrade-to requires --upgrade-from.");
       }
       return RehearsedUpgrade.NONE;
     }

@@ -23,7 +23,9 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** A cluster on this machine as a rehearsal's stage. */
+/**
+ * A local cluster as the target of a rehearsal.
+ */
 final class RehearsedCluster implements RehearsalTarget, ShutdownCleanup.Part {
   private static final String SHARD = "main";
   private static final int MAX_VOTERS = 3;

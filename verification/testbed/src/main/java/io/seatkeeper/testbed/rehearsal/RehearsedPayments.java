@@ -21,7 +21,10 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
-/** People who pay by card while nodes are killed, and a provider that misbehaves all the time. */
+/**
+ * Card payments during a rehearsal, while nodes are killed and the payment provider constantly
+ * misbehaves.
+ */
 public final class RehearsedPayments implements ShutdownCleanup.Part {
   private static final String EVENT = "paid";
   private static final int PLACES = 20_000;

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A sale as its buyers saw it, on one line of time: what was asked when, and when it was
- * acknowledged. Read from the sale's histories.
+ * The timeline of a sale as its buyers saw it: when each request was sent and when it was
+ * acknowledged. Built from the sale's histories.
  */
 final class SaleTimeline {
   private static final Set<String> BUYING = Set.of("hold", "best", "book");

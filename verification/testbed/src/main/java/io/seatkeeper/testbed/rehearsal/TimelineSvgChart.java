@@ -5,7 +5,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/** Sales, latency and faults on one line of time, as a picture in SVG. */
+/**
+ * An SVG chart of sales, latency and faults on one timeline.
+ */
 final class TimelineSvgChart {
   private static final int WIDTH = 1000;
   private static final int LEFT = 56;

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The ends of nodes that nobody brought about. Such a node has found something wrong, perhaps a
- * state that is not the others'; it starts again with theirs, and then nothing else tells of it.
+ * Detects node exits that were not injected. Such a node has found an error, perhaps diverged
+ * state. It restarts with its peers' state, after which nothing else reveals the problem.
  */
 final class UnexpectedNodeExits {
   /** What the system calls a full disk. */

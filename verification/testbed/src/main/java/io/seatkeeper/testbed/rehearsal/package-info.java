@@ -1,6 +1,5 @@
 /**
- * A rehearsal: a sale on a real cluster of processes while faults befall it that were drawn from a
- * seed, and what came of it.
+ * Rehearsals: a sale on a cluster of real processes under seeded fault injection, and its report.
  */
 @NullMarked
 package io.seatkeeper.testbed.rehearsal;

@@ -19,7 +19,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** An account of the stand-in: its payments, and what may be done to them when. */
+/**
+ * An account in the fake Stripe: its payments and their allowed state transitions.
+ */
 final class FakeStripeAccount {
   private static final Pattern STATUS = Pattern.compile("status:'(\\w+)'");
   private static final Pattern NOTED = Pattern.compile("metadata\\['(\\w+)']:'([^']*)'");

@@ -9,8 +9,8 @@ import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a buyer's browser asks of Stripe: the script, the frame with the field for the card, and the
- * bank's question.
+ * The fake Stripe's browser endpoints: the script, the card input frame and the bank's
+ * authentication challenge.
  */
 final class FakeStripeBrowserApi {
   private final FakeStripeAccount account;

@@ -2,7 +2,9 @@ package io.seatkeeper.testbed.stripe;
 
 import org.jspecify.annotations.Nullable;
 
-/** The cards that Stripe has for tests, as far as the stand-in knows them. */
+/**
+ * The Stripe test cards that the fake supports.
+ */
 public enum FakeStripeCard {
   GOOD("4242424242424242"),
   DECLINED("4000000000000002"),

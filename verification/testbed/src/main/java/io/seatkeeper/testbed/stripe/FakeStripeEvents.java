@@ -18,7 +18,9 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
-/** What happened in an account: kept for whoever asks, and sent to a webhook. */
+/**
+ * The events of an account, stored for retrieval and delivered to a webhook.
+ */
 final class FakeStripeEvents {
   private static final int PAGE = 100;
 

@@ -4,7 +4,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
 
-/** How many calls of each kind an account may make in a second. */
+/**
+ * An account's per-second rate limit for each kind of call.
+ */
 final class FakeStripeRateLimit {
   private static final long SECOND_NANOS = 1_000_000_000;
 

@@ -31,8 +31,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stripe's API on this machine, as far as payments need it: with payments that have a state,
- * answers that come again under the same idempotency key, and moods that a test chooses.
+ * A local fake of the parts of Stripe's API that payments need, with stateful payments, responses
+ * replayed by idempotency key, and failure modes that a test selects.
  */
 public final class FakeStripeServer implements AutoCloseable {
   /** With the JDK's 50, connections are dropped in a rush, and time out. */

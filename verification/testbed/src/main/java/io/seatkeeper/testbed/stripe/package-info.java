@@ -1,4 +1,6 @@
-/** A stand-in for Stripe: its API as far as payments need it, with a state and with moods. */
+/**
+ * A stateful fake of the parts of Stripe's API that payments need, with selectable failure modes.
+ */
 @NullMarked
 package io.seatkeeper.testbed.stripe;
 
