@@ -28,7 +28,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The command line as a whole. */
+/**
+ * Builds the program's command line and handles its errors.
+ */
 public final class CommandLines {
   private CommandLines() {}
 
@@ -46,7 +48,7 @@ public final class CommandLines {
             command.getErr().println("seatkeeper: " + known.getMessage());
             return known.exitCode();
           }
-          command.getErr().println("seatkeeper: this should not happen: " + exception);
+          command.getErr().println("seatkeeper: unexpected error: " + exception);
           exception.printStackTrace(command.getErr());
           return ExitCode.BROKEN;
         });
@@ -59,14 +61,14 @@ public final class CommandLines {
               .println(
                   "Try '"
                       + command.getCommandSpec().qualifiedName()
-                      + " --help' for how it works.");
+                      + " --help' for more information.");
           return ExitCode.USAGE;
         });
     return commandLine;
   }
 
   private static String firstLine(ParameterException exception) {
-    return String.valueOf(exception.getMessage()).lines().findFirst().orElse("wrong arguments");
+    return String.valueOf(exception.getMessage()).lines().findFirst().orElse("invalid arguments");
   }
 
   /** What stands before a command. */
@@ -97,7 +99,7 @@ public final class CommandLines {
     @Override
     public void run() {
       throw new ParameterException(
-          Objects.requireNonNull(spec).commandLine(), "a command is missing: say what to do");
+          Objects.requireNonNull(spec).commandLine(), "a command is missing");
     }
   }
 

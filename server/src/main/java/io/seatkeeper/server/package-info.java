@@ -1,4 +1,6 @@
-/** The {@code seatkeeper} program: its commands, and where it starts. */
+/**
+ * The {@code seatkeeper} program: its commands and its entry point.
+ */
 @NullMarked
 package io.seatkeeper.server;
 

@@ -1,6 +1,8 @@
 package io.seatkeeper.replication;
 
-/** An audit segment is not what was written; the message names the file and the place. */
+/**
+ * Thrown for a corrupt audit segment; the message names the file and the offset.
+ */
 public final class AuditDamagedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

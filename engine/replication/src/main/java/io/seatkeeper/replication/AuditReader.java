@@ -7,9 +7,11 @@ import io.seatkeeper.core.outcome.Change.OrderChanged;
 import java.util.List;
 
 /**
- * Reads the hash-chained trails of changes, verifying what it reads. A deleted event's trail stays.
+ * Reads and verifies the hash-chained audit logs. A deleted event's audit log is kept.
  *
- * <p>Reads files: not for event loops. Sees at least everything applied before the call.
+ *
+ * <p>Reads files, so do not call it on an event loop. Sees at least everything applied before the
+ * call.
  */
 public interface AuditReader {
   /**
@@ -81,7 +83,7 @@ public interface AuditReader {
 
     public AuditQuery {
       if (limit < 1 || limit > LARGEST_LIMIT || from < 0 || afterIndex < 0) {
-        throw new IllegalArgumentException("limit " + limit + ", from " + from + " not possible");
+        throw new IllegalArgumentException("limit " + limit + ", from " + from + " is out of range");
       }
     }
 

@@ -7,7 +7,7 @@ import java.io.UncheckedIOException;
 import java.util.Properties;
 
 /**
- * What a node's program is, as nodes tell each other.
+ * The build that a node runs, as reported to its peers.
  *
  * @param version its version; empty for a build that does not say
  * @param behaviour the newest behaviour version that it knows; 0 for a build that does not say

@@ -1,8 +1,8 @@
 package io.seatkeeper.replication;
 
 /**
- * Tells whether a queued request is still worth carrying out. The shard's threads ask when its turn
- * comes: what they call must be short and must not throw.
+ * Reports whether a queued request is still worth executing. The shard's threads call it when they
+ * dequeue the request, so it must be fast and must not throw.
  */
 @FunctionalInterface
 public interface CancellationCheck {

@@ -4,8 +4,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A point in a shard's history, given to callers so that a later read shows at least that much.
- * Opaque to them.
+ * A point in a shard's history, given to callers so that a later read is at least that recent.
+ * Opaque to callers.
  *
  * @param incarnation the history it belongs to
  * @param group the shard's name, {@code [a-z0-9][a-z0-9_-]{0,63}}
@@ -52,12 +52,11 @@ public record CausalToken(long incarnation, String group, long epoch, long index
       long readerIncarnation, String readerGroup, long readerEpoch, long readerIndex) {
     if (incarnation != readerIncarnation) {
       throw new CausalTokenException(
-          "The token belongs to another history of this node (it was restored or set up anew)."
-              + " Drop the token and read again.");
+          "The token belongs to another history of this node (it was restored or set up again). Discard the token and read again.");
     }
     if (!group.equals(readerGroup)) {
       throw new CausalTokenException(
-          "The token belongs to another shard. Drop the token and read again.");
+          "The token belongs to another shard. Discard the token and read again.");
     }
     return epoch < readerEpoch || (epoch == readerEpoch && index <= readerIndex);
   }
@@ -76,6 +75,6 @@ public record CausalToken(long incarnation, String group, long epoch, long index
 
   private static CausalTokenException malformed() {
     return new CausalTokenException(
-        "This is no causal token. Send one exactly as it was received, or none.");
+        "The causal token is invalid. Send it exactly as it was received, or omit it.");
   }
 }

@@ -3,7 +3,9 @@ package io.seatkeeper.replication;
 import io.seatkeeper.core.outcome.Change;
 import java.util.List;
 
-/** Hears every log entry once, in order, on the thread that applies. */
+/**
+ * Receives every log entry once, in order, on the apply thread.
+ */
 @FunctionalInterface
 public interface ChangeListener {
   /**

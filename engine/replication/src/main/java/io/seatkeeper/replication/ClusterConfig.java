@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a node takes part in a cluster.
+ * A node's cluster configuration.
  *
  * @param name the node's name, {@code [a-z0-9][a-z0-9-]{0,31}}, unique in the cluster
  * @param region where it stands, {@code [a-z0-9][a-z0-9-]{0,31}}
@@ -182,6 +182,6 @@ public record ClusterConfig(
 
   private static IllegalArgumentException unusable(String address) {
     return new IllegalArgumentException(
-        "'" + address + "' is no address. Write it as host:port, with a port from 1 to 65535.");
+        "'" + address + "' is not a valid address. Use host:port, with a port from 1 to 65535.");
   }
 }

@@ -3,11 +3,12 @@ package io.seatkeeper.replication;
 import io.seatkeeper.replication.time.TimeSource;
 
 /**
- * Who is told of one command's way through the log, step by step.
+ * A listener that traces one command through the log, step by step.
  *
- * <p>It goes beside the command from thread to thread, and as a text to the node that leads; never
- * in a log entry, which is the same whether somebody listens or not. Times are those of {@link
- * TimeSource#nanos}. The shard's own threads call: what they call must be short and must not throw.
+ *
+ * <p>It accompanies the command from thread to thread, and is sent to the leader as text. It is
+ * never part of a log entry, which is the same with or without tracing. Times come from {@link
+ * TimeSource#nanos}. The shard's own threads call it, so it must be fast and must not throw.
  */
 public interface CommandTrace {
   /** Nobody wants to know. */

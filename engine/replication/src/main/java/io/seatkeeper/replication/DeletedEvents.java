@@ -5,10 +5,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads what deleted events have left behind: themselves with their orders, as they were in their
- * last moment. It travels with the audit trails, to nodes that join and into backups.
+ * Reads the final state of deleted events and their orders. This data is copied with the audit
+ * logs, to joining nodes and into backups.
  *
- * <p>Reads files: not for event loops. Sees at least everything applied before the call.
+ *
+ * <p>Reads files, so do not call it on an event loop. Sees at least everything applied before the
+ * call.
  */
 public interface DeletedEvents {
   /**

@@ -4,12 +4,13 @@ import io.seatkeeper.replication.storage.Stop;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends the process when the node can no longer vouch for its disk, its log or its state, or makes
+ * Ends the process when the node's disk, log or state can no longer be trusted, or the node makes
  * no progress.
  *
- * <p>Called at most once a node, by any thread; by then the node takes no requests any more, and
- * the reason is in its data directory. A process ends with {@code Runtime.halt}, soon: an orderly
- * exit could hang on the broken part.
+ *
+ * <p>Called at most once per node, on any thread. By then the node accepts no requests, and the
+ * reason is saved in its data directory. The process should soon end with {@code Runtime.halt}: a
+ * graceful exit could hang on the failed component.
  */
 @FunctionalInterface
 public interface FatalHandler {

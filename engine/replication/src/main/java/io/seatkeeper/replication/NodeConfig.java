@@ -7,7 +7,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a node lives and what bounds it.
+ * A node's data directory and limits.
  *
  * @param dataDirectory created when missing
  * @param batching how requests become log entries
@@ -31,7 +31,7 @@ public record NodeConfig(
 
   public NodeConfig {
     if (forgetMillis < 1) {
-      throw new IllegalArgumentException("forgetting takes at least a millisecond");
+      throw new IllegalArgumentException("the erasure interval must be at least 1 ms");
     }
   }
 
@@ -137,7 +137,7 @@ public record NodeConfig(
           || queueBytes < batchBytes
           || entriesInFlight < 1
           || answerMillis < 1) {
-        throw new IllegalArgumentException("batching bounds that cannot work");
+        throw new IllegalArgumentException("invalid batching limits");
       }
     }
   }
@@ -171,7 +171,7 @@ public record NodeConfig(
           || checkpointMillis < 1
           || tickMillis < 1
           || markerMillis < 1) {
-        throw new IllegalArgumentException("upkeep intervals must be at least 1");
+        throw new IllegalArgumentException("maintenance intervals must be at least 1");
       }
     }
 
@@ -199,7 +199,7 @@ public record NodeConfig(
 
     public Patience {
       if (stuckMillis < 1 || standstillMillis < 1 || hungDiskMillis < 1) {
-        throw new IllegalArgumentException("patience must be at least 1");
+        throw new IllegalArgumentException("stall timeouts must be at least 1");
       }
     }
 

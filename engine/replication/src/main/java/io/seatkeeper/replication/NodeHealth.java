@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whether the node still vouches for itself. While the node opens, a break is what opening it fails
- * with; afterwards the fatal handler hears of it, once.
+ * Tracks whether the node has had a fatal failure. During startup such a failure makes the start
+ * fail; afterwards it is reported once to the fatal handler.
  */
 public final class NodeHealth {
   private static final Logger LOGGER = LoggerFactory.getLogger(NodeHealth.class);
@@ -114,13 +114,13 @@ public final class NodeHealth {
                   try {
                     recorder.record(broken);
                   } catch (IOException | RuntimeException e) {
-                    LOGGER.warn("Why the node stops is not kept for its next start", e);
+                    LOGGER.warn("Could not save the stop reason for the next start", e);
                   }
                 });
     boolean interrupted = Thread.interrupted();
     try {
       if (!writer.join(Duration.ofMillis(RECORD_MILLIS))) {
-        LOGGER.warn("The disk does not answer: why the node stops is not kept for its next start");
+        LOGGER.warn("The disk is not responding; the stop reason is not saved for the next start");
       }
     } catch (InterruptedException _) {
       interrupted = true;

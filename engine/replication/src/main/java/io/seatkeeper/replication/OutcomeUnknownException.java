@@ -1,6 +1,8 @@
 package io.seatkeeper.replication;
 
-/** Nobody can tell whether the request was executed: ask again with the same idempotency key. */
+/**
+ * The request may or may not have been executed; retry with the same idempotency key.
+ */
 public final class OutcomeUnknownException extends ShardException {
   private static final long serialVersionUID = 1L;
 

@@ -1,7 +1,7 @@
 package io.seatkeeper.replication;
 
 /**
- * How one log is on this node, as its operator wants to know it.
+ * The status of one log on this node, for operators.
  *
  * @param shard the log's name
  * @param role leader, follower, candidate or listener, in small letters

@@ -3,7 +3,7 @@ package io.seatkeeper.replication;
 import io.seatkeeper.core.outcome.Outcome;
 
 /**
- * What the log answered to a request.
+ * The log's response to a request.
  *
  * @param index the log entry that carried it
  * @param logMillis the shard's elapsed time when it was applied

@@ -12,7 +12,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A part of all events with its own replicated log and its own engine.
+ * A partition of the events, with its own replicated log and its own engine.
+ *
  *
  * <p>Safe for concurrent use.
  */

@@ -1,6 +1,9 @@
 package io.seatkeeper.replication;
 
-/** A request that got no reply from its shard. Carries no stack trace: it is an answer. */
+/**
+ * Signals that a request got no reply from its shard. Has no stack trace, as it is an expected
+ * result.
+ */
 public abstract sealed class ShardException extends RuntimeException
     permits ShardOverloadedException,
         ShardUnavailableException,

@@ -1,8 +1,8 @@
 package io.seatkeeper.replication;
 
 /**
- * Hears how long things take in a shard, for metrics. Called on the threads that do the work: must
- * neither block nor throw, and should not allocate.
+ * Receives a shard's timings, for metrics. Called on the worker threads: must neither block nor
+ * throw, and should not allocate.
  */
 public interface ShardObserver {
   /** Nobody. */

@@ -1,6 +1,8 @@
 package io.seatkeeper.replication;
 
-/** Too much is waiting for the log already; nothing was executed. */
+/**
+ * Too many requests are already queued for the log; nothing was executed.
+ */
 public final class ShardOverloadedException extends ShardException {
   private static final long serialVersionUID = 1L;
 

@@ -7,8 +7,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's shards. The first keeps the catalogue; where it is the only one it keeps the events too,
- * otherwise the others do.
+ * A node's shards. The first stores the catalogue. If it is the only one it also stores the
+ * events; otherwise the others do.
  *
  * @param shards every log of the node, the catalogue's first
  */

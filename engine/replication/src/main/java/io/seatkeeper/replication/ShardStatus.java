@@ -1,7 +1,7 @@
 package io.seatkeeper.replication;
 
 /**
- * How a shard is.
+ * The status of a shard.
  *
  * @param incarnation the history this state belongs to; a restored backup begins another
  * @param group the shard's name

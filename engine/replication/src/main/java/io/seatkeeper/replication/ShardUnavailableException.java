@@ -1,6 +1,8 @@
 package io.seatkeeper.replication;
 
-/** The shard cannot take the request or show its state now; nothing was executed. */
+/**
+ * The shard cannot accept the request or serve reads now; nothing was executed.
+ */
 public final class ShardUnavailableException extends ShardException {
   private static final long serialVersionUID = 1L;
 

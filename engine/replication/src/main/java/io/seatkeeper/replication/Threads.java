@@ -3,7 +3,9 @@ package io.seatkeeper.replication;
 import io.seatkeeper.replication.time.TimeSource;
 import java.time.Duration;
 
-/** Waiting for threads to end. */
+/**
+ * Helpers that wait for threads to end.
+ */
 public final class Threads {
   private static final Duration LONGEST = Duration.ofSeconds(30);
 

@@ -3,8 +3,7 @@ package io.seatkeeper.core.chart;
 import java.util.List;
 
 /**
- * Something drawn on the map that is not for sale, such as the stage. Lengths are tenths of a
- * drawing unit.
+ * A map element that is not for sale, such as the stage. Lengths are in tenths of a drawing unit.
  *
  * @param text what it says, may be empty
  * @param x the left edge

@@ -1,6 +1,8 @@
 package io.seatkeeper.core.chart;
 
-/** The four kinds of things a venue sells. The numbers are written to logs and never change. */
+/**
+ * The four kinds of objects that a venue sells. The numbers are written to logs and never change.
+ */
 public enum ObjectKind {
   /** A seat in a row, or one chair of a table that is sold by the chair. */
   SEAT(0),

@@ -3,8 +3,8 @@ package io.seatkeeper.core.chart;
 import java.util.List;
 
 /**
- * The edge of an object that is more than a point on the map, such as an area or a table: a polygon
- * of 3 to {@value #MAX_POINTS} corners, closed by itself.
+ * The boundary of an object that is more than a point on the map, such as an area or a table: an
+ * implicitly closed polygon of 3 to {@value #MAX_POINTS} vertices.
  *
  * @param object the index of the object
  * @param points the corners in order

@@ -8,12 +8,13 @@ import org.agrona.collections.Object2IntHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A venue's newer drawing in which every place keeps the index that it had: so that an event can go
- * over to it while commands, holds and orders name places by their old indexes.
+ * A newer version of a venue in which every object keeps its index, so that an event can switch to
+ * it while commands, holds and orders still use the old indexes.
  *
- * <p>An object is the same when it has the same label and kind; of those left over, when it has the
- * same kind and place in the drawing, and only one on each side has them: then its name was
- * corrected. New objects get new indexes. Those of objects that are gone are never given to others.
+ *
+ * <p>Objects match by label and kind. The remaining ones match by kind and position in the chart
+ * if that is unique on both sides, which counts as a corrected label. New objects get new indexes.
+ * Indexes of removed objects are never reused.
  */
 public final class RenewedVenue {
   private static final int NONE = -1;

@@ -4,10 +4,11 @@ import java.util.Arrays;
 import org.agrona.collections.IntArrayList;
 
 /**
- * What best available knows of a venue beforehand: seats by distance, and stretches of neighbours
- * by their nearest seat. Seats are named by their spots.
+ * Precomputed index for best available: seats by distance, and stretches of adjacent seats by
+ * their nearest seat. Seats are identified by their spots.
  *
- * <p>Made from the venue alone and never changed, so the events of one chart version may share it.
+ *
+ * <p>Immutable and derived from the venue alone, so events of the same chart version may share it.
  */
 public final class SeatIndex {
   /** The preference that takes every category. */

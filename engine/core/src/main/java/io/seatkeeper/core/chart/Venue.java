@@ -6,16 +6,18 @@ import org.agrona.collections.Object2IntHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A venue's drawing as the engine needs it: immutable, its objects numbered from 0 in a fixed
- * order.
+ * The engine's model of a seating chart: immutable, with objects numbered from 0 in a fixed order.
  *
- * <p>An object keeps its index in every later version of a chart that {@link RenewedVenue renews}
- * this one. Its <em>spot</em> is where it comes in the order of the drawing: the same number,
- * unless the venue was renewed. An object that a renewed venue has no more is <em>gone</em>: it has
- * an index and no spot.
  *
- * <p>Neighbours are the seats of one <em>run</em>: a row, or a row's part between aisles. A run's
- * objects have consecutive spots. Objects outside runs (tables, booths, areas) have no neighbours.
+ * <p>An object keeps its index in every later chart version that {@link RenewedVenue renews} this
+ * one. Its <em>spot</em> is its position in chart order, which equals the index unless the venue
+ * was renewed. An object removed from a renewed venue is <em>gone</em>: it has an index but no
+ * spot.
+ *
+ *
+ * <p>Seats are adjacent only within a <em>run</em>: a row, or the part of a row between aisles. A
+ * run's objects have consecutive spots. Objects outside runs (tables, booths, areas) have no
+ * neighbours.
  */
 public final class Venue {
   private final String name;

@@ -6,8 +6,8 @@ import org.agrona.collections.Object2IntHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts a {@link Venue} together, object by object. Importers report faults in people's drawings
- * before they come here: a fault found here is the caller's, and is thrown.
+ * Builds a {@link Venue} object by object. Importers report errors in users' charts beforehand, so
+ * an error found here is the caller's bug and is thrown.
  */
 public final class VenueBuilder {
   private final String name;

@@ -1,7 +1,7 @@
 package io.seatkeeper.core.chart;
 
 /**
- * One thing a venue sells.
+ * One sellable object of a venue.
  *
  * @param label unique in the venue, what the API calls the object
  * @param category the index of its category

@@ -39,7 +39,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Commands from their messages. */
+/**
+ * Converts protobuf messages to commands.
+ */
 final class CommandReader {
   private CommandReader() {}
 

@@ -46,7 +46,9 @@ import io.seatkeeper.core.command.SettingsChange;
 import io.seatkeeper.core.command.TokenLease;
 import java.util.List;
 
-/** Commands to their messages. */
+/**
+ * Converts commands to protobuf messages.
+ */
 final class CommandWriter {
   private CommandWriter() {}
 

@@ -16,7 +16,9 @@ import io.seatkeeper.core.state.OrderCorrections.FurtherPayment;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Corrections of orders, to and from their messages. */
+/**
+ * Converts order corrections to and from protobuf messages.
+ */
 final class CorrectionWire {
   private CorrectionWire() {}
 

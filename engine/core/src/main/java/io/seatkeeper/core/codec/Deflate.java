@@ -5,7 +5,9 @@ import java.util.zip.DataFormatException;
 import java.util.zip.Deflater;
 import java.util.zip.Inflater;
 
-/** Deflated bytes, with what comes out bounded before anything is inflated. */
+/**
+ * Deflate compression that bounds the output size before decompressing.
+ */
 final class Deflate {
   /** No byte inflates to more than this. */
   private static final int HIGHEST_RATIO = 1032;

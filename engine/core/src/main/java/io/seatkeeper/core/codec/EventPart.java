@@ -23,10 +23,11 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Events of a snapshot to and from their messages.
+ * Converts a snapshot's events to and from protobuf messages.
  *
- * <p>Of the objects only those are written that are not as they were at the event's creation, when
- * an object's properties say nothing but its kind.
+ *
+ * <p>Only objects that have changed since the event was created are written. Initially an object's
+ * properties hold only its kind.
  */
 final class EventPart {
   private EventPart() {}

@@ -19,8 +19,8 @@ import java.util.Map;
 import java.util.zip.CRC32C;
 
 /**
- * An exported placement group out of its bytes: a format byte, a {@code GroupExportMessage}, and a
- * CRC32C of all that in four bytes, the highest first.
+ * Decodes an exported placement group: a format byte, a {@code GroupExportMessage}, and a
+ * four-byte big-endian CRC32C of both.
  */
 public final class ExportedGroup {
   private static final int FORMAT = 1;

@@ -2,7 +2,9 @@ package io.seatkeeper.core.codec;
 
 import java.io.IOException;
 
-/** Takes a snapshot's frames, in order. */
+/**
+ * Receives a snapshot's frames, in order.
+ */
 @FunctionalInterface
 public interface FrameSink {
   /** Takes the next frame, of at most {@link Frames#LARGEST_BYTES}; it is the sink's. */

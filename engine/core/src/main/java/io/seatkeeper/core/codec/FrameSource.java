@@ -3,7 +3,9 @@ package io.seatkeeper.core.codec;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Gives a snapshot's frames back, in order. */
+/**
+ * Supplies a snapshot's frames, in order.
+ */
 @FunctionalInterface
 public interface FrameSource {
   /** The next frame, or null when there is none. */

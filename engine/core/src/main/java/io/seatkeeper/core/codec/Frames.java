@@ -7,8 +7,8 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * A stream of bytes cut into frames: a format byte, the frame's number from 0 in four bytes, the
- * bytes, and a CRC32C of all that in four bytes; the highest byte of numbers first.
+ * Splits a byte stream into frames: a format byte, a four-byte frame number starting at 0, the
+ * payload, and a four-byte CRC32C of all of these. Numbers are big-endian.
  */
 public final class Frames {
   public static final int LARGEST_BYTES = 1 << 20;

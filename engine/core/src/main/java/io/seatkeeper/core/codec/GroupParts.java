@@ -19,7 +19,9 @@ import io.seatkeeper.core.state.TokenLifecycle;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Placements, groups and groups on their way to and from the parts of a snapshot. */
+/**
+ * Converts placements, groups and groups in transit to and from snapshot parts.
+ */
 final class GroupParts {
   private GroupParts() {}
 

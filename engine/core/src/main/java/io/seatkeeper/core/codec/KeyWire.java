@@ -14,7 +14,9 @@ import io.seatkeeper.core.state.WorkspaceKey;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Workspaces' keys and the commands about them, to messages and back. */
+/**
+ * Converts workspace keys and their commands to and from protobuf messages.
+ */
 final class KeyWire {
   private KeyWire() {}
 

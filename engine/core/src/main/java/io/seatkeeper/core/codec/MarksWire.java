@@ -12,7 +12,9 @@ import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
 import io.seatkeeper.core.command.OrderCommand.ShopNote;
 import io.seatkeeper.core.state.OrderMarks;
 
-/** Codes, more time and what else orders remember, to and from their messages. */
+/**
+ * Converts promo codes, payment extensions and other order metadata to and from protobuf messages.
+ */
 final class MarksWire {
   private MarksWire() {}
 

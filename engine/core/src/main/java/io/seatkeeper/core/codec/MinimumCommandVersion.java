@@ -71,10 +71,12 @@ import io.seatkeeper.core.command.SettingsChange;
 import io.seatkeeper.core.command.WaitingRoomSettings;
 
 /**
- * The first behaviour version whose builds can read a command with all that it says: older ones
- * stop at it in their log.
+ * Determines the lowest feature version whose builds can fully read a command. Older builds stop
+ * when they reach it in their log.
  *
- * <p>Every record is taken apart, so that nobody adds a command or a field without an answer here.
+ *
+ * <p>Every record is deconstructed, so a command or field cannot be added without handling it
+ * here.
  */
 public final class MinimumCommandVersion {
   private static final int FIRST = 1;

@@ -5,7 +5,9 @@ import io.seatkeeper.core.codec.wire.GroupPlacedMessage;
 import io.seatkeeper.core.codec.wire.MoveBegunMessage;
 import io.seatkeeper.core.outcome.Outcome;
 
-/** Outcomes about placement groups to and from their messages. */
+/**
+ * Converts placement group outcomes to and from protobuf messages.
+ */
 final class MoveOutcomes {
   private MoveOutcomes() {}
 

@@ -11,7 +11,9 @@ import io.seatkeeper.core.codec.wire.PlaceGroupMessage;
 import io.seatkeeper.core.codec.wire.RequestMessage;
 import io.seatkeeper.core.command.Command;
 
-/** Commands about placement groups to and from their messages. */
+/**
+ * Converts placement group commands to and from protobuf messages.
+ */
 final class MoveWire {
   private MoveWire() {}
 

@@ -2,7 +2,9 @@ package io.seatkeeper.core.codec;
 
 import java.util.List;
 
-/** Columns of numbers from messages. */
+/**
+ * Reads columns of numbers from protobuf messages.
+ */
 final class NumberColumns {
   private NumberColumns() {}
 

@@ -10,7 +10,9 @@ import io.seatkeeper.core.codec.wire.OutcomeMessage;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
 
-/** Outcomes about sales, orders and extended tokens to and from their messages. */
+/**
+ * Converts the outcomes of sale, order and token extension commands to and from protobuf messages.
+ */
 final class OrderOutcomes {
   private OrderOutcomes() {}
 

@@ -25,7 +25,9 @@ import io.seatkeeper.core.state.OrderView;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Orders, and commands about them, to and from their messages. */
+/**
+ * Converts orders and their commands to and from protobuf messages.
+ */
 final class OrderWire {
   private OrderWire() {}
 

@@ -17,7 +17,9 @@ import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Rejection;
 
-/** The bytes of outcomes: a format byte, then an {@code OutcomeMessage}. */
+/**
+ * Encodes outcomes: a format byte, then an {@code OutcomeMessage}.
+ */
 public final class OutcomeCodec {
   private static final int FORMAT = 1;
 

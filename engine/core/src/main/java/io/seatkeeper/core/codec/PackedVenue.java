@@ -9,7 +9,9 @@ import io.seatkeeper.core.state.VenueSummary;
 import java.lang.ref.WeakReference;
 import org.jspecify.annotations.Nullable;
 
-/** A venue as {@link VenueCodec} writes it. */
+/**
+ * A venue encoded by {@link VenueCodec}.
+ */
 public final class PackedVenue implements StoredVenue {
   private final Bytes bytes;
   private final VenueSummary summary;

@@ -6,7 +6,9 @@ import io.seatkeeper.core.codec.wire.RequestMessage;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.state.StoredDocument;
 
-/** Papers and the commands about them, to messages and back. */
+/**
+ * Converts stored documents and their commands to and from protobuf messages.
+ */
 final class PaperWire {
   private PaperWire() {}
 

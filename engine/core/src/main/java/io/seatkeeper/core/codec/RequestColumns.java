@@ -8,7 +8,9 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The remembered requests of a snapshot or an export, gathered part by part. */
+/**
+ * Collects the idempotency cache entries of a snapshot or export, part by part.
+ */
 final class RequestColumns {
   /** Identity and digest. */
   private static final int NUMBERS_A_KEY = 4;

@@ -25,7 +25,9 @@ import io.seatkeeper.core.command.TokenLease;
 import io.seatkeeper.core.command.WaitingRoomSettings;
 import io.seatkeeper.core.outcome.Outcome;
 
-/** Commands about waiting rooms, and what they led to, to and from their messages. */
+/**
+ * Converts waiting room commands and their outcomes to and from protobuf messages.
+ */
 final class RoomWire {
   private RoomWire() {}
 

@@ -35,7 +35,9 @@ import io.seatkeeper.core.state.EventSale;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Settings, prices, sale states and who buys, to and from their messages. */
+/**
+ * Converts settings, prices, sale states and callers to and from protobuf messages.
+ */
 final class SaleWire {
   private SaleWire() {}
 

@@ -14,7 +14,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Selections, and steps that change places, to and from their messages. */
+/**
+ * Converts selections and object status steps to and from protobuf messages.
+ */
 final class SelectionWire {
   private SelectionWire() {}
 

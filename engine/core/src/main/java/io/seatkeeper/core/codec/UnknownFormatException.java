@@ -1,10 +1,10 @@
 package io.seatkeeper.core.codec;
 
 /**
- * Thrown for bytes that a newer build wrote: a format, a kind or a field that this build does not
- * know.
+ * Thrown for data written by a newer build: a format, kind or field that this build does not know.
  *
- * <p>Skipping them would let replicas diverge: the replica must stop, and be upgraded.
+ *
+ * <p>Skipping the data would let replicas diverge, so the replica must stop and be upgraded.
  */
 public final class UnknownFormatException extends UnreadableException {
   private static final long serialVersionUID = 1L;

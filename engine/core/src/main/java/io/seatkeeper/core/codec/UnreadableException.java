@@ -2,7 +2,9 @@ package io.seatkeeper.core.codec;
 
 import org.jspecify.annotations.Nullable;
 
-/** Thrown for bytes that are not what they should be: damaged, cut short, or impossible. */
+/**
+ * Thrown for data that is corrupt, truncated or invalid.
+ */
 public sealed class UnreadableException extends RuntimeException permits UnknownFormatException {
   private static final long serialVersionUID = 1L;
 

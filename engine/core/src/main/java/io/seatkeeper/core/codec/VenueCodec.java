@@ -5,8 +5,8 @@ import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.codec.wire.VenueMessage;
 
 /**
- * The bytes of venues: a format byte, the length of the {@code VenueMessage} in four bytes (the
- * highest first), then that message, deflated.
+ * Encodes venues: a format byte, the length of the {@code VenueMessage} in four big-endian bytes,
+ * then the deflated message.
  */
 public final class VenueCodec {
   /** The longest venue, in bytes before it is deflated, that is written or read. */

@@ -22,7 +22,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Venues from their messages. */
+/**
+ * Converts protobuf messages to venues.
+ */
 final class VenueReader {
   private VenueReader() {}
 

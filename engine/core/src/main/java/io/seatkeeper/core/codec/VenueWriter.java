@@ -19,7 +19,9 @@ import io.seatkeeper.core.codec.wire.ZoneMessage;
 import java.util.function.Predicate;
 import org.agrona.collections.IntArrayList;
 
-/** Venues to their messages. */
+/**
+ * Converts venues to protobuf messages.
+ */
 final class VenueWriter {
   /** The bit of an object's kind byte that says it is accessible. */
   static final int ACCESSIBLE = 0x80;

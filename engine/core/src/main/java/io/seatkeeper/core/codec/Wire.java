@@ -7,7 +7,10 @@ import com.google.protobuf.Parser;
 import java.io.IOException;
 import java.util.Objects;
 
-/** What all codecs share: a format byte, then a protobuf message of which every field is known. */
+/**
+ * The encoding shared by all codecs: a format byte, then a protobuf message with no unknown
+ * fields.
+ */
 final class Wire {
   private Wire() {}
 

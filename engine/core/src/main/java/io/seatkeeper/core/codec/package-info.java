@@ -1,4 +1,6 @@
-/** Versioned bytes of commands, outcomes, changes, venues and snapshots. */
+/**
+ * Versioned binary encodings of commands, outcomes, changes, venues and snapshots.
+ */
 @NullMarked
 package io.seatkeeper.core.codec;
 

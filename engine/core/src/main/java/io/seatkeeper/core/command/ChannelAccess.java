@@ -3,7 +3,7 @@ package io.seatkeeper.core.command;
 import java.util.List;
 
 /**
- * Who takes places, and which channels' objects besides those that belong to no channel.
+ * The caller, and the channels it may take objects from in addition to objects without a channel.
  *
  * @param everyChannel whether channels are ignored (box office, secret key)
  * @param channels the channel keys, in the order in which an area's allotments are used up

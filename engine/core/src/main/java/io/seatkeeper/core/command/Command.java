@@ -3,7 +3,9 @@ package io.seatkeeper.core.command;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Something a caller asks of a shard; applied by {@code SeatEngine} in log order. */
+/**
+ * An operation that a caller requests of a shard; applied by {@code SeatEngine} in log order.
+ */
 public sealed interface Command
     permits Command.CatalogueCommand,
         Command.EventCommand,

@@ -1,6 +1,8 @@
 package io.seatkeeper.core.command;
 
-/** How a shard stands to a placement group. */
+/**
+ * The state of a placement group on a shard.
+ */
 public enum GroupState {
   /** The shard sells the group's events; so does every shard that never heard of the group. */
   ACTIVE,

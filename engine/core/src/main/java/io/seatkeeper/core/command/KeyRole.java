@@ -1,6 +1,8 @@
 package io.seatkeeper.core.command;
 
-/** What a secret key is for. The engine keeps it; the API asks it. */
+/**
+ * The role of a secret key. The engine stores it; the API enforces it.
+ */
 public enum KeyRole {
   /** Everything. */
   OWNER,

@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * New properties of one object; null leaves a property as it is.
+ * New properties of one object; null leaves a property unchanged.
  *
  * @param object the venue index
  * @param forSale whether it may be held and booked

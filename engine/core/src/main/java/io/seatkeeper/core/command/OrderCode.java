@@ -3,7 +3,7 @@ package io.seatkeeper.core.command;
 import java.util.List;
 
 /**
- * A code that makes an order's tickets cheaper: so many percent off each, or an amount.
+ * A promo code that discounts an order's tickets, by a percentage each or by an amount.
  *
  * @param code its name in the event, 1 to 64 characters; empty for {@link #NONE}
  * @param mostOrders how many orders may use it at a time; 0 for any number

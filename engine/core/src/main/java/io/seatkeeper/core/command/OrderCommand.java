@@ -3,8 +3,7 @@ package io.seatkeeper.core.command;
 import java.util.List;
 
 /**
- * Commands about one order, each with one effect however often it is sent. {@code docs/adr/0014}
- * has the states an order goes through.
+ * Idempotent commands about one order. {@code docs/adr/0014} describes the order states.
  */
 public sealed interface OrderCommand extends Command {
   /** The number of an event that the order has something of: it says where the order is. */

@@ -1,7 +1,7 @@
 package io.seatkeeper.core.command;
 
 /**
- * Something an order is opened for.
+ * An item that an order is opened for.
  *
  * @param object the venue index
  * @param quantity people in an area; 1 for everything else

@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an event's tickets cost. A ticket is a seat, a table, a booth, or one person in an area.
+ * An event's ticket prices. A ticket is a seat, a table, a booth, or one person in an area.
  *
  * @param currency its ISO 4217 code, three capital letters; empty for a free event
  * @param feePerTicket booking fee for each ticket, in minor units

@@ -3,7 +3,7 @@ package io.seatkeeper.core.command;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A command with the idempotency key it came under.
+ * A command with its idempotency key.
  *
  * @param key null for what repeats harmlessly by nature (ticks, checkpoints, deletions)
  * @param by the name of the secret key that asked, of which the audit trail tells; empty for buyers

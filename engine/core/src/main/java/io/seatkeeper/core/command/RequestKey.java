@@ -1,9 +1,11 @@
 package io.seatkeeper.core.command;
 
 /**
- * An idempotency key as the log knows it.
+ * An idempotency key as stored in the log.
  *
- * <p>The identity is the first 128 bits of a SHA-256 over credential and key; the digest those of
- * one over method, path and body. The same identity with another digest is refused.
+ *
+ * <p>The identity is the first 128 bits of a SHA-256 of credential and key; the digest is the
+ * first 128 bits of a SHA-256 of method, path and body. The same identity with a different digest
+ * is rejected.
  */
 public record RequestKey(long identityHigh, long identityLow, long digestHigh, long digestLow) {}

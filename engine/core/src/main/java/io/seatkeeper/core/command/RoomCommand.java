@@ -1,10 +1,12 @@
 package io.seatkeeper.core.command;
 
 /**
- * Commands about an event's waiting room. Those that add time or people need a request key; the
- * others repeat harmlessly by nature.
+ * Commands about an event's waiting room. Those that add time or visitors need an idempotency key;
+ * the others are naturally idempotent.
  *
- * <p>Whoever joins is known by a slip, the hash of a secret; see {@code core.waitingroom}.
+ *
+ * <p>A visitor who joins is identified by a hashed queue entry (a slip), the hash of a secret; see
+ * {@code core.waitingroom}.
  */
 public sealed interface RoomCommand extends Command {
   /** The event's number. */

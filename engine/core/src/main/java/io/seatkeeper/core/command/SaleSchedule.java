@@ -3,7 +3,7 @@ package io.seatkeeper.core.command;
 import java.util.List;
 
 /**
- * When an event goes on sale.
+ * The times at which an event goes on sale.
  *
  * @param onSaleWallMillis when everybody may buy, in milliseconds since the epoch; 0 when no time
  *     is announced

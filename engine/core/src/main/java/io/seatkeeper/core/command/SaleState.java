@@ -1,8 +1,8 @@
 package io.seatkeeper.core.command;
 
 /**
- * Whether buyers may take places of an event. The organiser may always. The order is written to
- * logs.
+ * The state that decides whether buyers may take an event's tickets. The organiser always may. The
+ * ordinals are written to logs.
  */
 public enum SaleState {
   /** Nobody but the organiser sells yet, and no time is announced. */

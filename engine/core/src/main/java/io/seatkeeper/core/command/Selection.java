@@ -5,8 +5,9 @@ import java.util.Arrays;
 /**
  * Objects of one event, in the caller's order, each with a quantity (1 for everything but areas).
  *
- * <p>Objects are named by their index in the venue the event is pinned to, which never changes for
- * an event; the edge turns labels into indexes.
+ *
+ * <p>Objects are identified by their index in the venue that the event is pinned to, which never
+ * changes for an event. The API layer maps labels to indexes.
  */
 public final class Selection {
   private final int event;

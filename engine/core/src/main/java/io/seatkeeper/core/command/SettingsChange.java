@@ -3,8 +3,8 @@ package io.seatkeeper.core.command;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What to change of an event's rules; null leaves one as it is when the change is applied, so that
- * two callers who change different rules at once do not undo each other.
+ * A partial update of an event's settings. Null leaves a setting as it is when the change is
+ * applied, so concurrent updates of different settings do not overwrite each other.
  */
 public record SettingsChange(
     @Nullable Integer purchaseLimit,

@@ -1,8 +1,8 @@
 package io.seatkeeper.core.command;
 
 /**
- * A hold token as its signature vouches for it; a shard learns the token with its first hold, or
- * when it is let in from a waiting room.
+ * The signed claims of a hold token. A shard first sees the token with its first hold, or when it
+ * is admitted from a waiting room.
  *
  * @param token its random number, never 0
  * @param workspace the workspace it was made for

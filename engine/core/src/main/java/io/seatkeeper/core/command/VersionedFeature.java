@@ -2,7 +2,9 @@ package io.seatkeeper.core.command;
 
 import java.util.stream.Stream;
 
-/** A feature that a shard has from some behaviour version on: old logs are read as ever. */
+/**
+ * A feature that a shard has from a given feature version on, so that old logs replay unchanged.
+ */
 public enum VersionedFeature {
   /** The request log knows the placement groups of what it remembers, so that groups can move. */
   MOVING(2),

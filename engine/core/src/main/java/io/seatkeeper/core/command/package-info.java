@@ -1,4 +1,6 @@
-/** What callers ask of a shard: one imperative record for each command. */
+/**
+ * The commands that callers send to a shard: one record each, named in the imperative.
+ */
 @NullMarked
 package io.seatkeeper.core.command;
 

@@ -28,9 +28,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes a placement group in, piece by piece; with the last piece all of it becomes active, or
- * nothing changes. Pieces of which no further one has come for ten minutes are dropped when the
- * next piece of any group comes.
+ * Receives a placement group in chunks, and activates it atomically with the last one. An upload
+ * that has been idle for ten minutes is dropped when the next chunk of any group arrives.
  */
 final class ActivationHandler {
   private final ShardState state;

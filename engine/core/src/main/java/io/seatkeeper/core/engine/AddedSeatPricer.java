@@ -13,7 +13,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out what a further place costs in an order: the event's price, or the one that is given.
+ * Prices a ticket that is added to an order: at the event's price, or at the given one.
  */
 final class AddedSeatPricer {
   private final SelectionCheck selectionCheck;

@@ -10,7 +10,9 @@ import io.seatkeeper.core.state.EventState;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Holds the best places there are for a token. */
+/**
+ * Holds the best available seats or standing places for a token.
+ */
 final class BestAvailableHandler implements Handler<HoldBestAvailable> {
   private final SelectionCheck selectionCheck;
   private final LeaseCheck leaseCheck;

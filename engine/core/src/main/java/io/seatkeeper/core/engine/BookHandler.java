@@ -12,8 +12,8 @@ import io.seatkeeper.core.state.TokenTable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sells selected objects to an order: free ones, or those a token holds. When the order has all of
- * them already, that is the answer, whatever has become of the token and for ever.
+ * Books selected objects for an order: available ones, or those that a token holds. If the order
+ * already has all of them, that is always the outcome, whatever has happened to the token.
  */
 final class BookHandler implements Handler<BookObjects> {
   private final SelectionCheck selectionCheck;

@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes an event over to another version of its chart, in which every index still means the same
- * place: so whatever names places by their indexes stays true.
+ * Switches an event to another version of its chart. Every index still refers to the same object,
+ * so all references by index stay valid.
  */
 final class ChartChangeHandler implements Handler<ChangeChart> {
   private static final int NAMED = 10;

@@ -22,8 +22,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes charts piece by piece. A chart of which no piece has come for ten minutes is dropped when
- * the next piece of any chart is stored.
+ * Receives charts in chunks. An upload that has been idle for ten minutes is dropped when the next
+ * chunk of any chart is stored.
  */
 final class ChartHandler {
   private static final Pattern CHART = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,63}");

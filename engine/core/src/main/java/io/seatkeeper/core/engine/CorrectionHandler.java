@@ -19,8 +19,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes a part of an order that has its places: for the organiser, whatever the limits for
- * buyers. An order that gives back its last place ends.
+ * Changes part of an order that has its tickets. Acts for the organiser, so buyers' limits do not
+ * apply. An order that returns its last ticket ends.
  */
 final class CorrectionHandler {
   private final ShardState state;

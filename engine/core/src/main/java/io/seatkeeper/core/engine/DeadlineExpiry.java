@@ -6,9 +6,10 @@ import io.seatkeeper.core.state.ShardState;
 import io.seatkeeper.core.state.TokenTable;
 
 /**
- * Ends what the log's time has ended, before anything else happens: tokens and open orders by
- * deadline (among equals orders by group and reference, then tokens by number, unsigned), each with
- * its objects in the order in which they were held or ordered; then requests that left the window.
+ * Expires everything that is due by log time, before anything else is applied. First come tokens
+ * and open orders by deadline (ties: orders by group and reference, then tokens by unsigned
+ * number), each with its objects in the order they were held or ordered; then idempotency cache
+ * entries that left the window.
  */
 final class DeadlineExpiry {
   private final ShardState state;

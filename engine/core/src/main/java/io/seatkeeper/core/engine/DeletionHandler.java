@@ -26,10 +26,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deletes events, brings them back, and forgets them.
+ * Deletes, restores and purges events.
  *
- * <p>A deleted event sells nothing and has no key, but everything else that it had: the money of
- * its orders goes on. Before {@link VersionedFeature#KEEPING} an event was forgotten at once.
+ *
+ * <p>A deleted event sells nothing and has no key, but keeps everything else: payments and refunds
+ * of its orders continue. Before {@link VersionedFeature#KEEPING} an event was purged immediately.
  */
 final class DeletionHandler {
   private final ShardState state;

@@ -15,7 +15,9 @@ import io.seatkeeper.core.state.StoredDocument;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps what organisers write, so that nobody writes over what they have not seen. */
+/**
+ * Stores organisers' documents, with revision checks that prevent lost updates.
+ */
 final class DocumentHandler implements Handler<PaperCommand> {
   private static final Pattern NAME =
       Pattern.compile("[a-z]{1,32}/[A-Za-z0-9][A-Za-z0-9._-]{0,159}");

@@ -11,7 +11,10 @@ import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.state.ShardState;
 import org.jspecify.annotations.Nullable;
 
-/** Rejects requests for taken seats as the log would, where passing time cannot matter. */
+/**
+ * Rejects requests for taken seats as the log would, in cases where elapsed time cannot change the
+ * outcome.
+ */
 final class EarlyRejection {
   private final ShardState state;
   private final HoldHandler hold;

@@ -4,8 +4,8 @@ import io.seatkeeper.core.outcome.Change.Reason;
 import io.seatkeeper.core.state.TokenTable;
 
 /**
- * Takes from tokens that were ended what came back to them since: out of a frozen group, or with a
- * group from another shard.
+ * Releases holds that returned to a token after it was ended: from a frozen group, or with a group
+ * from another shard.
  */
 final class EndedTokenCleanup {
   private final TokenTable tokens;

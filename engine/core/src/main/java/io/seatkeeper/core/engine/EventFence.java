@@ -42,9 +42,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Stops the sales of events whose state broke, so that one poisoned event cannot stop every replica
- * at the same command for ever. What the command had changed until then stays for whoever examines
- * it; readers, told of the fence, read the event anew.
+ * Stops the sales of events whose state is corrupt, so that one poisoned event cannot halt every
+ * replica at the same command for ever. The command's partial changes are kept for investigation;
+ * readers are notified of the fence and reload the event.
  */
 final class EventFence {
   /** No event has this number. */

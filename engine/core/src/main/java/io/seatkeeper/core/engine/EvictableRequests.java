@@ -9,11 +9,13 @@ import io.seatkeeper.core.command.Command.ReleaseObjects;
 import io.seatkeeper.core.command.OrderCommand;
 
 /**
- * Tells which requests sell nothing twice when they come again after their answer was forgotten.
+ * Identifies requests that cannot sell anything twice if they are retried after their cached
+ * outcome was evicted.
  *
- * <p>What a hold token did ends with the token at the latest. An order goes from state to state and
- * never back, and lives as long as its events: each of its steps, opening included, finds that it
- * was taken. A booking is no such request: its seats may have been given back since.
+ *
+ * <p>A hold token's effects end with the token at the latest. An order only moves forward through
+ * its states and lives as long as its events, so each step, including opening, detects that it was
+ * already taken. Bookings do not qualify: their seats may have been released since.
  */
 final class EvictableRequests {
   private EvictableRequests() {}

@@ -14,7 +14,7 @@ import io.seatkeeper.core.state.TokenTable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives tokens later deadlines, as often and as late as every event allows in which they hold
+ * Extends tokens' deadlines, within the count and time limits of every event in which they hold
  * something.
  */
 final class ExtendTokenHandler implements Handler<ExtendToken> {

@@ -20,8 +20,8 @@ import io.seatkeeper.core.state.ShardState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stops a placement group, lets it go on, and removes it. Each command may be repeated, and one of
- * an earlier move than the latest the shard has heard of is refused.
+ * Freezes, resumes and removes a placement group. Each command is idempotent, and one from an
+ * earlier move than the latest that the shard has seen is rejected.
  */
 final class GroupHandler implements Handler<GroupCommand> {
   /** Epochs begin at 1, which no move has. */

@@ -5,7 +5,9 @@ import io.seatkeeper.core.outcome.Rejection;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What placement groups and shards may be called; each check is null when passed. */
+/**
+ * Validates the names of placement groups and shards; each check returns null on success.
+ */
 final class GroupNames {
   private static final Pattern GROUP = Pattern.compile("[a-z0-9][a-z0-9_-]{0,63}");
   private static final Pattern SHARD = Pattern.compile("[a-z0-9][a-z0-9-]{0,31}");

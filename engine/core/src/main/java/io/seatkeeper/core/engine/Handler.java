@@ -5,8 +5,7 @@ import io.seatkeeper.core.outcome.Outcome;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How one kind of command is applied, in two steps, so that nothing changes before everything is
- * found to be in order.
+ * Applies one kind of command in two steps, so that nothing changes until all checks have passed.
  */
 interface Handler<C extends Command> {
   /**

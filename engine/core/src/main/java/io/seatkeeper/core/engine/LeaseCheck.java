@@ -11,8 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a token must be and may take. Of a token the shard knows, its own record counts, not what
- * the lease says.
+ * Validates a token and what it may take. For a token that the shard knows, the shard's own record
+ * takes precedence over the lease.
  */
 final class LeaseCheck {
   private final ShardState state;

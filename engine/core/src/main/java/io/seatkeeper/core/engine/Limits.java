@@ -1,6 +1,8 @@
 package io.seatkeeper.core.engine;
 
-/** How much of everything the engine takes. */
+/**
+ * The engine's size and count limits.
+ */
 public final class Limits {
   /** Objects in one command. */
   public static final int OBJECTS_PER_COMMAND = 100;

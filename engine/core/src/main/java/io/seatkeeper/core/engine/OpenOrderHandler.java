@@ -23,8 +23,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens orders on what hold tokens hold. The token lives for a minute longer than its order, so
- * that a payment that is declined at the last moment leaves the buyer time to try another.
+ * Opens orders for the holds of hold tokens. The token outlives its order by a minute, so that a
+ * buyer whose payment is declined at the last moment has time to try another.
  */
 final class OpenOrderHandler implements Handler<OpenOrder> {
   private final ShardState state;

@@ -32,12 +32,13 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes orders from one state to the next. A step that was taken answers as it did before, for as
- * long as nothing took it back.
+ * Moves orders from one state to the next. A repeated step returns its earlier outcome unless it
+ * has been undone since.
  *
- * <p>A fenced event sells nothing, so nothing of it is opened or confirmed; what is to be said of
- * money is said all the same, and the event's places stay as they are. It is said of deleted
- * events, too, which have no open orders.
+ *
+ * <p>A fenced event sells nothing, so its orders are neither opened nor confirmed. Payments and
+ * refunds are still recorded, and the event's objects stay unchanged. They are also recorded for
+ * deleted events, which have no open orders.
  */
 final class OrderHandler implements Handler<OrderCommand> {
   private final ShardState state;

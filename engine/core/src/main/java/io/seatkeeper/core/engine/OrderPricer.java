@@ -15,9 +15,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Works out what an order costs: each ticket its price and its event's fee, and the highest of the
- * events' fees for the order itself. Fees are for what is sold: a ticket that costs nothing has
- * none.
+ * Calculates an order's total: each ticket's price and its event's ticket fee, plus the highest
+ * order fee of the events. Free tickets carry no fee.
  */
 final class OrderPricer {
   private final SelectionCheck selectionCheck;

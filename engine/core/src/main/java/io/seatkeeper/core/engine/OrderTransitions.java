@@ -12,8 +12,7 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Moves what an order has, and says in which state it is afterwards. What it is asked to do must
- * have been checked.
+ * Transfers an order's objects and determines its resulting state. Callers must validate first.
  */
 final class OrderTransitions {
   private final ShardState state;

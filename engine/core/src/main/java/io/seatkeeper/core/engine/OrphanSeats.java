@@ -7,9 +7,9 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * Single free seats that a choice leaves between taken ones, where as many seats one place further
- * would leave none. The page points them out before it asks ({@code lone-seats.js}). Seats are
- * named by their spots.
+ * Finds single available seats that a selection leaves between taken ones, where shifting it by
+ * one seat would leave none. The page points them out before it sends the request ({@code
+ * lone-seats.js}). Seats are identified by their spots.
  */
 final class OrphanSeats {
   /** No seat. */

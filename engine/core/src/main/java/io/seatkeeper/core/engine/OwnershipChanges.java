@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Moves objects and people of areas from one owner to another: in the event, in the list of the
- * token concerned, and in the log of changes. What it is asked to do must have been checked.
+ * Transfers objects and standing places from one owner to another: in the event, in the token's
+ * holdings, and in the change log. Callers must validate first.
  */
 final class OwnershipChanges {
   private final ShardState state;

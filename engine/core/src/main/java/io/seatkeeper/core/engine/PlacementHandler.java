@@ -17,7 +17,9 @@ import io.seatkeeper.core.state.PlacementView;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps which shard has which placement group, and gives moves their epochs. */
+/**
+ * Records which shard owns each placement group, and assigns epochs to moves.
+ */
 final class PlacementHandler implements Handler<PlacementCommand> {
   private final PlacementTable placements;
 

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What keeps an event from going over to a newer venue: places that somebody has, and would not
- * have there.
+ * Finds the seats and standing places that block an event's switch to a newer venue: those that
+ * are taken and would not exist there.
  */
 public final class PlacesInUse {
   private PlacesInUse() {}

@@ -11,7 +11,9 @@ import io.seatkeeper.core.state.ShardState;
 import io.seatkeeper.core.state.TokenTable;
 import org.jspecify.annotations.Nullable;
 
-/** Gives open orders more time, once each, and their tokens with them. */
+/**
+ * Extends the deadline of an open order, once per order, and that of its token.
+ */
 final class ProlongOrderHandler {
   private final ShardState state;
   private final SelectionCheck selectionCheck;

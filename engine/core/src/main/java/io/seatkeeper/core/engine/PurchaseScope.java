@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The objects of an event that a caller may take at the moment.
+ * The objects of an event that a caller may currently take.
  *
  * @param general whether what belongs to no channel
  * @param everyChannel whether what belongs to any channel

@@ -1,8 +1,8 @@
 package io.seatkeeper.core.engine;
 
 /**
- * The state hashes after the latest commands, for checkpoints that name one of them. Not part of
- * the state: after a restore it is empty.
+ * The state hashes after the latest commands, for checkpoints that refer to one of them. Not part
+ * of the state: empty after a restore.
  */
 final class RecentStateHashes {
   /** How many commands back a checkpoint may look. */

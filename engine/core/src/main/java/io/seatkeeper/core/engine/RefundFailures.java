@@ -9,8 +9,8 @@ import io.seatkeeper.core.state.OrderView;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks refunds that came back. One that was never recorded may be among them while money is due:
- * its success can still be on its way here, and must not count then.
+ * Validates reports of failed refunds. An unrecorded refund is accepted while a refund is due: the
+ * report of its success may still arrive, and must then be ignored.
  */
 final class RefundFailures {
   private RefundFailures() {}

@@ -12,7 +12,9 @@ import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.TokenTable;
 import org.jspecify.annotations.Nullable;
 
-/** Frees selected objects: a token's, an order's, or whoever has them. */
+/**
+ * Releases selected objects from a token, an order, or any owner.
+ */
 final class ReleaseHandler implements Handler<ReleaseObjects> {
   private final SelectionCheck selectionCheck;
   private final TokenTable tokens;

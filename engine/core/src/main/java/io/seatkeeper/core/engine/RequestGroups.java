@@ -10,7 +10,9 @@ import io.seatkeeper.core.state.EventState;
 import io.seatkeeper.core.state.ShardState;
 import io.seatkeeper.core.state.TokenTable;
 
-/** Tells which placement group a command is about, so that its answer can leave with the group. */
+/**
+ * Determines a command's placement group, so that its cached outcome can move with the group.
+ */
 final class RequestGroups {
   private final ShardState state;
 

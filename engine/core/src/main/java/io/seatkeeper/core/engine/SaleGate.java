@@ -15,11 +15,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets buyers take what is on sale to them, and the organiser everything unless the sale is
- * stopped.
+ * Lets buyers take what is on sale to them, and the organiser anything unless the sale is stopped.
  *
- * <p>Before the general opening a code opens its window's channel and nothing else; from then on it
- * opens it besides what everybody may take.
+ *
+ * <p>Before the general sale a presale code unlocks only its window's channel; afterwards it
+ * unlocks that channel in addition to what is on general sale.
  */
 final class SaleGate {
   private final ShardState state;

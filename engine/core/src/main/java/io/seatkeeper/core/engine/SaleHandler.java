@@ -19,7 +19,9 @@ import io.seatkeeper.core.state.ShardState;
 import io.seatkeeper.core.state.WaitingRoomState;
 import org.jspecify.annotations.Nullable;
 
-/** Sets what an event's tickets cost and when it is on sale. */
+/**
+ * Sets an event's ticket prices and when it is on sale.
+ */
 final class SaleHandler {
   private final ShardState state;
   private final ChangeLog changes;

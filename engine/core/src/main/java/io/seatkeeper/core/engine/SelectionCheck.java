@@ -11,7 +11,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What every command about selected objects is checked for first; each check is null when passed.
+ * The initial checks of every command about selected objects; each returns null on success.
  */
 final class SelectionCheck {
   private final ShardState state;

@@ -18,11 +18,11 @@ import io.seatkeeper.core.state.ShardState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out what the node itself writes. Time has passed already when a tick comes here.
+ * Applies the node's internal commands. Time has already advanced when a tick gets here.
  *
- * <p>A checkpoint is compared when its position is one of the latest {@link
- * RecentStateHashes#REACH} this engine has applied itself; one further back, or from before a
- * restore, passes unseen.
+ *
+ * <p>A checkpoint is compared if its position is among the latest {@link RecentStateHashes#REACH}
+ * that this engine applied itself. Older ones, and those from before a restore, are skipped.
  */
 final class ShardHandler implements Handler<ShardCommand> {
   private static final long SHORTEST_WINDOW_MILLIS = 1000;

@@ -11,7 +11,9 @@ import io.seatkeeper.core.state.EventState;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Sets selected objects to free or to a custom status, whoever has them. */
+/**
+ * Sets selected objects to available or to a custom status, regardless of their owner.
+ */
 final class StatusHandler implements Handler<ChangeObjectStatus> {
   private static final Pattern CUSTOM = Pattern.compile("[A-Za-z0-9_-]{1,32}");
 

@@ -18,7 +18,9 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Takes the steps of one change of places: all are tried on paper before the first is taken. */
+/**
+ * Applies the steps of one status change atomically: all are dry-run before the first is applied.
+ */
 final class StepHandler implements Handler<ChangePlaces> {
   private final SelectionCheck selectionCheck;
   private final SaleGate saleGate;

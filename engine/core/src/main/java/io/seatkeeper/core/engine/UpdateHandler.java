@@ -17,7 +17,10 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Changes what an organiser decides about objects: for sale, blocked, channel, extra data. */
+/**
+ * Updates the object properties that an organiser controls: for sale, blocked, channel, extra
+ * data.
+ */
 final class UpdateHandler implements Handler<UpdateObjects> {
   private static final Pattern CHANNEL = Pattern.compile("[A-Za-z0-9_-]{1,64}");
 

@@ -28,7 +28,9 @@ import io.seatkeeper.core.waitingroom.DrawHashes;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Runs events' waiting rooms: how they work, who joins, the draw and the door. */
+/**
+ * Runs events' waiting rooms: settings, joins, the draw and admission.
+ */
 final class WaitingRoomHandler implements Handler<RoomCommand> {
   private final ShardState state;
   private final ChangeLog changes;

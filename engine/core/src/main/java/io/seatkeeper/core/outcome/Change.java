@@ -1,6 +1,8 @@
 package io.seatkeeper.core.outcome;
 
-/** A fact about one event, in the order in which the log made it. */
+/**
+ * A fact about one event, in log order.
+ */
 public sealed interface Change {
 
   /** The number of the event. */

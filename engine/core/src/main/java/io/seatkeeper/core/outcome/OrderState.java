@@ -1,6 +1,8 @@
 package io.seatkeeper.core.outcome;
 
-/** Where an order stands. The order is written to logs. */
+/**
+ * The state of an order. The ordinals are written to logs.
+ */
 public enum OrderState {
   /** Its token holds the places until the order's deadline. */
   OPEN,

@@ -4,7 +4,9 @@ import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.command.Selection;
 import java.util.List;
 
-/** What one command led to. */
+/**
+ * The outcome of one command.
+ */
 public sealed interface Outcome {
 
   /**

@@ -1,10 +1,11 @@
 package io.seatkeeper.core.outcome;
 
 /**
- * Why a command was refused. Numbers are written to logs and answered by the API: they are never
- * reused or renumbered.
+ * The reasons for rejecting a command. The numbers are written to logs and returned by the API, so
+ * they are never reused or renumbered.
  *
- * <p>Each sentence says what to do; {@code %s} stands for the object, event or value in question.
+ *
+ * <p>Each message says what to do; {@code %s} stands for the object, event or value concerned.
  */
 public enum Rejection {
   MALFORMED_COMMAND(1, Kind.INVALID, "The command is malformed: %s. Correct the request."),

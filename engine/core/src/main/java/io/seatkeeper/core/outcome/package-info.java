@@ -1,4 +1,6 @@
-/** What a command led to: its outcome, numbered rejections, and the changes it made. */
+/**
+ * The results of commands: outcomes, numbered rejections, and the changes made.
+ */
 @NullMarked
 package io.seatkeeper.core.outcome;
 

@@ -11,7 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A copy of a frozen placement group, which can be written while the engine goes on.
+ * A copy of a frozen placement group, which can be written while the engine keeps running.
+ *
  *
  * <p>Two replicas that applied the same index export the same bytes.
  */

@@ -13,10 +13,11 @@ import java.io.IOException;
 import java.lang.ref.Reference;
 
 /**
- * Snapshots of engines as frames of bytes.
+ * Encodes engine snapshots as frames of bytes.
  *
- * <p>A frame has a number and a check sum; together they hold parts one after the other, from a
- * head with the state hash to an end that says how many there were.
+ *
+ * <p>Each frame has a number and a checksum. Together the frames hold a sequence of parts, from a
+ * header with the state hash to a trailer with the number of parts.
  */
 public final class SnapshotCodec {
   /** The longest frame. */

@@ -1,4 +1,6 @@
-/** Engines and frozen groups as bytes, and engines from them. */
+/**
+ * Serialises engines and frozen groups, and restores engines.
+ */
 @NullMarked
 package io.seatkeeper.core.snapshot;
 

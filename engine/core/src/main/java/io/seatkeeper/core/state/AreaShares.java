@@ -5,7 +5,9 @@ import java.util.List;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Who has how many people of one area, either by tokens or by orders. */
+/**
+ * The number of standing places that each owner has in one area, either by token or by order.
+ */
 final class AreaShares {
   private final StateHash hash;
   private final long salt;

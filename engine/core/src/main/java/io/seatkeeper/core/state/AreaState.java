@@ -9,12 +9,13 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * One general-admission area: its allotments and who has how many people in each.
+ * One general-admission area: its allotments and each owner's quantity in them.
  *
- * <p>An allotment is a part of the capacity set aside for a channel; its <em>place</em> is its
- * position in the area's list, in which the general allotment, what no channel has, comes first.
- * Quantities are given back, and booked out of a hold, from the first place to the last; those an
- * order has in one allotment for several buyers go by buyer.
+ *
+ * <p>An allotment is a part of the capacity set aside for a channel. Its <em>place</em> is its
+ * position in the area's list, which starts with the general allotment (no channel). Quantities
+ * are released, and booked from a hold, from the first place to the last; where an order has
+ * quantities for several buyers in one allotment, they are taken by buyer.
  */
 public final class AreaState {
   /** The channel number of the general allotment. */

@@ -7,8 +7,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * An event's image in a fixed order: which numbers orders and buyers have, and in which order an
- * area's shares come, may differ between replicas and after a restore; here it does not.
+ * An event's image in canonical order. The internal numbers of orders and buyers, and the order of
+ * an area's shares, may differ between replicas and after a restore; here they do not.
  */
 final class CanonicalEvent {
   private static final long STATUS_MASK = 0x3F;

@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Workspaces, their charts in all versions, and charts on their way in pieces. */
+/**
+ * Workspaces, all versions of their charts, and incomplete chart uploads.
+ */
 public final class CatalogueState {
   private final StateHash hash;
   private final TreeMap<String, WorkspaceView> workspaces = new TreeMap<>();

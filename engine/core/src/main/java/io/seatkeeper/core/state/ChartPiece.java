@@ -5,7 +5,7 @@ import io.seatkeeper.core.command.Command.CopyChartChunk;
 import io.seatkeeper.core.command.Command.StoreChartChunk;
 
 /**
- * A piece of a chart, whichever command brings it.
+ * A chunk of a chart upload, from any command that carries one.
  *
  * @param version the version that is copied; 0 for a chart that gets its next version
  */

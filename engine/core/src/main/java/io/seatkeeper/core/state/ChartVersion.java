@@ -4,7 +4,7 @@ import io.seatkeeper.core.chart.SeatIndex;
 import io.seatkeeper.core.chart.Venue;
 
 /**
- * One version of a chart while it is used.
+ * One version of a chart while it is in use.
  *
  * @param kept what the catalogue has of it
  * @param drawn is there for as long as somebody has it

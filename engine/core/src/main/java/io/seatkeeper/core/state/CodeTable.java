@@ -5,7 +5,9 @@ import java.util.TreeMap;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** The codes that orders use, by event and name; counted whenever an order comes or goes. */
+/**
+ * Promo code usage by event and code, updated whenever an order is added or removed.
+ */
 final class CodeTable {
   private final Int2ObjectHashMap<TreeMap<String, CodeUse>> events = new Int2ObjectHashMap<>();
 

@@ -1,7 +1,7 @@
 package io.seatkeeper.core.state;
 
 /**
- * How a code is used in an event.
+ * The usage of a promo code in an event.
  *
  * @param code its name
  * @param orders that use it: open, confirmed or paid ones

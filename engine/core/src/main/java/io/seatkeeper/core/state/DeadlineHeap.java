@@ -3,7 +3,7 @@ package io.seatkeeper.core.state;
 import java.util.Arrays;
 
 /**
- * Token slots as a binary heap: the first deadline on top, the smaller token number among equals.
+ * A binary heap of token slots: earliest deadline first, ties broken by the smaller token number.
  */
 final class DeadlineHeap {
   private final TokenTable tokens;

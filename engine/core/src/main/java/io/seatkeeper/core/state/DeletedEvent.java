@@ -5,11 +5,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an event leaves behind when it is deleted: itself and its orders as they were in its last
- * moment. The state forgets them; who applies the log keeps them elsewhere.
+ * The final state of a deleted event and its orders. The engine drops them; the code that applies
+ * the log stores them elsewhere.
  *
- * <p>It is taken in parts, each a shard that has nothing but the event and some of its orders: one
- * order is found without reading a million.
+ *
+ * <p>It is split into parts, each a shard with only the event and some of its orders, so that one
+ * order can be found without reading a million.
  *
  * @param orders by reference
  * @param index the log's, with its times, before the deletion

@@ -1,7 +1,7 @@
 package io.seatkeeper.core.state;
 
 /**
- * When an event was deleted. Until it is forgotten, it can be brought back.
+ * The time at which an event was deleted. It can be restored until it is purged.
  *
  * @param wallMillis since when it is deleted
  * @param untilLogMillis when the log's time forgets it

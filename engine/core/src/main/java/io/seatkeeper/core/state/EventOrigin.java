@@ -1,7 +1,7 @@
 package io.seatkeeper.core.state;
 
 /**
- * What an event has from its creation and keeps.
+ * The immutable properties that an event gets at creation.
  *
  * @param key unique on the shard
  * @param createdWallMillis milliseconds since the epoch, for display

@@ -6,7 +6,9 @@ import io.seatkeeper.core.command.Prices;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Shows an event to readers, who get no hold of its mutators. */
+/**
+ * A read-only view of an event that hides its mutators.
+ */
 final class EventReader implements EventView {
   private final EventState event;
   private final OrderTable orders;

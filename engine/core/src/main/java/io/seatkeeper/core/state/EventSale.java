@@ -4,7 +4,7 @@ import io.seatkeeper.core.command.SaleSchedule;
 import io.seatkeeper.core.command.SaleState;
 
 /**
- * Where an event's sale stands.
+ * The state of an event's sale.
  *
  * @param opened whether it was ever open to everybody: from then on, time opens nothing any more
  * @param schedule what was announced last

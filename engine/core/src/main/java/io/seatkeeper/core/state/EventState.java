@@ -9,10 +9,12 @@ import org.agrona.collections.Int2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One event, for the engine: what it is, its objects and areas, and who counts for what in it.
+ * The engine's mutable state of one event: its properties, objects and areas, and the counts per
+ * order and buyer.
  *
- * <p>Every mutator keeps the state hash and the event's counts; raising the version and telling the
- * world is the engine's part.
+ *
+ * <p>Every mutator maintains the state hash and the event's counts. The engine increments the
+ * version and publishes changes.
  */
 public final class EventState {
   /** The highest code a custom status may have: with codes from 3, an event may have 60. */

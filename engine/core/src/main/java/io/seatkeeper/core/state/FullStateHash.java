@@ -1,20 +1,21 @@
 package io.seatkeeper.core.state;
 
 /**
- * The state hash from scratch: what it covers, and the walk that shows a change the incremental
- * hash was not told of.
+ * Computes the state hash from scratch. Defines what the hash covers, and reveals changes that the
+ * incremental hash missed.
  *
- * <p>Covered is everything an answer can ever depend on: log index, position and both times;
- * behaviour version, the request log's bounds, the next event's number and the range it is from;
- * workspaces; papers; charts with their content; pieces of charts and groups on their way;
- * placements; what is known of each placement group, with what is parked of it; each event's
- * origin, chart, name, settings, sale, prices, waiting room, version, fence and deletion, the
- * numbers of its statuses and channels; each object's status, for-sale flag, block with reason,
- * channel, extra data and owner; each area's allotments and shares; what each order and each buyer
- * counts; each token with deadline, buyer, end, use and holdings in order; each order with its
- * lines and what is known of its money; each remembered request with its outcome and group. Where
- * tables keep things (slots, ring positions, numbers of orders and buyers) is not covered: it may
- * differ after a restore.
+ *
+ * <p>It covers everything that a response can depend on: log index, position and both times;
+ * feature version, the idempotency cache's limits, the next event number and its range;
+ * workspaces; stored documents; charts with their content; incomplete uploads of charts and
+ * groups; placements; each placement group's record and parked state; each event's origin, chart,
+ * name, settings, sale, prices, waiting room, version, fence and deletion, and the numbers of its
+ * statuses and channels; each object's status, for-sale flag, block with reason, channel, extra
+ * data and owner; each area's allotments and shares; the counts per order and buyer; each token
+ * with deadline, buyer, end, lifecycle and ordered holdings; each order with its lines and payment
+ * records; each cached request with its outcome and group. Storage locations (slots, ring
+ * positions, internal numbers of orders and buyers) are not covered, as they may differ after a
+ * restore.
  */
 final class FullStateHash {
   private FullStateHash() {}

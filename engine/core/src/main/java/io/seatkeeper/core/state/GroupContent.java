@@ -4,8 +4,8 @@ import io.seatkeeper.core.command.Prices;
 import java.util.List;
 
 /**
- * Everything of a frozen placement group: what one shard exports and another activates. Equal on
- * every replica that applied the same index.
+ * The full content of a frozen placement group, which one shard exports and another activates.
+ * Equal on every replica that applied the same index.
  *
  * @param epoch of the move
  * @param charts those that the events are pinned to, by workspace, key and version

@@ -5,8 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a shard knows of a placement group that moves, has moved or came; never changed, only
- * replaced.
+ * A shard's immutable record of a placement group that is moving, has left or has arrived.
  *
  * @param epoch the one at which the group became active here
  * @param moveEpoch the highest epoch of a move that the shard has heard of

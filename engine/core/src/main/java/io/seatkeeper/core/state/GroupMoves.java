@@ -8,8 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes placement groups out of a shard's state and puts them in. What it is asked to do must have
- * been checked.
+ * Removes placement groups from a shard's state and adds them to it. Callers must validate first.
  */
 public final class GroupMoves {
   private static final int[] NOTHING = {};

@@ -5,8 +5,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The orders of one placement group by reference. Their list is kept until one changes: the log
- * stands still while the state is copied, and most groups have not sold since the last copy.
+ * The orders of one placement group by reference. Their list is cached until one changes, because
+ * the log stalls while the state is copied and most groups have sold nothing since the last copy.
  */
 final class GroupOrders {
   private final TreeMap<String, OrderView> byReference = new TreeMap<>();

@@ -9,7 +9,9 @@ import java.util.TreeSet;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** The placement groups that a shard knows to move, to have moved or to have come. */
+/**
+ * A shard's records of the placement groups that are moving, have left or have arrived.
+ */
 public final class GroupTable {
   private final StateHash hash;
   private final TreeMap<String, GroupImage> groups = new TreeMap<>();

@@ -4,7 +4,7 @@ import io.seatkeeper.core.command.Bytes;
 import java.util.List;
 
 /**
- * A placement group on its way to a shard, for snapshots.
+ * An incomplete upload of a placement group to a shard, for snapshots.
  *
  * @param touchedLogMillis when the last piece came
  * @param pieces the pieces so far, from the first

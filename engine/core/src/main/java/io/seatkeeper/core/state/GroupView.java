@@ -4,7 +4,7 @@ import io.seatkeeper.core.command.GroupState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a shard stands to a placement group.
+ * A read-only view of a placement group's state on a shard.
  *
  * @param epoch of an active group the one it became active at (1 when it never moved); otherwise
  *     that of the move it is frozen for, or left by

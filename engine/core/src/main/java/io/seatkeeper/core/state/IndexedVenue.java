@@ -4,7 +4,7 @@ import io.seatkeeper.core.chart.SeatIndex;
 import io.seatkeeper.core.chart.Venue;
 
 /**
- * A venue with what is worked out from it once for all its events.
+ * A venue with derived data that is computed once for all its events.
  *
  * @param seatIndex what best available knows of the venue
  */

@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.function.IntToLongFunction;
 import org.agrona.collections.Object2IntHashMap;
 
-/** Names an event has given numbers to, for good: its statuses, or its channels. */
+/**
+ * Names to which an event has permanently assigned numbers: its statuses or its channels.
+ */
 public final class InternedNames {
   private static final int ABSENT = -1;
 

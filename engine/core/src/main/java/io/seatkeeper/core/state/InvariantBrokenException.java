@@ -1,7 +1,7 @@
 package io.seatkeeper.core.state;
 
 /**
- * Thrown when the state of an event contradicts itself; the engine answers by fencing the event.
+ * Thrown when an event's state is inconsistent; the engine then fences the event.
  */
 public final class InvariantBrokenException extends RuntimeException {
   private static final long serialVersionUID = 1L;

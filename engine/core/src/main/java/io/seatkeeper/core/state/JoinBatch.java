@@ -3,7 +3,7 @@ package io.seatkeeper.core.state;
 import io.seatkeeper.core.command.Bytes;
 
 /**
- * People who joined a waiting room together.
+ * A batch of visitors who joined a waiting room together.
  *
  * @param root of the tree of their slips
  * @param people how many they are

@@ -1,8 +1,8 @@
 package io.seatkeeper.core.state;
 
 /**
- * The money of an event's orders, in minor units of its currency; an order of several events counts
- * in each with its part.
+ * The monetary totals of an event's orders, in minor units of its currency. An order for several
+ * events contributes its share to each.
  *
  * @param open of orders that are open
  * @param authorised of confirmed orders whose money was not taken yet

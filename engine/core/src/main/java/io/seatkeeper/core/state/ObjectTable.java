@@ -5,12 +5,14 @@ import io.seatkeeper.core.chart.Venue;
 import java.util.Arrays;
 
 /**
- * The objects of one event: status, flags, channel and owner of each, side by side so that a random
- * object costs one cache miss.
+ * The objects of one event. Each object's status, flags, channel and owner are stored together, so
+ * that a random access costs one cache miss.
+ *
  *
  * <p>An owner is a number: the token of a held object; order and buyer of a booked one (see {@link
- * #bookedBy}); 0 otherwise. Areas have an entry for their flags; their people are in {@link
- * AreaState}. An object that is gone from the venue is free for ever, and cannot be had.
+ * #bookedBy}); 0 otherwise. Areas have an entry for their flags; their standing places are in
+ * {@link AreaState}. An object removed from the venue keeps the free status permanently, but
+ * cannot be taken.
  */
 public final class ObjectTable {
   /** Free, for sale and not blocked: what the lowest eight bits of a word are then. */

@@ -7,9 +7,8 @@ import java.util.TreeSet;
 import org.agrona.collections.Int2ObjectHashMap;
 
 /**
- * Holds orders against the places they have and the money they count: an open order's places are
- * held by its token, those of a paid one are booked under it, and no money is without either a
- * place or a refund.
+ * Checks orders against their objects and amounts: an open order's objects are held by its token,
+ * a paid order's are booked under it, and every amount is matched by a ticket or a refund.
  */
 final class OrderInvariants {
   private final ShardState state;

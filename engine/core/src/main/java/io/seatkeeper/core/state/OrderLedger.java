@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What became of an order's money besides one payment that is returned whole: payments that were
- * taken beyond the order's own, what was returned of any in parts, and corrections.
+ * An order's payment records beyond a single payment that is refunded in full: duplicate payments,
+ * partial refunds of any payment, and corrections.
  *
  * @param secondPayments the providers' references of further payments, each of the order's total
  * @param refunds in the order in which they were recorded

@@ -1,7 +1,7 @@
 package io.seatkeeper.core.state;
 
 /**
- * Tickets of an order that cost the same.
+ * Tickets of an order that have the same price.
  *
  * @param object the venue index
  * @param quantity tickets: people in an area, otherwise 1

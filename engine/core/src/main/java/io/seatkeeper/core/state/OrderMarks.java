@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What an order remembers besides its places and its money.
+ * An order's metadata other than its tickets and payments.
  *
  * @param code the name of the code it was opened with; empty for none
  * @param codeEvent the event of that code; 0 for none

@@ -6,11 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The money of a corrected order. All follows from three sums: what was taken, what was returned of
- * it, and what the organiser may keep. The rest of what was taken is to be returned; what is
- * missing is still to be paid.
+ * The balance of a corrected order, derived from three sums: the amount captured, the amount
+ * refunded, and the amount that the organiser may keep. A surplus is to be refunded; a shortfall
+ * is still to be paid.
  *
- * <p>Payments that were taken by mistake are not counted here: they are returned whole.
+ *
+ * <p>Payments captured by mistake are not counted here: they are refunded in full.
  */
 final class OrderMoney {
   private final OrderView order;

@@ -15,11 +15,12 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The orders that were opened on a shard, until their events are deleted: by group and reference,
- * the open ones by token and deadline too.
+ * The orders opened on a shard, kept until their events are deleted. Indexed by group and
+ * reference, and open orders also by token and deadline.
  *
- * <p>Time stands still for the orders of a frozen group: none of them is open to a token, and none
- * ends.
+ *
+ * <p>Time is suspended for the orders of a frozen group: none is listed as open for a token, and
+ * none expires.
  */
 public final class OrderTable {
   private final Comparator<OrderView> byReference =

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * An order as it stands; never changed, only replaced.
+ * The current state of an order; immutable, and replaced on every change.
  *
  * @param group the placement group of its events
  * @param reference unique in the group

@@ -9,12 +9,12 @@ import io.seatkeeper.core.outcome.Outcome.TokenExtended;
 import org.agrona.collections.IntArrayList;
 
 /**
- * Caches the outcomes of requests with idempotency keys, for a window of log time: packed, in the
- * order of remembering, with an index by the requests' identity.
+ * The idempotency cache: the outcomes of requests with idempotency keys, for a window of log time.
+ * Stored compactly in insertion order, and indexed by request identity.
  *
- * <p>Light outcomes may be forgotten before their time, the oldest first, to make room; firm ones
- * never are. Each outcome is known to belong to a placement group, or to none, so that a group can
- * leave with what was answered about it.
+ *
+ * <p>Light outcomes may be evicted early, oldest first, to make room; firm ones never are. Each
+ * outcome records its placement group, if any, so that it can move with the group.
  */
 public final class OutcomeCache {
   /** Outcomes remembered at most, unless configured. */

@@ -2,7 +2,9 @@ package io.seatkeeper.core.state;
 
 import java.util.Arrays;
 
-/** Numbers and texts in few bytes, one after the other: small ones take one byte. */
+/**
+ * A compact sequential encoding of numbers and strings; small values take one byte.
+ */
 final class PackedNumbers {
   private static final int LONGEST_NUMBER = 10;
 

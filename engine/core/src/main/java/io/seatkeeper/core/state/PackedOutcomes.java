@@ -21,8 +21,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Outcomes in few bytes, those that a sale has by the million; all others are kept as they are.
- * These bytes live in memory only.
+ * A compact encoding of the outcomes that a sale produces by the million; all others are kept as
+ * objects. Used in memory only.
  */
 final class PackedOutcomes {
   private static final OrderState[] ORDER_STATES = OrderState.values();

@@ -1,7 +1,7 @@
 package io.seatkeeper.core.state;
 
 /**
- * A hold token with what it holds of a placement group for which time stands still.
+ * A hold token with its holdings in a frozen placement group, for which time is suspended.
  *
  * @param remainingMillis how long it had until its deadline when the group was frozen
  * @param use what was done to its life

@@ -3,7 +3,8 @@ package io.seatkeeper.core.state;
 import io.seatkeeper.core.chart.Venue;
 
 /**
- * An event's places by what can become of them: an area counts its people, every other object one.
+ * An event's inventory counts by availability. An area counts its standing places; every other
+ * object counts as one.
  *
  * @param free to be had
  * @param held by hold tokens and open orders

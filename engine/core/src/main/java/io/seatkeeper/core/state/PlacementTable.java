@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Which shard has which placement group, and which groups are moving: the catalogue's part. */
+/**
+ * The catalogue's record of which shard owns each placement group, and which groups are moving.
+ */
 public final class PlacementTable {
   private final StateHash hash;
   private final TreeMap<String, PlacementImage> placements = new TreeMap<>();

@@ -3,7 +3,7 @@ package io.seatkeeper.core.state;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a placement group is.
+ * The location of a placement group.
  *
  * @param epoch 1 for a group that never moved, then that of its last finished move
  * @param movingTo the shard it is moving to; null when it is not moving

@@ -5,12 +5,12 @@ import org.agrona.collections.IntArrayList;
 import org.agrona.collections.Object2IntHashMap;
 
 /**
- * Names that are known as long as something counts for them: an event's orders by what they booked,
- * its buyers by their people.
+ * Reference-counted names: an event's orders, counted by their bookings, and its buyers, counted
+ * by their tickets.
+ *
  *
  * <p>Each name has a number while its count is above zero. The empty name always has the number 0
- * and is never counted. Numbers are an index into tables, not state: the hash sees names and
- * counts.
+ * and is never counted. Numbers are table indexes, not state: the hash covers names and counts.
  */
 final class RefCountedNames {
   /** The number of the empty name. */

@@ -9,8 +9,8 @@ import org.agrona.collections.Object2IntHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Some remembered requests, packed. It is only ever added to, and never again once it is full: then
- * images share it.
+ * A compact chunk of idempotency cache entries. Append-only, and immutable once full, so that
+ * images can share it.
  */
 final class RequestChunk {
   /** Requests of a full chunk: so few that none of its arrays is large for the collector. */

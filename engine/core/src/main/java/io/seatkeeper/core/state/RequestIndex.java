@@ -3,8 +3,8 @@ package io.seatkeeper.core.state;
 import java.util.Arrays;
 
 /**
- * Finds remembered requests by their identity: an extendible hash table. Its buckets are split one
- * by one as they fill up, so that no command waits for the whole table to grow.
+ * An extendible hash table that finds idempotency cache entries by request identity. Buckets are
+ * split one at a time as they fill, so that no command waits for the whole table to grow.
  */
 final class RequestIndex {
   private static final int NUMBER = (1 << RequestRows.NUMBER_BITS) - 1;

@@ -6,8 +6,8 @@ import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembered requests in the order of their time: new ones come at the end. What is in it stays
- * where it is, so neither growing nor a copy costs more with more requests.
+ * A time-ordered sequence of idempotency cache entries, appended at the end. Entries never move,
+ * so the cost of growing or copying does not rise with their number.
  */
 final class RequestRow {
   /** The bits of a position, which tell it from all others of one row. */

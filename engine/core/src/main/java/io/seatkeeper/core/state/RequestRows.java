@@ -3,9 +3,9 @@ package io.seatkeeper.core.state;
 import java.util.function.IntConsumer;
 
 /**
- * Remembered requests by number: firm ones and light ones, and of each kind those that were
- * answered here and those that came with a placement group. So a group comes without moving the
- * many that are here.
+ * Idempotency cache entries by number: firm and light ones, each split into local entries and
+ * those that arrived with a placement group. An arriving group therefore does not move the many
+ * existing entries.
  */
 final class RequestRows {
   /** The bits of a number: the row's place in {@code rows}, then the position in it. */

@@ -4,8 +4,8 @@ import java.util.Iterator;
 import java.util.NoSuchElementException;
 
 /**
- * Remembered requests, for snapshots and exports: first those that are never forgotten early, then
- * light ones; of each kind the oldest first.
+ * A copy of the idempotency cache, for snapshots and exports: first the entries that are never
+ * evicted early, then the light ones, each oldest first.
  */
 public record RequestsImage(RequestRows rows) implements Iterable<CachedOutcome> {
   /** Nothing yet. */

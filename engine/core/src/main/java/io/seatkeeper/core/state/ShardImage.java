@@ -3,11 +3,12 @@ package io.seatkeeper.core.state;
 import java.util.List;
 
 /**
- * A copy of a shard's whole state that later changes do not touch: what a snapshot is written from
- * and restored from.
+ * A copy of a shard's whole state, unaffected by later changes. Snapshots are written from it and
+ * restored through it.
  *
- * <p>Tables are copied as arrays; what never changes (venues, texts, outcomes) is shared. The parts
- * are exactly what the state hash covers; everything else is worked out anew.
+ *
+ * <p>Tables are copied as arrays; immutable data (venues, strings, outcomes) is shared. The parts
+ * are exactly what the state hash covers; everything else is recomputed.
  *
  * @param firstEvent the first number the shard gives to events
  * @param lastEvent the last one

@@ -8,7 +8,9 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Shows a shard to readers, who get no hold of its mutators. */
+/**
+ * A read-only view of a shard that hides its mutators.
+ */
 final class ShardReader implements ShardView {
   private final ShardState state;
 

@@ -7,8 +7,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A shard's state, for reading. Not safe for concurrent use: whoever owns the engine decides who
- * may look when, and no view may be kept past that.
+ * A read-only view of a shard's state. Not safe for concurrent use: the engine's owner decides who
+ * may read and when, and no view may be kept beyond that.
  */
 public interface ShardView extends LogView {
   /** All workspaces, by name. */

@@ -1,12 +1,12 @@
 package io.seatkeeper.core.state;
 
 /**
- * A 64-bit fingerprint of a shard's whole state, kept up to date change by change.
+ * A 64-bit fingerprint of a shard's whole state, updated incrementally.
  *
- * <p>It is the wrapping sum of one well-mixed term for each thing the state consists of, so it
- * depends neither on the order in which things came nor on where tables keep them. {@link
- * StateHashTerms} defines the terms; {@link FullStateHash} lists what is covered and computes the
- * sum anew.
+ *
+ * <p>It is the wrapping sum of one well-mixed term per element of the state, so it depends on
+ * neither insertion order nor storage location. {@link StateHashTerms} defines the terms; {@link
+ * FullStateHash} lists what is covered and recomputes the sum.
  */
 final class StateHash {
   private long sum;

@@ -5,8 +5,8 @@ import io.seatkeeper.core.command.GroupState;
 import org.agrona.collections.Object2IntHashMap;
 
 /**
- * Holds what an event counts and caches against what its objects, areas and tokens say; a walk over
- * everything, for tests, simulations and restored snapshots.
+ * Checks an event's counts and caches against its objects, areas and tokens. A full scan, for
+ * tests, simulations and restored snapshots.
  */
 final class StateInvariants {
   private final ShardState state;

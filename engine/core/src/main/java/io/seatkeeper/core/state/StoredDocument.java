@@ -3,8 +3,8 @@ package io.seatkeeper.core.state;
 import io.seatkeeper.core.command.Bytes;
 
 /**
- * A small document that the engine stores and does not interpret: a drawing on its way, what a show
- * is about, a picture.
+ * A small document that the engine stores but does not interpret: a draft seating chart, event
+ * details, an image.
  *
  * @param name what sort of paper it is, and its name among them: {@code drawing/theatre}
  * @param revision the position of the command that stored it: rises with each change, and is never

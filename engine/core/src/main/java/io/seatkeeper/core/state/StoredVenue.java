@@ -3,7 +3,7 @@ package io.seatkeeper.core.state;
 import io.seatkeeper.core.command.Bytes;
 
 /**
- * A venue as the catalogue stores it: its bytes, which take a small part of what it does itself.
+ * A venue as the catalogue stores it: encoded, which takes a fraction of the decoded size.
  */
 public interface StoredVenue {
   Bytes bytes();

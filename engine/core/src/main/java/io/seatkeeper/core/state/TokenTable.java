@@ -7,10 +7,11 @@ import org.agrona.collections.IntArrayList;
 import org.agrona.collections.Long2LongHashMap;
 
 /**
- * The hold tokens a shard has met and whose deadline has not passed: each with what it holds, in
- * the order in which it was first held.
+ * The unexpired hold tokens that a shard has seen, each with its holdings in the order they were
+ * first held.
  *
- * <p>A token is known by its slot until it is forgotten. Slots are an index into arrays, not state.
+ *
+ * <p>A token is identified by its slot until it is removed. Slots are array indexes, not state.
  */
 public final class TokenTable {
   /** The slot of a token the shard does not know. */

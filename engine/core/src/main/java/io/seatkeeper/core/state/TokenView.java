@@ -4,7 +4,7 @@ import io.seatkeeper.core.command.Selection;
 import java.util.List;
 
 /**
- * A hold token a shard has met.
+ * A hold token that a shard has seen.
  *
  * @param ended whether it was ended before its deadline
  * @param use what was done to its life

@@ -1,8 +1,8 @@
 package io.seatkeeper.core.state;
 
 /**
- * A copy of all hold tokens, for snapshots: arrays of equal length, in no particular order, and one
- * with what they hold.
+ * A copy of all hold tokens, for snapshots: parallel arrays in no particular order, and one array
+ * of their holdings.
  *
  * @param ended whether each was ended before its deadline
  * @param uses what was done to each one's life

@@ -4,7 +4,7 @@ import io.seatkeeper.core.command.Bytes;
 import java.util.List;
 
 /**
- * A chart on its way, for snapshots.
+ * An incomplete chart upload, for snapshots.
  *
  * @param version the version that is copied; 0 for a chart that gets its next version
  * @param touchedLogMillis when the last piece came

@@ -5,7 +5,9 @@ import io.seatkeeper.core.command.WaitingRoomSettings;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Shows a waiting room to readers, who get no hold of its mutators. */
+/**
+ * A read-only view of a waiting room that hides its mutators.
+ */
 final class WaitingRoomReader implements WaitingRoomView {
   private final WaitingRoomState room;
 

@@ -11,8 +11,8 @@ import org.agrona.collections.Object2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An event's waiting room, for the engine: nothing in it is a person's who only waits, but a root
- * for each batch of people who joined, and those who were let in.
+ * The engine's state of an event's waiting room. It stores nothing per waiting visitor: only a
+ * Merkle root for each batch of joins, and the admitted visitors.
  */
 public final class WaitingRoomState {
   private final StateHash hash;

@@ -3,7 +3,7 @@ package io.seatkeeper.core.state;
 import io.seatkeeper.core.command.KeyRole;
 
 /**
- * A key that opens a workspace.
+ * An API key of a workspace.
  *
  * @param name one of a kind in the workspace
  * @param secret whether it is for an organiser's people and programs, and not for browsers

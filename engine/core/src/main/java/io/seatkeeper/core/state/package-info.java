@@ -1,6 +1,6 @@
 /**
- * The state of one shard: events, objects, areas, hold tokens and the request log, with read-only
- * views.
+ * The state of one shard: events, objects, areas, hold tokens and the idempotency cache, with
+ * read-only views.
  */
 @NullMarked
 package io.seatkeeper.core.state;

@@ -9,9 +9,8 @@ import java.security.NoSuchAlgorithmException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The hashes of a waiting room: SHA-256 of a few bytes that say what is hashed, then the parts.
- * Whoever joins has a secret, and is known by its slip, a hash of it. Not for several threads at
- * once.
+ * The hashes of a waiting room: SHA-256 of a short domain prefix, then the parts. Each visitor who
+ * joins has a secret and is identified by its hash (the slip). Not thread-safe.
  */
 public final class DrawHashes {
   /** Bytes of a slip, a root or a seed. */

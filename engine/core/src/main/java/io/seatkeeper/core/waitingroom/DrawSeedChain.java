@@ -5,10 +5,11 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The draw's seed: the hash of all who joined, hashed so often, one time after the other, that
- * nobody can try out other sets of people before the hash is public.
+ * The seed of a draw: the hash of all queue entries, rehashed sequentially so many times that
+ * nobody can try out other sets of entries before the hash is published.
  *
- * <p>Milestones on the way let everybody check the parts at once, on as many cores as there are.
+ *
+ * <p>Intermediate milestones let anyone verify the segments in parallel, on any number of cores.
  */
 public final class DrawSeedChain {
   /** How many milestones there are; the last one is the seed. */

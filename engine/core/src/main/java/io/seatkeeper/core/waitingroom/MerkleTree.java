@@ -5,8 +5,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The Merkle tree of a batch of queue entries: its root stands for all of them, and a path proves
- * one. A hash without a neighbour goes up as it is.
+ * The Merkle tree of a batch of queue entries: the root commits to all of them, and a path proves
+ * one. A hash without a sibling moves up unchanged.
  */
 public final class MerkleTree {
   private final List<byte[]> levels = new ArrayList<>();

@@ -1,4 +1,6 @@
-/** The arithmetic of a waiting room's draw, which anybody can do again. */
+/**
+ * The computation of a waiting room's draw, which anyone can reproduce.
+ */
 @NullMarked
 package io.seatkeeper.core.waitingroom;
 

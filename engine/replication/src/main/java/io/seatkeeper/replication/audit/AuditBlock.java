@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What one log entry did to one event.
+ * The changes that one log entry made to one event.
  *
  * <pre>
  * length of what follows, without the link   4 bytes
@@ -60,7 +60,7 @@ record AuditBlock(
    */
   static AuditBlock read(ByteBuffer body) {
     if (body.remaining() < FIXED_BYTES) {
-      throw new UnreadableException("a block of " + body.remaining() + " bytes is cut short");
+      throw new UnreadableException("a block of " + body.remaining() + " bytes is truncated");
     }
     long index = body.getLong();
     long logMillis = body.getLong();
@@ -81,7 +81,7 @@ record AuditBlock(
       body.position(body.position() + length);
     }
     if (body.hasRemaining()) {
-      throw new UnreadableException("a block goes on after its last change");
+      throw new UnreadableException("a block has trailing bytes after its last change");
     }
     return new AuditBlock(index, logMillis, wallMillis, versionBefore, changes);
   }

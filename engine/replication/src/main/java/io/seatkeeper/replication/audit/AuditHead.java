@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How far an event's trail had come.
+ * The end position of an event's audit log.
  *
  * @param event the event's number
  * @param segment the number of the trail's newest segment, from 1

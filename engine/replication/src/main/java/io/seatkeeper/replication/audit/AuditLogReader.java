@@ -16,7 +16,9 @@ import java.util.List;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Reads pages of audit logs. A page looks at a bounded number of segments. */
+/**
+ * Reads pages of audit logs. Each page scans a bounded number of segments.
+ */
 final class AuditLogReader implements AuditReader {
   private static final int MAX_SEGMENTS = 32;
   private static final long WAIT_NANOS = Duration.ofSeconds(5).toNanos();
@@ -43,7 +45,7 @@ final class AuditLogReader implements AuditReader {
           ? oldestFirst(query, head)
           : newestFirst(query, head);
     } catch (IOException e) {
-      throw new UncheckedIOException("the trail of event " + query.event() + " cannot be read", e);
+      throw new UncheckedIOException("the audit log of event " + query.event() + " cannot be read", e);
     }
   }
 
@@ -60,7 +62,7 @@ final class AuditLogReader implements AuditReader {
     try {
       if (!logs.awaitWritten(changedIndex.getAsLong(), WAIT_NANOS)) {
         throw new ShardUnavailableException(
-            "The audit trail is being written and not complete yet. Try again in a second.");
+            "The audit log is still being written. Try again in a second.");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -155,7 +157,7 @@ final class AuditLogReader implements AuditReader {
   private AuditDamagedException disjoint(AuditHead head, int segment) {
     return new AuditDamagedException(
         AuditSegment.file(root, head.event(), segment)
-            + " is damaged at byte 0: it does not go on where the segment before it ended."
+            + " is damaged at byte 0: it does not continue from the previous segment."
             + AuditSegment.remedy(root, head.event()));
   }
 

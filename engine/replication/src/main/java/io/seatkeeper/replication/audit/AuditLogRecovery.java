@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Truncates the audit logs to where the loaded snapshot saw them. What was written after that is
- * cut off: replaying the log writes it again. What was written before that must be whole.
+ * Truncates the audit logs to the positions recorded in the loaded snapshot. Replaying the log
+ * rewrites everything after them; everything before them must be intact.
  */
 final class AuditLogRecovery {
   private static final int LENGTH_AND_INDEX = Integer.BYTES + Long.BYTES;
@@ -101,7 +101,7 @@ final class AuditLogRecovery {
       HashChainLink link = lastLink(head);
       if (!link.equals(head.chain())) {
         throw new AuditDamagedException(
-            file + " is damaged: its last block is not the one the snapshot names." + remedy);
+            file + " is damaged: its last block does not match the snapshot." + remedy);
       }
     } catch (IOException e) {
       throw new AuditDamagedException(file + " cannot be read: " + e + "." + remedy);

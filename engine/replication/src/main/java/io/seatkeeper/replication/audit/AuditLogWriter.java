@@ -17,8 +17,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Appends blocks to audit logs. Used by one thread; heads may be looked at by others. Few files are
- * open at a time, whatever the number of events.
+ * Appends blocks to audit logs. Used by one thread; other threads may read the heads. Keeps few
+ * files open, regardless of the number of events.
  */
 final class AuditLogWriter {
   /** A segment that has reached this many bytes is followed by another. */

@@ -14,7 +14,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file of a trail: a header, then blocks, each sealed after the one before it.
+ * One file of an audit log: a header, then blocks, each hash-chained to the previous one.
  *
  * <pre>
  * "SKAUDIT1"                                   8 bytes
@@ -77,7 +77,7 @@ final class AuditSegment {
   private static Header header(Path file, ByteBuffer bytes, int event, int segment) {
     if (bytes.remaining() < HEADER_BYTES) {
       throw new AuditDamagedException(
-          file + " is damaged at byte " + bytes.remaining() + ": it ends too early.");
+          file + " is damaged at byte " + bytes.remaining() + ": it is truncated.");
     }
     byte[] magic = new byte[MAGIC.length];
     bytes.get(magic);
@@ -97,7 +97,7 @@ final class AuditSegment {
         || header.event() != event
         || header.segment() != segment) {
       throw new AuditDamagedException(
-          file + " is damaged at byte 0: its header is not what was written.");
+          file + " is damaged at byte 0: its header is corrupt.");
     }
     return header;
   }
@@ -107,7 +107,7 @@ final class AuditSegment {
     while (bytes.hasRemaining()) {
       if (channel.read(bytes) < 0) {
         throw new AuditDamagedException(
-            file + " is damaged at byte " + bytes.position() + ": it ends too early.");
+            file + " is damaged at byte " + bytes.position() + ": it is truncated.");
       }
     }
     return bytes.flip();
@@ -119,7 +119,7 @@ final class AuditSegment {
         + directory
         + " to "
         + directory.getFileName()
-        + ".damaged to go on with a new trail.";
+        + ".damaged to continue with a new audit log.";
   }
 
   /** Walks over a segment's blocks, verifying every link. */
@@ -185,7 +185,7 @@ final class AuditSegment {
 
     private AuditDamagedException damaged(int place) {
       return new AuditDamagedException(
-          file + " is damaged at byte " + place + ": a block is not what was written.");
+          file + " is damaged at byte " + place + ": a block is corrupt.");
     }
   }
 }

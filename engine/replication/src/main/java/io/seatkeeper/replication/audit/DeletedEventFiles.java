@@ -23,11 +23,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores the last state of deleted events: a file for each part, called {@code
+ * Stores the final state of deleted events: one file per part, named {@code
  * workspace~key~number~part}.
  *
- * <p>A file is durable before the next snapshot is. A node that stops before that applies the
- * deletion again, and writes the same file.
+ *
+ * <p>A file is durable before the next snapshot is. A node that stops before then reapplies the
+ * deletion and writes the same file.
  */
 final class DeletedEventFiles implements DeletedEvents {
   private static final Logger LOG = LoggerFactory.getLogger(DeletedEventFiles.class);
@@ -52,7 +53,7 @@ final class DeletedEventFiles implements DeletedEvents {
         SnapshotFile.write(file(name, part), sink -> snapshot.frames(sink::frame));
       } catch (RuntimeException broken) {
         // A fenced event may not hang together; every node would stop at its deletion for ever.
-        LOG.error("Orders of the deleted event {} cannot be kept", event.key(), broken);
+        LOG.error("Could not archive orders of the deleted event {}", event.key(), broken);
       }
     }
     DurableFiles.syncDirectory(root);
@@ -135,7 +136,7 @@ final class DeletedEventFiles implements DeletedEvents {
     try {
       if (!logs.awaitWritten(WAIT_NANOS)) {
         throw new ShardUnavailableException(
-            "What was deleted is being written and not complete yet. Try again in a second.");
+            "The deleted event's data is still being written. Try again in a second.");
       }
       return parts().stream()
           .filter(Part::first)

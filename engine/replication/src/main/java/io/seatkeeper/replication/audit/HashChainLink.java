@@ -6,7 +6,9 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.HexFormat;
 
-/** A link of a hash chain: SHA-256 over the link before it and what it seals. */
+/**
+ * A link of a hash chain: the SHA-256 of the previous link and the content.
+ */
 final class HashChainLink {
   static final int BYTES = 32;
 

@@ -18,8 +18,8 @@ import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 
 /**
- * The shard's audit trails: entries come from the thread that applies, a thread of its own writes
- * them. When the disk falls behind, the applying thread waits.
+ * The shard's audit logs. The apply thread queues entries and a dedicated thread writes them. When
+ * the disk falls behind, the apply thread waits.
  */
 public final class ShardAuditLogs implements AutoCloseable {
   private static final int MAX_WAITING_CHANGES = 200_000;
@@ -113,7 +113,7 @@ public final class ShardAuditLogs implements AutoCloseable {
     queue.add(new Barrier(heads));
     awaited.release();
     if (ended) {
-      heads.completeExceptionally(new IOException("the audit trails are closed"));
+      heads.completeExceptionally(new IOException("the audit logs are closed"));
     }
     return heads;
   }
@@ -240,7 +240,7 @@ public final class ShardAuditLogs implements AutoCloseable {
         case Entry entry -> room.release(entry.permits());
         case Deletion deletion -> {}
         case Barrier barrier ->
-            barrier.heads().completeExceptionally(new IOException("the audit trails are closed"));
+            barrier.heads().completeExceptionally(new IOException("the audit logs are closed"));
         case End end -> {}
       }
     }

@@ -1,4 +1,6 @@
-/** Hash-chained trails of everything that happened to each event. */
+/**
+ * Hash-chained audit logs of every change to each event.
+ */
 @NullMarked
 package io.seatkeeper.replication.audit;
 

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A copied state with the entries that follow it without a gap.
+ * A backed-up state with the contiguous log entries that follow it.
  *
  * @param state null where the log's first entry is there
  * @param beginWallMillis the first moment that it shows for sure

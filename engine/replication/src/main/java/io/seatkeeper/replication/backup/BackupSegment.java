@@ -21,7 +21,7 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file of copied log entries.
+ * A file of backed-up log entries.
  *
  * <pre>
  * "SKCOPY01"                                   8 bytes
@@ -31,8 +31,7 @@ import org.jspecify.annotations.Nullable;
  *                 its bytes; none where it has no commands
  * </pre>
  *
- * <p>It ends with the last entry that is whole: a writer that could not finish one goes on in
- * another file.
+ * <p>It ends with the last complete entry: a writer that could not finish an entry continues in a new file.
  */
 final class BackupSegment {
   private static final byte[] MAGIC = "SKCOPY01".getBytes(US_ASCII);
@@ -146,7 +145,7 @@ final class BackupSegment {
           && (!Arrays.equals(magic, MAGIC) || ByteBuffer.wrap(written).getLong() != incarnation)) {
         in.close();
         throw new StorageException(
-            file + " does not belong here: it is of another history, or no part of a backup.");
+            file + " does not belong here: it is from another history, or is not part of a backup.");
       }
     }
 

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * How a node copies its logs while it runs.
+ * The settings of a node's continuous backup.
  *
  * @param folder where to; it must be there, so that nothing is written beside a disk that is not
  *     mounted
@@ -20,7 +20,7 @@ public record BackupSettings(Path folder, long everyMillis, long keepMillis) {
 
   public BackupSettings {
     if (everyMillis < 1 || keepMillis < 1) {
-      throw new IllegalArgumentException("a backup's times are at least a millisecond");
+      throw new IllegalArgumentException("backup intervals must be at least 1 ms");
     }
   }
 }

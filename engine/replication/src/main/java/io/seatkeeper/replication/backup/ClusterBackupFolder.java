@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The part of a backup's folder that one history of one cluster has: a folder named after both, so
- * that nothing is ever mixed, and in it one for each node that copies.
+ * The backup subfolder for one history of one cluster. It is named after both, so that backups
+ * never mix, and has a folder for each node that backs up.
  */
 record ClusterBackupFolder(Path place, String cluster, long incarnation, int shards) {
   private static final Pattern NAME =

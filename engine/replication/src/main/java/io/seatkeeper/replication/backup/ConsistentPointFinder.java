@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Finds a moment at which no placement group was on its way to another shard: the clocks of two
- * shards may differ, so that a group could be in both of them, or in none.
+ * Finds a point in time at which no placement group was moving between shards. Two shards' clocks
+ * may differ, so a moving group could be restored in both or in neither.
  */
 final class ConsistentPointFinder {
   /** More than the clocks differ, less than a move takes to begin again. */

@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies every few seconds what is new in this node's logs. The sale never waits for it: it has a
- * thread of its own, which may hang with the disk that it writes to.
+ * Backs up this node's new log entries every few seconds. Sales never wait for it: it has its own
+ * thread, which may block on the backup disk.
  */
 public final class ContinuousBackup implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(ContinuousBackup.class);
@@ -136,7 +136,7 @@ public final class ContinuousBackup implements AutoCloseable {
     try {
       if (!Files.isDirectory(settings.folder())) {
         throw new IOException(
-            settings.folder() + " is not there. Mount its disk, or make the folder");
+            settings.folder() + " does not exist. Mount its disk or create the folder");
       }
       if (copies.isEmpty()) {
         begin(0);
@@ -144,12 +144,12 @@ public final class ContinuousBackup implements AutoCloseable {
       try {
         follow();
       } catch (OtherHistoryException e) {
-        LOGGER.warn("{}: the copies go on in another folder", e.getMessage());
+        LOGGER.warn("{}; the backup continues in a new folder", e.getMessage());
         begin(life + 1);
         follow();
       }
       if (!fault.isEmpty()) {
-        LOGGER.info("The backup in {} follows the log again", settings.folder());
+        LOGGER.info("Continuous backup to {} has resumed", settings.folder());
       }
       fault = "";
       noteBackup();
@@ -157,7 +157,7 @@ public final class ContinuousBackup implements AutoCloseable {
       String why = NodeHealth.rootMessage(e);
       if (!why.equals(fault)) {
         LOGGER.warn(
-            "Nothing can be copied to {}: {}. The sale goes on; it is tried again.",
+            "Continuous backup to {} failed: {}. Sales continue; will retry.",
             settings.folder(),
             why);
       }
@@ -198,7 +198,7 @@ public final class ContinuousBackup implements AutoCloseable {
               .get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
       replica.shard().await(reply.token(), PATIENCE).get();
     } catch (ExecutionException | TimeoutException e) {
-      LOGGER.debug("{} does not say what time it is", replica.group(), e);
+      LOGGER.debug("Could not read the time of {}", replica.group(), e);
     }
   }
 
@@ -212,7 +212,7 @@ public final class ContinuousBackup implements AutoCloseable {
     try {
       copy.close();
     } catch (IOException e) {
-      LOGGER.debug("While closing a copy", e);
+      LOGGER.debug("Could not close a backup writer", e);
     }
   }
 
@@ -227,7 +227,7 @@ public final class ContinuousBackup implements AutoCloseable {
     }
     try {
       if (!lastRound.join(PATIENCE)) {
-        LOGGER.warn("{} does not answer: the last seconds are not copied", settings.folder());
+        LOGGER.warn("{} is not responding; the last seconds are not backed up", settings.folder());
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();

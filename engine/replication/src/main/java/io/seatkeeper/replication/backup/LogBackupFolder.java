@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * One node's backup of one log: states, files with the entries since, and the trails, which all
- * states share.
+ * One node's backup of one log: states, files with the subsequent entries, and the audit logs,
+ * which all states share.
  *
  * @param root the folder of the configuration
  */

@@ -24,8 +24,8 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies one log of this node, as far as the node has applied it: what it has applied is
- * acknowledged, or will be. Used by one thread.
+ * Backs up one of this node's logs up to the last applied entry; applied entries are or will be
+ * acknowledged. Used by one thread.
  */
 final class LogBackupWriter {
   private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
@@ -137,7 +137,7 @@ final class LogBackupWriter {
     if (own == null
         || own.getTerm() != last.place().term()
         || !Arrays.equals(commands(own), last.bytes())) {
-      throw new OtherHistoryException(folder.place() + " ends with an entry that the log lacks");
+      throw new OtherHistoryException(folder.place() + " ends with an entry that is not in the log");
     }
   }
 

@@ -20,8 +20,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sales after a restore point, as far as they were backed up: nobody has it who goes back to
- * that.
+ * The backed-up sales after a restore point, which are lost by restoring to that point.
  */
 public final class LostSalesReport {
   private LostSalesReport() {}

@@ -2,7 +2,9 @@ package io.seatkeeper.replication.backup;
 
 import java.io.IOException;
 
-/** Says that copies do not belong to a log: it has other entries in their place. */
+/**
+ * Thrown when a backup does not belong to a log, which has different entries at the same indexes.
+ */
 final class OtherHistoryException extends IOException {
   private static final long serialVersionUID = 1L;
 

@@ -21,8 +21,9 @@ import java.util.UUID;
 /**
  * Restores a cluster from its nodes' continuous backups to a point in time.
  *
- * <p>Each log that sells is brought to that moment. What is kept about people is restored as it was
- * last: nobody comes back who was deleted since.
+ *
+ * <p>Each sales log is restored to that time. Personal data is restored to its latest state, so
+ * that data erased since then does not come back.
  */
 public final class PointInTimeRestore {
   private final RestorePoint point;

@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A point in time to which a backup can restore a cluster: for each log what one of its nodes has
- * copied, whichever goes so far.
+ * A point in time to which a backup can restore a cluster, with one node's backup of each log that
+ * reaches that far.
  *
  * @param wallMillis the moment; the logs are brought to it
  */
@@ -58,8 +58,8 @@ public record RestorePoint(
     }
     throw new StorageException(
         (found.isEmpty()
-                ? folder + " does not have this moment: "
-                : "Several clusters have this moment. Name the folder of one: ")
+                ? folder + " does not cover this point in time: "
+                : "The backups of several clusters cover this point in time. Specify the folder of one: ")
             + String.join("; ", newest)
             + ".");
   }
@@ -69,7 +69,7 @@ public record RestorePoint(
     Map<String, BackedUpLog> others = copiesTo(cluster, otherWallMillis);
     if (others.isEmpty()) {
       throw new StorageException(
-          cluster.place() + " has nothing of " + Instant.ofEpochMilli(otherWallMillis) + ".");
+          cluster.place() + " has no backup for " + Instant.ofEpochMilli(otherWallMillis) + ".");
     }
     return new RestorePoint(cluster, otherWallMillis, others);
   }

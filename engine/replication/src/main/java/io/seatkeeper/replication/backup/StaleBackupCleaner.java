@@ -10,8 +10,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Deletes the backups of nodes that no longer back up: nobody else would delete it. Personal data
- * goes first, as it is restored from the newest copy only.
+ * Deletes the backups of nodes that no longer back up, which nothing else would delete. Personal
+ * data is deleted first, as it is restored from the newest backup only.
  */
 record StaleBackupCleaner(ClusterBackupFolder cluster, long keepMillis) {
   private static final long GONE_MILLIS = Duration.ofDays(1).toMillis();

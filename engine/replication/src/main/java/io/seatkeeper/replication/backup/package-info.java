@@ -1,4 +1,6 @@
-/** The backup that follows the logs: how a node writes it, and how a cluster begins with it. */
+/**
+ * Continuous backup of the logs, and bootstrapping a cluster from it.
+ */
 @NullMarked
 package io.seatkeeper.replication.backup;
 

@@ -7,11 +7,12 @@ import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the next entry back for those who were just answered. Clients that ask again at once fall
- * into two halves otherwise, which take turns: twice the entries for the same requests.
+ * Delays the next entry for clients that just got a response. Otherwise clients that send again
+ * immediately split into two alternating halves, doubling the entries for the same requests.
  *
- * <p>Where they do not come back, it opens ever more rarely. One thread opens it and waits; any
- * thread tells of a request.
+ *
+ * <p>If clients do not come back, the window opens less and less often. One thread opens it and
+ * waits; any thread may report a request.
  */
 final class BatchLinger {
   private static final long LONGEST_NANOS = TimeUnit.MILLISECONDS.toNanos(2);

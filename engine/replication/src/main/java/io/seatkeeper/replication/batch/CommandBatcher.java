@@ -31,10 +31,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Turns requests into log entries: takes what waits, stamps the time and submits one entry for all
- * of it. While as many entries are in flight as may be, the next batch grows by itself. A thread
- * does so when requests come to an idle log. After that the log's own thread does, each time it has
- * applied an entry.
+ * Turns requests into log entries: takes the queued requests, stamps the time and submits them as
+ * one entry. While the maximum number of entries is in flight, the next batch grows. A dedicated
+ * thread submits when requests arrive at an idle log; after that the log's own thread does, each
+ * time it has applied an entry.
  */
 public final class CommandBatcher implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(CommandBatcher.class);
@@ -397,7 +397,7 @@ public final class CommandBatcher implements AutoCloseable {
           .atWarn()
           .addKeyValue("shard", shard)
           .setCause(e)
-          .log("The log threw on entry {}", callId);
+          .log("Could not submit entry {} to the log", callId);
       return CompletableFuture.completedFuture(Fate.UNKNOWN);
     }
   }
@@ -409,8 +409,7 @@ public final class CommandBatcher implements AutoCloseable {
         replyDispatcher.fail(
             batch,
             new OutcomeUnknownException(
-                "The log did not answer in time: the request may have been carried out or not. Ask"
-                    + " again with the same key."));
+                "The log did not respond in time: the request may or may not have been executed. Retry with the same idempotency key."));
       }
     }
     Waiting late;
@@ -482,7 +481,7 @@ public final class CommandBatcher implements AutoCloseable {
       replyDispatcher.fail(
           batch,
           new OutcomeUnknownException(
-              "The node closed before the log answered. Ask again with the same key."));
+              "The node shut down before the log responded. Retry with the same idempotency key."));
     }
     replyDispatcher.close();
   }

@@ -15,9 +15,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Requests in line for the log, bounded by their number and their bytes. A request counts until its
- * caller is answered, so that slow answering cannot pile up either. The last quarter of the places
- * is for those who do not begin a purchase.
+ * The queue of requests for the log, bounded by count and bytes. A request counts until its caller
+ * has the response, so that slow responses cannot pile up either. The last quarter of the capacity
+ * is reserved for requests that do not start a purchase.
  */
 public final class CommandQueue {
   private static final long RETRY_AFTER_MILLIS = 1000;
@@ -38,11 +38,11 @@ public final class CommandQueue {
     int length = command.bytes().length;
     if (EntryFormat.HEADER_BYTES + EntryFormat.BYTES_PER_COMMAND + length > bounds.batchBytes()) {
       return new CommandTooLargeException(
-          "The request takes "
+          "The request is "
               + length
-              + " bytes, a log entry takes "
+              + " bytes, but a log entry holds at most "
               + bounds.batchBytes()
-              + ". Split it into several.");
+              + ". Split it into several requests.");
     }
     int most = command.begins() ? open(bounds.queueCommands()) : bounds.queueCommands();
     if (unanswered.incrementAndGet() > most) {
@@ -127,7 +127,7 @@ public final class CommandQueue {
   ShardOverloadedException overloaded() {
     refused.increment();
     return new ShardOverloadedException(
-        "Too many requests are waiting. Try again in a second with the same key.",
+        "Too many requests are waiting. Retry in a second with the same idempotency key.",
         RETRY_AFTER_MILLIS);
   }
 }

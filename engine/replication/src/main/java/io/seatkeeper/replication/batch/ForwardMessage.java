@@ -19,7 +19,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Commands on their way to a leader, and its answers on their way back. */
+/**
+ * Encodes the commands forwarded to a leader, and its responses.
+ */
 public final class ForwardMessage {
   private static final long REPLIED = 0;
   private static final long OVERLOADED = 1;
@@ -122,7 +124,7 @@ public final class ForwardMessage {
     } catch (PeerRefusedException | UnreadableException | CausalTokenException unreadable) {
       return unknown(commands, String.valueOf(unreadable.getMessage()));
     }
-    return unknown(commands, "it has not one part for each request");
+    return unknown(commands, "it does not have one part per request");
   }
 
   private static List<LeaderForwarder.Answer> unknown(int commands, String why) {
@@ -130,9 +132,9 @@ public final class ForwardMessage {
         commands,
         new LeaderForwarder.NotReplied(
             new OutcomeUnknownException(
-                "The leader's answer cannot be read ("
+                "The leader's response cannot be read ("
                     + why
-                    + "). The nodes' builds may not fit together. Ask again with the same key.")));
+                    + "). The nodes' builds may be incompatible. Retry with the same idempotency key.")));
   }
 
   private static LeaderForwarder.Answer read(PeerReader reader) {

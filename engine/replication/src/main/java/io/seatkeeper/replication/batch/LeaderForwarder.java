@@ -27,10 +27,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings commands to whoever leads the shard, and again to the next leader when one is lost: a
- * command with an idempotency key has one effect however often it arrives. One thread takes what
- * waits, those who finish a purchase first, and sends it in one call; while calls are under way the
- * next batch grows by itself.
+ * Forwards commands to the shard's leader, and resends them to the next leader if it is lost: a
+ * command with an idempotency key takes effect only once. One thread sends the queued commands in
+ * one call, those that complete a purchase first. While calls are in flight, the next batch grows.
  */
 public final class LeaderForwarder implements AutoCloseable {
   private static final int CALLS_AT_ONCE = 2;
@@ -159,7 +158,7 @@ public final class LeaderForwarder implements AutoCloseable {
           uncertain
               ? unknown()
               : new ShardOverloadedException(
-                  "Too many requests are waiting. Try again in a second with the same key.", 1000));
+                  "Too many requests are waiting. Retry in a second with the same idempotency key.", 1000));
       return ask.caller;
     }
     line(ask);
@@ -377,13 +376,12 @@ public final class LeaderForwarder implements AutoCloseable {
 
   private static ShardUnavailableException nobodyLeads() {
     return new ShardUnavailableException(
-        "Nobody leads the shard now; nothing was done. Try again in a second with the same key.");
+        "The shard has no leader; nothing was executed. Retry in a second with the same idempotency key.");
   }
 
   private static OutcomeUnknownException unknown() {
     return new OutcomeUnknownException(
-        "The shard's leader was lost before it answered: the request may have been carried out or"
-            + " not. Ask again with the same key.");
+        "The shard's leader was lost before it responded: the request may or may not have been executed. Retry with the same idempotency key.");
   }
 
   /** Answers everyone and ends. */

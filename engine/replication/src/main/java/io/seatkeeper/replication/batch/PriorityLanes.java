@@ -8,9 +8,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Two queues with priority: those who begin a purchase wait in one, everybody else in the other,
- * which goes first. Otherwise people who hold seats would wait behind those who want some until
- * their time is over, and nothing would be sold. Safe for concurrent use.
+ * Two priority lanes: requests that start a purchase wait in one, and all others in the other,
+ * which goes first. Otherwise buyers who hold seats would wait behind new buyers until their holds
+ * expire, and nothing would be sold. Safe for concurrent use.
  */
 final class PriorityLanes<T> {
   private final Queue<T> finishing = new ConcurrentLinkedQueue<>();

@@ -81,13 +81,12 @@ final class ReplyDispatcher implements AutoCloseable {
 
   static ShardUnavailableException unavailable() {
     return new ShardUnavailableException(
-        "The shard does not take requests now; nothing was done. Try again in a second with the"
-            + " same key.");
+        "The shard is not accepting requests; nothing was executed. Retry in a second with the same idempotency key.");
   }
 
   static OutcomeUnknownException unknown() {
     return new OutcomeUnknownException(
-        "The log did not say what became of the request. Ask again with the same key.");
+        "The log did not report the request's outcome. Retry with the same idempotency key.");
   }
 
   /** Answers whoever is left. */

@@ -8,9 +8,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers callers who have no executor of their own on a thread of its own, so that what they do
- * with an answer delays neither the log nor the engine. Bounded by the command queue, which counts
- * callers until they are answered.
+ * Delivers replies on a dedicated thread to callers without an executor, so that their callbacks
+ * delay neither the log nor the engine. Bounded by the command queue, which counts callers until
+ * they have their reply.
  */
 final class ReplyThread implements Executor, AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(ReplyThread.class);
@@ -59,7 +59,7 @@ final class ReplyThread implements Executor, AutoCloseable {
     try {
       answer.run();
     } catch (RuntimeException e) {
-      LOGGER.error("A caller failed on its answer", e);
+      LOGGER.error("A caller's reply callback failed", e);
     }
   }
 

@@ -1,4 +1,6 @@
-/** The way of a command into the log: it waits, travels with others, or goes to the leader. */
+/**
+ * A command's path into the log: queueing, batching, and forwarding to the leader.
+ */
 @NullMarked
 package io.seatkeeper.replication.batch;
 

@@ -19,8 +19,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What a backup consists of, written last: which cluster it is of, up to which entry of each log,
- * and every file with its bytes and its hash.
+ * The manifest of a backup, written last: the cluster, the last entry of each log, and every file
+ * with its size and hash.
  *
  * @param cluster the cluster's id
  * @param incarnation the history its logs tell
@@ -68,14 +68,14 @@ public record BackupManifest(
     Path file = root.resolve(NAME);
     if (!Files.isRegularFile(file)) {
       throw new StorageException(
-          root + " is no whole backup: it has no manifest. Use one that was finished.");
+          root + " is not a complete backup: it has no manifest. Use a backup that finished.");
     }
     String text = Files.readString(file, UTF_8);
     int check = text.lastIndexOf("check ");
     if (check < 0
         || !text.substring(check).strip().equals("check " + sha256(text.substring(0, check)))) {
       throw new StorageException(
-          file + " is damaged: its check sum does not fit. Use another one.");
+          file + " is damaged: its checksum does not match. Use another backup.");
     }
     BackupManifest manifest = parse(file, text.substring(0, check));
     Map<String, String> found = hashes(root);
@@ -84,14 +84,14 @@ public record BackupManifest(
       if (hash == null || !hash.equals(entry.getValue())) {
         throw new StorageException(
             root.resolve(entry.getKey())
-                + (hash == null ? " is missing" : " is not what was backed up")
-                + ": the backup is damaged or mixed with another. Use a whole one.");
+                + (hash == null ? " is missing" : " differs from what was backed up")
+                + ": the backup is damaged or mixed with another. Use an intact backup.");
       }
     }
     if (!found.isEmpty()) {
       throw new StorageException(
           root.resolve(found.keySet().iterator().next())
-              + " does not belong to the backup: it is mixed with another. Use a whole one.");
+              + " does not belong to the backup: it is mixed with another. Use an intact backup.");
     }
     return manifest;
   }
@@ -115,7 +115,7 @@ public record BackupManifest(
     Map<String, String> files = new TreeMap<>();
     if (!lines.getFirst().equals(FORMAT)) {
       throw new StorageException(
-          file + " is of a format this build does not know: " + lines.getFirst() + ".");
+          file + " has a format that this build does not support: " + lines.getFirst() + ".");
     }
     for (String line : lines.subList(1, lines.size())) {
       String[] words = line.split(" ", 3);

@@ -179,7 +179,7 @@ public final class ClusterAdminClient {
   private CompletableFuture<byte[]> report(byte[] request) {
     Reporter makesReports = reporter;
     if (makesReports == null) {
-      throw new PeerRefusedException("The node is starting. Ask again in a second.");
+      throw new PeerRefusedException("The node is starting. Try again in a second.");
     }
     PeerReader wanted = new PeerReader(request);
     String subject = wanted.text();

@@ -29,12 +29,13 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 
 /**
- * Copies a cluster while it sells, and begins another one with such a copy.
+ * Backs up a running cluster, and bootstraps a new cluster from such a backup.
  *
- * <p>A backup has a snapshot of each log, taken for it, with the audit trails. Each shows its shard
- * as it was at one entry. The catalogue's comes last, so that it has a place for every event that
- * the others have; a backup beside which a placement group moved is refused, because the group
- * could be in two shards of it, or in none.
+ *
+ * <p>A backup has a fresh snapshot of each log, with the audit logs. Each snapshot shows its shard
+ * at one entry. The catalogue's is taken last, so that it has a placement for every event in the
+ * others. A backup during which a placement group moved is rejected, because it could have the
+ * group in two shards or in none.
  */
 public final class ClusterBackup {
   private static final long SNAPSHOT_MILLIS = 70_000;
@@ -92,7 +93,7 @@ public final class ClusterBackup {
         throw new PeerRefusedException(
             "Group "
                 + each.group()
-                + " moves. The backup was not finished; try again when it is there.");
+                + " is moving. The backup was not finished; try again when the move is complete.");
       }
     }
   }
@@ -162,7 +163,7 @@ public final class ClusterBackup {
       }
     }
     throw new PeerRefusedException(
-        "Nobody leads " + group + " now. Nothing can be backed up; try again.");
+        "No node leads " + group + " now, so it cannot be backed up. Try again.");
   }
 
   private static SnapshotId copy(PeerChannels peers, String leader, String group, Path target)
@@ -197,7 +198,7 @@ public final class ClusterBackup {
         NodeIdentity.restored(manifest.shards(), UUID.fromString(manifest.cluster()));
     for (String group : identity.groups()) {
       if (!manifest.snapshots().containsKey(group)) {
-        throw new StorageException(backup + " has nothing of the log " + group + ".");
+        throw new StorageException(backup + " has no data for the log " + group + ".");
       }
     }
     List<String> logs = identity.logs().stream().filter(manifest.snapshots()::containsKey).toList();
@@ -218,7 +219,7 @@ public final class ClusterBackup {
     SnapshotStore store = SnapshotStore.open(directory.snapshots());
     SnapshotId backedUp = manifest.snapshots().get(directory.group());
     if (backedUp == null) {
-      throw new StorageException("nothing of " + directory.group());
+      throw new StorageException("the backup has no snapshot of " + directory.group());
     }
     // The new log's terms begin anew, below none of its own.
     SnapshotId snapshot = new SnapshotId(0, backedUp.index());
@@ -226,7 +227,7 @@ public final class ClusterBackup {
       byte[] head = reader.next();
       if (head == null || ByteBuffer.wrap(head).getLong() != manifest.incarnation()) {
         throw new StorageException(
-            from + " is of another history than its manifest: the backup is mixed.");
+            from + " is from a different history than its manifest: the backup is mixed with another.");
       }
       store.write(
           snapshot,

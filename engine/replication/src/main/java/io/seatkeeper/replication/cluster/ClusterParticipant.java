@@ -37,7 +37,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A node's part in its cluster: what it answers the others, and what it knows of them. */
+/**
+ * A node's role in its cluster: responds to its peers and tracks their status.
+ */
 public final class ClusterParticipant implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(ClusterParticipant.class);
   private static final long CLOCK_AGREES_MILLIS = 1_000;
@@ -347,7 +349,7 @@ public final class ClusterParticipant implements AutoCloseable {
   private byte[] drain(PeerReader request) {
     draining = request.yes();
     if (draining) {
-      LOGGER.info("Draining: this node hands its leaderships over and is ready for nothing new");
+      LOGGER.info("Draining: this node is transferring its leaderships and reports not ready");
       controller.handOverAll();
     } else {
       LOGGER.info("Draining has ended");
@@ -374,7 +376,7 @@ public final class ClusterParticipant implements AutoCloseable {
   private byte[] move(PeerReader request) throws InterruptedException {
     Mover carriesOut = mover;
     if (carriesOut == null) {
-      throw new PeerRefusedException("The node is starting. Ask again in a second.");
+      throw new PeerRefusedException("The node is starting. Try again in a second.");
     }
     carriesOut.move(request.text(), request.text());
     return new byte[0];

@@ -32,8 +32,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What an operator says explicitly: founds clusters, joins nodes to them, moves leaderships. Talks
- * to nodes as one of them would.
+ * Explicit operator actions: bootstraps clusters, joins nodes to them and transfers leaderships.
+ * Talks to nodes as a peer would.
  */
 public final class ClusterSetup implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(ClusterSetup.class);
@@ -57,7 +57,7 @@ public final class ClusterSetup implements AutoCloseable {
   public ClusterSetup(NodeConfig config) {
     this.config = config;
     this.cluster =
-        Objects.requireNonNull(config.cluster(), "a node without a cluster is set up by itself");
+        Objects.requireNonNull(config.cluster(), "a standalone node needs no setup");
     this.tls = PeerTls.open(cluster);
     this.peers = new PeerChannels(tls == null ? null : tls.client());
     this.router =
@@ -107,12 +107,12 @@ public final class ClusterSetup implements AutoCloseable {
     for (PeerStatus other : answers) {
       if (!other.cluster().equals(first.cluster()) || other.incarnation() != first.incarnation()) {
         throw new PeerRefusedException(
-            "The seeds %s and %s belong to different clusters. Name seeds of one only."
+            "The seeds %s and %s belong to different clusters. List the seeds of one cluster only."
                 .formatted(first.address(), other.address()));
       }
       if (other.name().equals(cluster.name()) && !other.address().equals(cluster.address())) {
         throw new PeerRefusedException(
-            "There is a node %s at %s already. Choose another name."
+            "A node named %s already exists at %s. Choose another name."
                 .formatted(other.name(), other.address()));
       }
     }
@@ -142,14 +142,11 @@ public final class ClusterSetup implements AutoCloseable {
           && directory.stop().read().map(Stop::reason).orElse(null) != StopReason.ORDERLY) {
         throw new StorageException(
             place
-                + " is not from a node that was stopped in order: it may lack what the node has"
-                + " acknowledged. Move the directory again after 'seatkeeper serve' has ended by"
-                + " itself, or start with an empty one.");
+                + " is not from a node that shut down cleanly: it may lack acknowledged entries. Move the directory again after 'seatkeeper serve' has exited cleanly, or start with an empty one.");
       }
       if (RestoredDiskHandler.isLed(this, directory.identity())) {
         throw new PeerRefusedException(
-            "The cluster sells without this node, so this is an older copy. Start the node: it"
-                + " joins as a new one.");
+            "The cluster is running without this node, so this copy is out of date. Start the node: it will join as a new node.");
       }
       directory.outdateCopies();
       directory.knownAges().forget();
@@ -192,12 +189,11 @@ public final class ClusterSetup implements AutoCloseable {
     }
     if (answers.isEmpty()) {
       throw new PeerUnreachableException(
-          "No node answers at "
+          "No node responds at "
               + String.join(", ", addresses)
               + ". Nothing was done. "
               + String.join("; ", reasons)
-              + ". Check that one of them runs and can be reached. One that starts answers when it"
-              + " has read its data directory: its log says how far it is.",
+              + ". Check that one of them is running and reachable. A starting node responds once it has read its data directory; its log shows the progress.",
           unreachable == null ? new IllegalStateException("no addresses") : unreachable);
     }
     return answers;
@@ -217,7 +213,7 @@ public final class ClusterSetup implements AutoCloseable {
             OperatorCommandRouter.answer(
                 peers.call(node.address(), PeerMethod.REPORT, request, REPORT_MILLIS)));
       } catch (PeerUnreachableException | PeerRefusedException e) {
-        LOGGER.debug("{} does not report on {}", node.name(), subject, e);
+        LOGGER.debug("{} did not report on {}", node.name(), subject, e);
       }
     }
     return Optional.empty();
@@ -285,7 +281,7 @@ public final class ClusterSetup implements AutoCloseable {
             call.exceptionally(
                     failure -> {
                       LOGGER.warn(
-                          "The backup is whole, but a node does not show it: {}",
+                          "The backup is complete, but a node could not record it: {}",
                           NodeHealth.rootMessage(failure));
                       return new byte[0];
                     })
@@ -350,7 +346,7 @@ public final class ClusterSetup implements AutoCloseable {
       }
     }
     throw new PeerRefusedException(
-        "Nobody leads a shard " + shard + " now. See admin shards, and try again.");
+        "There is no leader for a shard named " + shard + " now. Check 'admin shards' and try again.");
   }
 
   /** Which placement group is where, by the catalogue's leader. */
@@ -367,7 +363,7 @@ public final class ClusterSetup implements AutoCloseable {
       }
     }
     throw new PeerRefusedException(
-        "Nobody leads the catalogue now. See admin shards, and try again.");
+        "The catalogue has no leader now. Check 'admin shards' and try again.");
   }
 
   @Override

@@ -5,9 +5,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A question that costs something, asked once for everybody who wants to know at a time. Whoever
- * comes while an answer is under way waits for the next one, so that no answer is older than the
- * call it is for.
+ * Coalesces concurrent callers of an expensive query into one call. A caller that arrives while a
+ * call is in flight waits for the next one, so that no result is older than its request.
  */
 final class CoalescedCall<T> {
   private final Supplier<CompletableFuture<T>> question;

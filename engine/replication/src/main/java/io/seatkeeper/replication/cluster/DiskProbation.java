@@ -3,8 +3,8 @@ package io.seatkeeper.replication.cluster;
 import java.time.Duration;
 
 /**
- * Decides when a node may lead again after its disk made it give up its leaderships: once it has
- * worked steadily for a while, for twice as long after each further time.
+ * Decides when a node may lead again after a disk stall cost it its leaderships: once the disk has
+ * been stable for a period that doubles with each recurrence.
  */
 final class DiskProbation {
   /** A disk that stands still for longer does not work steadily. */

@@ -17,13 +17,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notices that this node's disk was put back to an earlier state as a whole, by a snapshot of its
- * volume or its virtual machine. Nothing on the disk shows that. The other nodes remember how old
- * the data directory was, and tell with each answer; a node that is younger than that ends itself,
- * and joins as a new one.
+ * Detects that this node's whole disk was rolled back by a volume or virtual machine snapshot,
+ * which leaves no trace on the disk. Peers remember the data directory's age and report it in each
+ * response. A node that is younger than that exits and rejoins as a new node.
  *
- * <p>Until it has heard enough of them to be a majority with it, it gives no vote and acknowledges
- * no entry.
+ *
+ * <p>Until enough peers have responded to form a majority with it, the node grants no vote and
+ * acknowledges no entry.
  */
 public final class DiskRollbackDetector implements VoteSteps.Step {
   private static final Logger LOGGER = LoggerFactory.getLogger(DiskRollbackDetector.class);
@@ -116,14 +116,13 @@ public final class DiskRollbackDetector implements VoteSteps.Step {
     try {
       directory.disown();
     } catch (IOException e) {
-      LOGGER.warn("The data directory cannot be given up yet: the next start finds out again", e);
+      LOGGER.warn("Could not retire the data directory; the next start will detect the rollback again", e);
     }
     health.breaks(
         StopReason.LOG,
-        "The disk of this node was put back to an earlier state: "
+        "This node's disk was rolled back to an earlier state: "
             + witness
-            + " knows a later one. What this node has acknowledged since then is not on it. Start"
-            + " the node again: it joins its cluster as a new one.",
+            + " has seen a later one. Entries that this node acknowledged since then are missing. Restart the node: it will rejoin its cluster as a new node.",
         null);
   }
 
@@ -135,7 +134,7 @@ public final class DiskRollbackDetector implements VoteSteps.Step {
       while (all.stream().filter(heard::contains).count() < all.size() / 2) {
         long left = Duration.ofNanos(deadline - time.nanos()).toMillis();
         if (left <= 0) {
-          throw new IOException("too few other nodes have said how they know this one");
+          throw new IOException("too few peers have confirmed this node's state");
         }
         try {
           heard.wait(left);
@@ -146,7 +145,7 @@ public final class DiskRollbackDetector implements VoteSteps.Step {
       }
     }
     if (health.isBroken()) {
-      throw new IOException("the node ends");
+      throw new IOException("the node is stopping");
     }
   }
 
@@ -160,7 +159,7 @@ public final class DiskRollbackDetector implements VoteSteps.Step {
     try {
       known.write();
     } catch (IOException e) {
-      LOGGER.warn("What is known of the other nodes is not kept: {}", NodeHealth.rootMessage(e));
+      LOGGER.warn("Could not save the peers' names and ages: {}", NodeHealth.rootMessage(e));
     }
   }
 }

@@ -13,11 +13,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps this node from asking to be elected in logs whose members have taken its vote, and, while
- * its disk is not trusted, in those that somebody else can lead.
+ * Keeps this node from standing for election in logs where it is no longer a voter and, while its
+ * disk is not trusted, in logs that another node can lead.
  *
- * <p>The Raft library does not see that its vote is gone while it runs: it would ask when the
- * leader is lost, find itself without a vote, and close the log.
+ *
+ * <p>The Raft library does not notice at run time that it has lost its vote: it would start an
+ * election when the leader is lost, find that it is not a voter, and close the log.
  */
 public final class ElectionEligibility implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(ElectionEligibility.class);
@@ -35,9 +36,9 @@ public final class ElectionEligibility implements AutoCloseable {
   /** Why a node does not ask to be elected. */
   private enum Reason {
     /** Others have its vote. */
-    VOTE("others have this node's vote; it follows", "this node has its vote again"),
+    VOTE("this node is no longer a voter; it continues as a follower", "this node is a voter again"),
     /** Its disk is not trusted, and somebody leads. */
-    DISK("this node leaves the lead to others", "this node may lead again");
+    DISK("this node leaves leadership to other nodes", "this node may lead again");
 
     private final String begins;
     private final String ends;
@@ -123,7 +124,7 @@ public final class ElectionEligibility implements AutoCloseable {
     try {
       group.missLeaderAgain();
     } catch (IOException e) {
-      LOGGER.warn("{} has no leader, and this node cannot stand for it", group.group(), e);
+      LOGGER.warn("{} has no leader, and this node cannot stand for election", group.group(), e);
     }
   }
 

@@ -22,9 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Switches a shard that this node leads to a behaviour version, once each of its members has said
- * that its build knows it. A replica that does not would have to stop at that entry of its log, and
- * at each later start.
+ * Switches a shard that this node leads to a feature version, once every member has confirmed that
+ * its build supports it. A replica without support would stop at that log entry, and again at
+ * every later start.
  */
 final class FeatureVersionSwitch {
   private static final Logger LOGGER = LoggerFactory.getLogger(FeatureVersionSwitch.class);
@@ -32,7 +32,7 @@ final class FeatureVersionSwitch {
   private static final long ANSWER_SECONDS = 10;
 
   private static final String WHAT_TO_DO =
-      "Start it with a build that knows the version, or let a repair replace it; then try again.";
+      "Start it with a build that supports the version, or let a repair replace it; then try again.";
 
   private final PeerChannels peers;
   private final Supplier<PeerStatus> own;
@@ -66,7 +66,7 @@ final class FeatureVersionSwitch {
     known(own.get(), version);
     asked.forEach((member, answer) -> known(hello(group, member, answer), version));
     submit(replica, version);
-    LOGGER.info("{} is at behaviour version {} from now on", group, version);
+    LOGGER.info("{} is now at feature version {}", group, version);
   }
 
   private static void known(PeerStatus node, int version) {
@@ -79,9 +79,9 @@ final class FeatureVersionSwitch {
   static String unknownTo(PeerStatus node, int version) {
     String what =
         node.build().equals(Build.UNSAID)
-            ? "does not say which behaviour versions its build knows"
-            : "knows none above " + node.build().behaviour();
-    return "%s (%s) %s, so nothing is switched to %d. Upgrade it first, then try again."
+            ? "does not report which feature versions its build supports"
+            : "supports feature versions only up to " + node.build().behaviour();
+    return "%s (%s) %s, so nothing was switched to %d. Upgrade it first, then try again."
         .formatted(node.name(), node.address(), what, version);
   }
 
@@ -93,13 +93,13 @@ final class FeatureVersionSwitch {
         return status;
       }
       throw new PeerRefusedException(
-          "At %s another node answers than the member %s of %s, so nothing is switched. %s"
+          "The node at %s is not the member %s of %s, so nothing was switched. %s"
               .formatted(member.address(), member.id(), group, WHAT_TO_DO));
     } catch (CompletionException e) {
       throw new PeerRefusedException(
-          "%s at %s is a member of %s and does not answer: nobody knows what its build knows, so"
+          "%s at %s is a member of %s and does not respond: its supported versions are unknown, so"
                   .formatted(member.id(), member.address(), group)
-              + " nothing is switched. "
+              + " nothing was switched. "
               + WHAT_TO_DO);
     }
   }
@@ -114,15 +114,15 @@ final class FeatureVersionSwitch {
               .outcome();
       if (!(outcome instanceof BehaviourSwitched)) {
         throw new PeerRefusedException(
-            replica.group() + " does not take behaviour version " + version + ": " + outcome);
+            replica.group() + " rejected feature version " + version + ": " + outcome);
       }
     } catch (ExecutionException | TimeoutException e) {
       throw new PeerRefusedException(
-          "Nobody knows whether "
+          "It is unknown whether "
               + replica.group()
               + " was switched: "
               + NodeHealth.rootMessage(e)
-              + ". See admin behaviour; the same order may be given again.");
+              + ". Check 'admin behaviour'; the command is safe to repeat.");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new PeerRefusedException("This node is stopping.");

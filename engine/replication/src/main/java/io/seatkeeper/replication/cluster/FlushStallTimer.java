@@ -3,7 +3,7 @@ package io.seatkeeper.replication.cluster;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Measures how long the disk has written nothing of a log that waits for it, from check to check.
+ * Measures, from check to check, how long a log with pending writes has gone without a flush.
  */
 final class FlushStallTimer {
   private long flushedIndex = Long.MIN_VALUE;

@@ -105,7 +105,7 @@ public final class GroupMember implements CommandBatcher.EntryLog {
   void requireLeading() throws IOException {
     if (!division().getInfo().isLeaderReady()) {
       throw new PeerRefusedException(
-          "This node does not lead " + group + ". Ask the one that does.");
+          "This node does not lead " + group + ". Send the request to its leader.");
     }
   }
 
@@ -157,7 +157,7 @@ public final class GroupMember implements CommandBatcher.EntryLog {
         }
       }
     } catch (IOException e) {
-      LOGGER.debug("{} takes no snapshot now", group, e);
+      LOGGER.debug("{} cannot take a snapshot now", group, e);
     }
   }
 

@@ -23,8 +23,7 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles the calls of a shard's nodes to its leader: to carry out commands, and how far the log is
- * acknowledged. The node that leads answers here.
+ * Handles, on a shard's leader, its peers' calls to execute commands and to read the commit index.
  */
 final class LeaderRpcHandler {
   private static final long FORWARD_MILLIS = 3_000;
@@ -108,7 +107,7 @@ final class LeaderRpcHandler {
     return failure instanceof ShardException known
         ? known
         : new OutcomeUnknownException(
-            "The leader failed on the request: " + failure + ". Ask again with the same key.");
+            "The request failed on the leader: " + failure + ". Retry with the same idempotency key.");
   }
 
   /** How far the log is acknowledged by word of its leader, who makes sure to be it. */
@@ -116,7 +115,7 @@ final class LeaderRpcHandler {
     RaftPeer leader = member.get().leader();
     if (leader == null) {
       return CompletableFuture.failedFuture(
-          new ShardUnavailableException("Nobody leads the shard now. Try again in a second."));
+          new ShardUnavailableException("The shard has no leader. Try again in a second."));
     }
     return member.get().isSelf(leader)
         ? confirmedIndex()
@@ -130,7 +129,7 @@ final class LeaderRpcHandler {
                 (answer, failure) -> {
                   if (failure != null) {
                     throw new ShardUnavailableException(
-                        "The shard's leader does not answer. Try again in a second.");
+                        "The shard's leader is not responding. Try again in a second.");
                   }
                   return new PeerReader(answer).number();
                 });

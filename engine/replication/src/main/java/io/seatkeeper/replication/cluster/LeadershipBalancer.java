@@ -25,10 +25,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Transfers the leaderships that this node has: hands them over, and spreads them over the nodes.
+ * Transfers this node's leaderships, and balances them across the nodes.
  *
- * <p>A log takes nothing while it is handed over. So nobody gets one who may not answer, and a node
- * that has just started gets them late and one after the other: it is slow until it has warmed up.
+ *
+ * <p>A log accepts nothing during a transfer. So a node that may be unresponsive gets none, and a
+ * node that has just started gets them late and one at a time, as it is slow until it has warmed
+ * up.
  */
 final class LeadershipBalancer {
   private static final Logger LOGGER = LoggerFactory.getLogger(LeadershipBalancer.class);
@@ -87,21 +89,21 @@ final class LeadershipBalancer {
       }
       if (member.members().getPeer(id) == null) {
         throw new PeerRefusedException(
-            "No voter of " + group + " has the id " + target + ". See admin members.");
+            "No voter of " + group + " has the id " + target + ". See 'admin members'.");
       }
       RaftClientReply reply =
           member.transfer(id, timeoutMillis).get(2 * timeoutMillis, TimeUnit.MILLISECONDS);
       if (!reply.isSuccess()) {
         throw new PeerRefusedException(
-            "The leadership of " + group + " was not handed over: " + reason(reply));
+            "The leadership of " + group + " was not transferred: " + reason(reply));
       }
       LOGGER
           .atInfo()
           .addKeyValue("shard", group)
-          .log("{} handed its leadership to {}", group, target);
+          .log("Transferred the leadership of {} to {}", group, target);
     } catch (IOException | ExecutionException | TimeoutException e) {
       throw new PeerRefusedException(
-          "The leadership of " + group + " was not handed over: " + NodeHealth.rootMessage(e));
+          "The leadership of " + group + " was not transferred: " + NodeHealth.rootMessage(e));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new PeerRefusedException("This node is stopping.");
@@ -144,7 +146,7 @@ final class LeadershipBalancer {
       LOGGER
           .atWarn()
           .addKeyValue("shard", member.group())
-          .log("{} keeps its leader until it is missed: {}", member.group(), e.getMessage());
+          .log("Could not transfer the leadership of {}; it stays here until the next election: {}", member.group(), e.getMessage());
     }
   }
 

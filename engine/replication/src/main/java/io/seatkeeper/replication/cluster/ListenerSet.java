@@ -8,7 +8,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Those who hear every log entry. */
+/**
+ * The listeners that receive every log entry.
+ */
 final class ListenerSet {
   private static final Logger LOGGER = LoggerFactory.getLogger(ListenerSet.class);
 
@@ -29,7 +31,7 @@ final class ListenerSet {
             .atError()
             .addKeyValue("index", index)
             .setCause(e)
-            .log("A change listener failed at index {} and hears no more", index);
+            .log("A change listener failed at index {} and was removed", index);
       }
     }
   }
@@ -44,7 +46,7 @@ final class ListenerSet {
             .atError()
             .addKeyValue("index", index)
             .setCause(e)
-            .log("A change listener failed on a new state and hears no more");
+            .log("A change listener failed on a new state and was removed");
       }
     }
   }

@@ -42,8 +42,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This node's part of a shard: requests go to the batcher where it leads, to the leader where it
- * does not, reads to the applied state.
+ * This node's access to a shard. Requests go to the batcher if this node leads and to the leader
+ * otherwise; reads go to the applied state.
  */
 public final class LocalShard implements Shard, ShardStateMachine.EntryFollower {
   private static final long EPOCH = 1;
@@ -412,6 +412,6 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
 
   private static ShardUnavailableException closedNow() {
     return new ShardUnavailableException(
-        "The node is stopping; nothing was done. Try again when it is back, with the same key.");
+        "The node is stopping; nothing was executed. Retry with the same idempotency key when it is back.");
   }
 }

@@ -15,7 +15,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.protocol.RaftPeer;
 
-/** Handles peers' calls to this node's logs: their leaders for the most part. */
+/**
+ * Handles peers' calls to this node's logs, mostly those that it leads.
+ */
 record LogRpcHandler(
     NodeIdentity identity,
     List<Replica> replicas,
@@ -54,9 +56,9 @@ record LogRpcHandler(
           int needed = replica(group).applied().readLog(LogView::behaviourVersion);
           if (knows < needed) {
             throw new PeerRefusedException(
-                "%s is at behaviour version %d, and the node's build knows none above %d: start the"
+                "%s is at feature version %d, but the node's build supports only up to %d: start the"
                         .formatted(group, needed, knows)
-                    + " node with a newer one.");
+                    + " node with a newer build.");
           }
           membership.admit(group, peer, mayVote);
         });

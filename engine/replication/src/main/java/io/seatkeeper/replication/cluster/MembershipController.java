@@ -26,9 +26,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Changes the members of the logs that this node leads: takes nodes in, gives a caught-up one the
- * vote where one is missing, and has the leaders spread. One change at a time, each valid only for
- * the members it was decided for.
+ * Changes the membership of the logs that this node leads: adds nodes, promotes a caught-up
+ * follower when a voter is missing, and triggers leader balancing. Makes one change at a time,
+ * each valid only for the membership it was decided on.
  */
 final class MembershipController implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(MembershipController.class);
@@ -83,7 +83,7 @@ final class MembershipController implements AutoCloseable {
    */
   synchronized void admit(String group, RaftPeer peer, boolean votes) {
     if (!task.isAlive()) {
-      throw new PeerRefusedException("This node is starting. Ask it again in a second.");
+      throw new PeerRefusedException("This node is starting. Try again in a second.");
     }
     GroupMember member = member(group);
     try {
@@ -94,7 +94,7 @@ final class MembershipController implements AutoCloseable {
       if (members.find(peer.getId()) == null) {
         boolean votesNow = votes && members.voters().size() < cluster.voters();
         (votesNow ? members.voters() : members.listeners()).add(peer);
-        change(member, members, "takes in " + peer.getId() + " at " + peer.getAddress());
+        change(member, members, "adds member " + peer.getId() + " at " + peer.getAddress());
       } else if (members.locate(peer)) {
         move(member, members);
       }
@@ -128,7 +128,7 @@ final class MembershipController implements AutoCloseable {
         return member;
       }
     }
-    throw new PeerRefusedException("There is no log " + group + ". See admin shards.");
+    throw new PeerRefusedException("There is no log " + group + ". See 'admin shards'.");
   }
 
   /**
@@ -148,16 +148,16 @@ final class MembershipController implements AutoCloseable {
     if (moved) {
       move(member, members);
     } else if (members.isHalfMoved()) {
-      change(member, members, "has its members where they are");
+      change(member, members, "completes the update of its members' addresses");
     }
     return moved;
   }
 
   private void move(GroupMember member, RaftMembers members) throws IOException {
-    change(member, members, members.isHalfMoved() ? 0 : 1, "learns where its members are now");
+    change(member, members, members.isHalfMoved() ? 0 : 1, "updates its members' addresses");
     RaftMembers moved = RaftMembers.of(member.members());
     if (moved.isHalfMoved()) {
-      change(member, moved, "has its members where they are");
+      change(member, moved, "completes the update of its members' addresses");
     }
   }
 
@@ -238,14 +238,14 @@ final class MembershipController implements AutoCloseable {
           SilentVoter.succeededBy(others, follower, names.apply(follower.getId().toString()))
               .orElse(null);
       if (replaced != null) {
-        promote(member, follower, replaced, "whose place it has taken");
+        promote(member, follower, replaced, "which it replaces");
         return true;
       }
     }
     RaftPeer lost = SilentVoter.lost(others, cluster.repairAfterMillis()).orElse(null);
     boolean room = members.voters().size() < cluster.voters();
     if (lost != null || room) {
-      promote(member, ready.getFirst(), lost, "which has been gone for too long");
+      promote(member, ready.getFirst(), lost, "which has been unreachable for too long");
     }
     return lost != null || room;
   }
@@ -268,7 +268,7 @@ final class MembershipController implements AutoCloseable {
       throws IOException {
     RaftMembers without = RaftMembers.of(member.members());
     without.remove(follower.getId());
-    change(member, without, "lets " + follower.getId() + " go, to give it a vote");
+    change(member, without, "removes " + follower.getId() + " to add it again as a voter");
     RaftMembers with = RaftMembers.of(member.members());
     with.remove(follower.getId());
     with.voters().add(follower);
@@ -293,17 +293,17 @@ final class MembershipController implements AutoCloseable {
         if ((heir == null || follower.getId().equals(heir.getId()))
             && mayVote(follower)
             && leadershipBalancer.isCaughtUp(member, follower)) {
-          promote(member, follower, leaving, "which leaves");
+          promote(member, follower, leaving, "which is leaving");
           return;
         }
       }
     }
     if (heir != null && !members.votes(heir.getId())) {
       throw new PeerRefusedException(
-          "The new node has not caught up with " + member.group() + " yet. Try again in a while.");
+          "The new node has not caught up with " + member.group() + " yet. Try again later.");
     }
     members.remove(leaving.getId());
-    change(member, members, "lets " + leaving.getId() + " go for good");
+    change(member, members, "removes " + leaving.getId() + " permanently");
   }
 
   /** How long each voter but this node has been silent. */

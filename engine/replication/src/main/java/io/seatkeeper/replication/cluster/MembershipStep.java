@@ -1,6 +1,8 @@
 package io.seatkeeper.replication.cluster;
 
-/** How far a change of a log's members has come; its leader may be lost after each of them. */
+/**
+ * The steps of a membership change; the log's leader may be lost after any of them.
+ */
 public enum MembershipStep {
   /** The leader knows who is to be a member. */
   DECIDED,

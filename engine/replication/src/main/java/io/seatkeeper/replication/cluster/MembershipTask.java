@@ -19,7 +19,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sees to it that this node is a member of every log, at the address where it is now. */
+/**
+ * Ensures that this node is a member of every log, under its current address.
+ */
 final class MembershipTask {
   private static final Logger LOGGER = LoggerFactory.getLogger(MembershipTask.class);
   private static final long ADMIT_MILLIS = 35_000;
@@ -145,7 +147,7 @@ final class MembershipTask {
                     .atInfo()
                     .addKeyValue("shard", group)
                     .log(
-                        "{} does not take this node in yet: {}",
+                        "{} has not added this node yet: {}",
                         group,
                         NodeHealth.rootMessage(failure));
               }
@@ -161,7 +163,7 @@ final class MembershipTask {
         continue;
       }
       if (!isMemberOf(replica)) {
-        missing.add(replica.group() + " to take this node in");
+        missing.add(replica.group() + " to add this node");
       } else if (!replica.shard().status().ready()) {
         missing.add(replica.group() + " to have a leader and to catch up");
       }
@@ -171,11 +173,11 @@ final class MembershipTask {
     return String.join(", ", missing)
         + "; "
         + (heard.isEmpty()
-            ? "no other node is heard. "
+            ? "no other node responds. "
                 + others.get().stream()
                     .map(peerMonitor::whySilent)
                     .collect(Collectors.joining("; "))
-                + ". If they have other addresses now, name one of them in cluster.seeds"
+                + ". If their addresses have changed, add one of them to cluster.seeds"
             : whoAnswers(identity, heard));
   }
 
@@ -183,8 +185,7 @@ final class MembershipTask {
   static String whoAnswers(NodeIdentity identity, List<PeerStatus> heard) {
     long own = heard.stream().filter(hello -> hello.isOf(identity)).count();
     return own > 0
-        ? own + " other nodes answer"
-        : "the nodes that answer belong to another cluster. To sell with them, this node must start"
-            + " with an empty data directory, after 'seatkeeper admin join'";
+        ? own + " other nodes respond"
+        : "the nodes that respond belong to another cluster. To join them, start this node with an empty data directory, after 'seatkeeper admin join'";
   }
 }

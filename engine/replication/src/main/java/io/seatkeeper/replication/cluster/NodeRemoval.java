@@ -30,8 +30,8 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a node go for good from the logs that this node leads, by an operator's word. The catalogue
- * keeps who was removed: such a node is not taken in again, whoever leads by then.
+ * Permanently removes a node from the logs that this node leads, on an operator's command. The
+ * catalogue records the removal, so that no later leader adds the node again.
  */
 final class NodeRemoval {
   private static final String REMOVED = "log/removed.";
@@ -96,17 +96,17 @@ final class NodeRemoval {
     RaftPeer next = heir.isEmpty() ? null : named(members.all(), heir);
     if (!heir.isEmpty() && next == null) {
       throw new PeerRefusedException(
-          heir + " is no member of " + member.group() + " yet. Join it, start it, and try again.");
+          heir + " is not a member of " + member.group() + " yet. Join it, start it, and try again.");
     }
     requireMajority(member, members, leaving);
     if (!VersionedFeature.PAPERS.isIn(catalogue.shard().read(ShardView::behaviourVersion))) {
       throw new PeerRefusedException(
-          "The cluster's behaviour is too old to keep who was removed. See admin behaviour.");
+          "The cluster's feature version is too old to record removed nodes. See 'admin behaviour'.");
     }
     if (!onlyAsks) {
       if (member.isSelf(leaving)) {
         throw new PeerRefusedException(
-            "Nobody else can lead " + member.group() + " now. Try again in a while.");
+            "No other node can lead " + member.group() + " now. Try again later.");
       }
       note(leaving);
       controller.letGo(member, leaving, next);
@@ -120,7 +120,7 @@ final class NodeRemoval {
     long living = others.stream().filter(voter -> member.isSelf(voter) || isHeard(voter)).count();
     if (2 * living <= others.size()) {
       throw new PeerRefusedException(
-          "Without this node only %d of %d voters of %s would answer, which is no majority. Start"
+          "Without this node only %d of %d voters of %s would respond, which is not a majority. Start"
                   .formatted(living, others.size(), member.group())
               + " the others first.");
     }
@@ -144,7 +144,7 @@ final class NodeRemoval {
             .toList();
     if (called.size() > 1) {
       throw new PeerRefusedException(
-          "Several members are called %s. Name the one that you mean by its id: %s."
+          "Several members are named %s. Specify one by its id: %s."
               .formatted(node, String.join(", ", called.stream().map(NodeRemoval::text).toList())));
     }
     return called.isEmpty() ? null : called.getFirst();
@@ -170,7 +170,7 @@ final class NodeRemoval {
       Reply reply =
           catalogue.shard().submit(Request.unkeyed(paper)).get(ANSWER_SECONDS, TimeUnit.SECONDS);
       if (!(reply.outcome() instanceof PaperStored)) {
-        throw new PeerRefusedException("The catalogue does not note it: " + reply.outcome() + ".");
+        throw new PeerRefusedException("The catalogue did not record the removal: " + reply.outcome() + ".");
       }
       catalogue
           .shard()
@@ -178,9 +178,9 @@ final class NodeRemoval {
           .get(ANSWER_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException e) {
       throw new PeerRefusedException(
-          "The catalogue does not answer: "
+          "The catalogue is not responding: "
               + NodeHealth.rootMessage(e)
-              + ". The same order may be given again.");
+              + ". The command is safe to repeat.");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new PeerRefusedException("This node is stopping.");

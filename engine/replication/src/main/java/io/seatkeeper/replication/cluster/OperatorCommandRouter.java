@@ -13,7 +13,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /**
- * Sends each of an operator's commands to the node that it is for.
+ * Routes each operator command to the node that must handle it.
  *
  * @param way how a node is asked
  */
@@ -50,7 +50,7 @@ record OperatorCommandRouter(Way way, TimeSource time) {
       }
     }
     throw new PeerRefusedException(
-        "Nobody leads a shard " + shard + " now. See admin shards, and try again.");
+        "There is no leader for a shard named " + shard + " now. Check 'admin shards' and try again.");
   }
 
   /**
@@ -87,7 +87,7 @@ record OperatorCommandRouter(Way way, TimeSource time) {
     }
     if (id.isEmpty()) {
       throw new PeerRefusedException(
-          "No member is called " + name + ". See admin members, or name its id.");
+          "No member is named " + name + ". See 'admin members', or specify its id.");
     }
     if (answers) {
       drain(nodes, name, true);
@@ -123,7 +123,7 @@ record OperatorCommandRouter(Way way, TimeSource time) {
       }
       LockSupport.parkNanos(PAUSE_NANOS);
     }
-    throw new PeerRefusedException("Nobody leads " + log + " now. See admin shards.");
+    throw new PeerRefusedException("No node leads " + log + " now. See 'admin shards'.");
   }
 
   private static PeerStatus named(List<PeerStatus> nodes, String name) {
@@ -132,7 +132,7 @@ record OperatorCommandRouter(Way way, TimeSource time) {
         return node;
       }
     }
-    throw new PeerRefusedException("No node named " + name + " answers. See admin members.");
+    throw new PeerRefusedException("No node named " + name + " responds. See 'admin members'.");
   }
 
   /** What a node answers, or why it does not. */

@@ -19,7 +19,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Monitors the other nodes: it asks each of them twice a second how it is. */
+/**
+ * Monitors the other nodes by polling each one's status twice a second.
+ */
 final class PeerMonitor implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(PeerMonitor.class);
   private static final Duration INTERVAL = Duration.ofMillis(500);
@@ -114,7 +116,7 @@ final class PeerMonitor implements AutoCloseable {
 
   /** Why nothing was heard from an address when it was asked last, in words without a stop. */
   String whySilent(String address) {
-    return failures.getOrDefault(address, "The node at " + address + " has not answered yet");
+    return failures.getOrDefault(address, "The node at " + address + " has not responded yet");
   }
 
   private void askAll() {
@@ -139,7 +141,7 @@ final class PeerMonitor implements AutoCloseable {
                     LOGGER.debug("{}", cause.getMessage());
                     failures.put(address, String.valueOf(cause.getMessage()));
                   } else {
-                    LOGGER.warn("{} does not get on with this node: {}", address, cause.toString());
+                    LOGGER.warn("Status exchange with {} failed: {}", address, cause.toString());
                   }
                   return null;
                 });

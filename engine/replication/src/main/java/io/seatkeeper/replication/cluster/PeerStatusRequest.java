@@ -7,8 +7,8 @@ import io.seatkeeper.replication.peer.PeerWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sender of a request for a node's status. So a node that has moved is found by those who only
- * know its old address.
+ * A status request that identifies its sender, so that peers that know only a moved node's old
+ * address learn the new one.
  *
  * @param cluster its cluster's id
  * @param node its id

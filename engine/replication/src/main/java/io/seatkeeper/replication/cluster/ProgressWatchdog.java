@@ -17,7 +17,9 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Breaks a node whose logs make no progress although there is something to do. */
+/**
+ * Stops a node whose logs make no progress despite pending work.
+ */
 public final class ProgressWatchdog implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(ProgressWatchdog.class);
   private static final long MAX_EVERY_MILLIS = 1_000;
@@ -93,19 +95,19 @@ public final class ProgressWatchdog implements AutoCloseable {
         health.breaks(
             StopReason.STUCK,
             log
-                + " is applied up to entry "
+                + " has stalled at applied entry "
                 + now.applied()
-                + " and no further, though "
+                + ", although entry "
                 + now.committed()
-                + " is acknowledged. Start again; report it if it stops there again.",
+                + " is committed. Restart the node; report it if it stalls there again.",
             null);
       } else if (watched.writing().isTooLong(now.flushed(), now.flushed() < now.appended())) {
         health.breaks(
             StopReason.DISK,
             log
-                + " is on the disk up to entry "
+                + " is flushed only up to entry "
                 + now.flushed()
-                + " and no further: the disk does not answer. Check it, then start again.",
+                + ": the disk is not responding. Check the disk, then restart the node.",
             null);
       } else if (watched
           .following()
@@ -118,11 +120,11 @@ public final class ProgressWatchdog implements AutoCloseable {
         health.breaks(
             StopReason.STUCK,
             log
-                + " stands at entry "
+                + " has stalled at entry "
                 + now.applied()
-                + ", though its leader is heard and has applied "
+                + ", although its leader responds and has applied "
                 + now.leaders()
-                + ". Start again; check that the leader reaches this node's address.",
+                + ". Restart the node, and check that the leader can reach its address.",
             null);
       } else if (watched
           .electing()
@@ -133,8 +135,7 @@ public final class ProgressWatchdog implements AutoCloseable {
         health.breaks(
             StopReason.DISK,
             log
-                + " has no leader, and this node's own vote cannot be written. Make room on the"
-                + " disk or replace it, then start again: everything acknowledged is there.",
+                + " has no leader, and this node's own vote cannot be written. Free up disk space or replace the disk, then restart: no acknowledged data is lost.",
             null);
       }
     } catch (IOException | IllegalStateException e) {

@@ -13,7 +13,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Says of every log who votes in it, from what the nodes tell each other anyway. */
+/**
+ * Reports the voters of every log, from the status messages that the nodes exchange anyway.
+ */
 final class QuorumTracker {
   private final NodeIdentity identity;
   private final ClusterConfig cluster;
@@ -102,25 +104,24 @@ final class QuorumTracker {
     if (cluster.votes() && status.voters().stream().anyMatch(voter -> isOwn(voter.id()))) {
       return replica.member().votesForGood()
           ? null
-          : "The vote of this node in " + log + " does not count yet.";
+          : "This node's vote in " + log + " does not count yet.";
     }
     boolean room = status.voters().size() < cluster.voters();
     if (!cluster.votes() || (!room && status.missing().isEmpty())) {
       return null;
     }
     if (!status.led()) {
-      return "Nobody leads " + log + ", so nobody can give this node a vote in it.";
+      return "No node leads " + log + ", so this node cannot become a voter in it.";
     }
     if (!replica.isBegun() || !replica.shard().status().ready()) {
-      return "This node gets a vote in " + log + " once it has caught up with it.";
+      return "This node will become a voter in " + log + " once it has caught up.";
     }
     return room || status.missing().stream().anyMatch(this::isReplaced)
-        ? "This node gets a vote in " + log + " in a moment."
+        ? "This node will become a voter in " + log + " shortly."
         : status.missing().getFirst().called()
             + ", a voter of "
             + log
-            + ", does not answer. This node gets its vote if it stays away, or at once by"
-            + " 'seatkeeper admin replace'.";
+            + ", is not responding. This node takes over its vote if it stays unreachable, or immediately with 'seatkeeper admin replace'.";
   }
 
   private boolean isReplaced(Member missing) {

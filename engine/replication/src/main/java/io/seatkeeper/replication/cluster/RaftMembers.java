@@ -9,7 +9,7 @@ import org.apache.ratis.server.RaftConfiguration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The members of a log in their two roles, to be changed as one.
+ * The voters and non-voting members of a log, which are changed together.
  *
  * @param decidedFor the members as they were when this was decided
  */

@@ -48,8 +48,8 @@ import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This node's copy of one shard: the state, what is kept of it on disk, and the way for requests
- * into its log.
+ * This node's replica of one shard: the state, its files on disk, and the request path into its
+ * log.
  */
 public final class Replica implements ShardStateMachine.Restorer {
   private static final long SNAPSHOT_NANOS = 60_000_000_000L;
@@ -310,7 +310,7 @@ public final class Replica implements ShardStateMachine.Restorer {
         from = from < 0 ? reply.index() : from;
       } catch (ExecutionException e) {
         throw new PeerRefusedException(
-            "This node does not lead " + group + ". Ask again: " + NodeHealth.rootMessage(e));
+            "This node does not lead " + group + ". Try again: " + NodeHealth.rootMessage(e));
       }
       for (int look = 0; look < SNAPSHOT_LOOKS; look++) {
         SnapshotId newest = snapshots.store().newest();
@@ -320,7 +320,7 @@ public final class Replica implements ShardStateMachine.Restorer {
         time.sleep(Duration.ofMillis(SNAPSHOT_PAUSE_MILLIS));
       }
     }
-    throw new PeerRefusedException("No snapshot of " + group + " was written in time. Ask again.");
+    throw new PeerRefusedException("No snapshot of " + group + " was written in time. Try again.");
   }
 
   private byte[] tick() {
@@ -400,19 +400,18 @@ public final class Replica implements ShardStateMachine.Restorer {
   private void batcherBroke(Throwable failure) {
     health.breaks(
         StopReason.LOG,
-        "The node cannot hand requests to the log: " + failure + ". Start again and report this.",
+        "The node cannot submit requests to the log: " + failure + ". Restart the node and report this.",
         failure);
   }
 
   private void auditBroke(IOException failure) {
     health.breaks(
         StopReason.DISK,
-        "The audit trail under "
+        "The audit log under "
             + directory.audit()
             + " cannot be written: "
             + NodeHealth.rootMessage(failure)
-            + ". Make room on the disk or replace it, then start again: everything acknowledged is"
-            + " in the log.",
+            + ". Free up disk space or replace the disk, then restart: everything acknowledged is in the log.",
         failure);
   }
 

@@ -15,12 +15,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles a node whose data directory was restored from a copy, or whose whole disk was rolled back
- * ({@link DiskRollbackDetector}).
+ * Handles a node whose data directory was restored from a copy, or whose whole disk was rolled
+ * back ({@link DiskRollbackDetector}).
  *
- * <p>Such a node has forgotten what it acknowledged and whom it voted for since then. With its old
- * vote it could help another forgetful one to sell the same seats again. So it joins its cluster as
- * a new node, once the others have a majority without it.
+ *
+ * <p>Such a node has lost the acknowledgements and votes that it gave since then. As a voter it
+ * could form a majority with another such node and sell the same seats again. So it rejoins its
+ * cluster as a new node, once the others have a majority without it.
  */
 public final class RestoredDiskHandler {
   private static final Logger LOGGER = LoggerFactory.getLogger(RestoredDiskHandler.class);
@@ -50,24 +51,18 @@ public final class RestoredDiskHandler {
     Path place = config.dataDirectory();
     if (config.cluster() == null) {
       LOGGER.warn(
-          "{} was put where it is from a copy. The node goes on from there: what was sold after the"
-              + " copy was made is not in it.",
+          "{} was restored from a copy. The node continues from that state: sales made after the copy was taken are missing.",
           place);
       return directory;
     }
     LOGGER.warn(
-        "{} was put where it is from a copy, or back to an earlier state. What this node has"
-            + " acknowledged since then is not in it, so the node joins its cluster again as a new"
-            + " one. Did nobody copy it? Then its file system ({}) does not keep the numbers of"
-            + " files over a restart: move this node to ext4, XFS or Btrfs before you start another"
-            + " one again.",
+        "{} was restored from a copy or rolled back to an earlier state. Entries that this node acknowledged since then are missing, so it rejoins its cluster as a new node. If nobody copied it, its file system ({}) does not keep inode numbers across restarts: move this node to ext4, XFS or Btrfs before you restart another node.",
         place,
         directory.fileSystem());
     awaitSale(config, directory.identity());
     DataDirectory anew = directory.beginAnew();
     LOGGER.warn(
-        "This is node {} now. What was in {} is in its folder set-aside; delete that when nobody"
-            + " needs it.",
+        "This is now node {}. The previous contents of {} are in its set-aside folder; delete that when it is no longer needed.",
         anew.identity().node(),
         place);
     return anew;
@@ -81,10 +76,7 @@ public final class RestoredDiskHandler {
         if (config.time().nanos() - nextWordNanos >= 0) {
           nextWordNanos = config.time().nanos() + WORD_NANOS;
           LOGGER.warn(
-              "Waiting for a majority of the other nodes. Its log stays closed until then. Was the"
-                  + " whole cluster stopped in order, and moved? Then stop all nodes and say so on"
-                  + " each of them: seatkeeper admin moved. Were all of its disks put back to"
-                  + " snapshots? Then: seatkeeper admin moved --put-back.");
+              "Waiting for a majority of the other nodes; this node's log stays closed until then. If the whole cluster was shut down cleanly and moved, stop all nodes and run on each: seatkeeper admin moved. If all of its disks were rolled back to snapshots, run: seatkeeper admin moved --put-back.");
         }
         config.time().sleep(Duration.ofMillis(AGAIN_MILLIS));
       }

@@ -1,8 +1,8 @@
 package io.seatkeeper.replication.cluster;
 
 /**
- * Counts for how many looks in a row something has stood at the same place although there was more
- * to do. Looks are counted and not time: a process that was paused has only missed looks.
+ * Counts consecutive checks that found no progress despite pending work. It counts checks rather
+ * than time, so that a paused process merely misses checks.
  */
 final class StallCounter {
   private final long mostLooks;

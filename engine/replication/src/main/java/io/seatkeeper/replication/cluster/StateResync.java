@@ -22,11 +22,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replaces the states in a data directory by the leaders', before anything is loaded from them.
+ * Replaces the states in a data directory with the leaders', before anything is loaded from them.
  *
- * <p>The logs stay: they have what this node has promised to the others. Only a leader that carries
- * a command through its log gives its state away, and so only one that a majority agrees with: a
- * leader whose own state is wrong has lost the others at the same checkpoint.
+ *
+ * <p>The logs are kept: they hold this node's promises to its peers. A leader serves its state
+ * only after committing a command through its log, so a majority agrees with that state: a leader
+ * whose own state is wrong has lost its followers at the same checkpoint.
  */
 public final class StateResync {
   private static final Logger LOGGER = LoggerFactory.getLogger(StateResync.class);
@@ -80,7 +81,7 @@ public final class StateResync {
       new SnapshotContents(directory.identity().incarnation(), states.apply(group))
           .verify(store.incoming(), fetched);
       store.adopt(fetched, store.incoming());
-      LOGGER.info("{}: the state is {}'s now, as of entry {}", group, leader, fetched.index());
+      LOGGER.info("{}: copied the state from {}, as of entry {}", group, leader, fetched.index());
       return true;
     } catch (IOException
         | CompletionException
@@ -104,7 +105,6 @@ public final class StateResync {
       }
     }
     throw new PeerRefusedException(
-        "nobody leads it. Where a majority of the voters has stopped for a state hash, a person"
-            + " must decide: compare 'seatkeeper admin shards', see docs/OPERATIONS.md.");
+        "it has no leader. If a majority of the voters stopped on a state hash mismatch, an operator must decide: compare 'seatkeeper admin shards' and see docs/OPERATIONS.md.");
   }
 }

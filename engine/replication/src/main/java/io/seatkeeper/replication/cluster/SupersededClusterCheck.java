@@ -22,8 +22,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects that a cluster was given up and replaced by another: its nodes would sell the same seats
- * again if a majority of them came back.
+ * Detects that a cluster was abandoned and replaced by another: its nodes would sell the same
+ * seats again if a majority of them came back.
  */
 public final class SupersededClusterCheck implements AutoCloseable {
   /** A process that has just begun is slow to ask, and so may others be to answer. */
@@ -89,12 +89,11 @@ public final class SupersededClusterCheck implements AutoCloseable {
     if (found != null) {
       throw NodeStartException.hopeless(
           StopReason.LOG,
-          "The cluster of this node ("
+          "This node's cluster ("
               + cluster
-              + ") was given up: another one goes on with its sale, and the node at "
+              + ") was superseded: another cluster has taken over its sales, and the node at "
               + found
-              + " belongs to that. Move this data directory away and keep it: it may have sales"
-              + " that the new cluster lacks. Then let the node join with an empty one.");
+              + " belongs to that one. Move this data directory away and keep it: it may have sales that the new cluster lacks. Then join the node with an empty directory.");
     }
   }
 

@@ -1,4 +1,6 @@
-/** This node among others: its replicas, their membership, and what operators ask of a cluster. */
+/**
+ * This node's part in a cluster: its replicas, their membership, and operator commands.
+ */
 @NullMarked
 package io.seatkeeper.replication.cluster;
 

@@ -21,12 +21,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has a new leader elected before the Raft library's own timer would: at once when the old one's
- * port refuses, and when it has been {@linkplain LeaderSilenceTimer silent} for the election
- * timeout.
+ * Starts an election before the Raft library's own timer would: immediately when the old leader's
+ * port refuses connections, or when the leader has been {@linkplain LeaderSilenceTimer silent} for
+ * the election timeout.
  *
- * <p>Either counts only when a majority of the voters finds the leader gone. All else is left to
- * the library. The election itself is an ordinary one.
+ *
+ * <p>Either counts only if a majority of the voters finds the leader gone. Everything else is left
+ * to the library. The election itself is an ordinary one.
  */
 public final class EarlyElection implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(EarlyElection.class);
@@ -116,7 +117,7 @@ public final class EarlyElection implements AutoCloseable {
         .atInfo()
         .addKeyValue("shard", followerTerm.member().group())
         .log(
-            "{}: the leader's process at {} {}; this node asks to be elected",
+            "{}: the leader's process at {} {}; starting an election",
             followerTerm.member().group(),
             followerTerm.leader().getAddress(),
             refused ? "is gone" : "has been silent for the election timeout");

@@ -10,7 +10,7 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This node as a voter who follows one leader in one term.
+ * This node as a voter that follows one leader in one term.
  *
  * @param others the voters besides this node and the leader
  */

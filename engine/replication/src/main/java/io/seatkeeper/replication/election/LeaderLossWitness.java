@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * A voter that has seen for itself that its leader's process is gone.
+ * A voter that has itself observed that its leader's process is gone.
  *
  * @param lastTerm of its log's last entry
  * @param priority with equal logs, nobody gets the vote of a node with a higher one

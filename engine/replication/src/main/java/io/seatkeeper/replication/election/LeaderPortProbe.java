@@ -6,7 +6,9 @@ import io.seatkeeper.replication.peer.PeerUnreachableException;
 import java.util.concurrent.CompletionException;
 import org.apache.ratis.protocol.RaftPeer;
 
-/** The result of probing a leader's port. The answer needs no log, no lock and no disk. */
+/**
+ * The result of probing a leader's port. Responding to the probe needs no log, lock or disk.
+ */
 enum LeaderPortProbe {
   ANSWERS,
   REFUSES,

@@ -10,11 +10,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Counts the election timeout of one log from its leader's last word. The Raft library sleeps for a
- * whole timeout, and then asks whether all of it was silent: that takes up to twice as long.
+ * Measures one log's election timeout from its leader's last message. The Raft library sleeps for
+ * a whole timeout and then checks whether all of it was silent, which takes up to twice as long.
  *
- * <p>Half way, the leader's port is called. If this process stood still, or all did, the leader
- * answers, and the silence means nothing.
+ *
+ * <p>Halfway through, the leader's port is probed. If this process or all processes were paused,
+ * the leader responds and the silence is ignored.
  */
 final class LeaderSilenceTimer {
   private static final Logger LOGGER = LoggerFactory.getLogger(LeaderSilenceTimer.class);

@@ -13,7 +13,9 @@ import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
 
-/** Log entries that a node kept aside when its log lost them, as lines that a person can read. */
+/**
+ * Formats, as human-readable lines, the entries that a node set aside when its log was truncated.
+ */
 public final class DroppedEntriesReport {
   private static final int HEADER_BYTES = 8;
   private static final int CHECKSUM_BYTES = 4;

@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * The bytes of a log entry: the two times, then the commands of a batch.
+ * The encoding of a log entry: the two timestamps, then the commands of a batch.
  *
  * <pre>
  * format (1)              1 byte
@@ -55,10 +55,10 @@ public final class EntryFormat {
     public Reader(byte[] bytes) {
       if (bytes.length > 0 && bytes[0] != FORMAT) {
         throw new UnknownFormatException(
-            "log entries of format " + bytes[0] + " are not known to this build");
+            "log entries of format " + bytes[0] + " are not supported by this build");
       }
       if (bytes.length < HEADER_BYTES) {
-        throw new UnreadableException("a log entry of " + bytes.length + " bytes is cut short");
+        throw new UnreadableException("a log entry of " + bytes.length + " bytes is truncated");
       }
       this.bytes = bytes;
       this.entry = ByteBuffer.wrap(bytes).position(1);

@@ -10,8 +10,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The commands a leading node writes by itself: ticks while deadlines exist and when a sale is to
- * open, and checkpoints. Used by the batcher's thread only.
+ * The commands that a leader writes itself: checkpoints, and ticks while deadlines exist or a sale
+ * is due to open. Used by the batcher's thread only.
  */
 public final class InternalCommands {
   /** How long an entry that is to open a sale may take before another one is written. */

@@ -5,11 +5,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The two times of a log entry, as its leader stamps them.
+ * The two timestamps that a leader puts on a log entry.
  *
- * <p>Log time goes on from the last applied entry with the monotonic clock: time without a leader
+ *
+ * <p>Log time advances from the last applied entry with the monotonic clock: time without a leader
  * does not count, and no wall clock can move it. Wall time follows the median of the voters' wall
- * clocks but never falls; a jump of this machine's against the monotonic clock is noted.
+ * clocks but never decreases; a jump of this machine's wall clock against the monotonic clock is
+ * logged.
  */
 public final class LogClock {
   /** A wall clock that differs by more than this from what the monotonic clock says has jumped. */

@@ -5,10 +5,11 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The wall clocks of a log's other voters, as this node heard them last.
+ * The last reported wall clocks of a log's other voters.
  *
- * <p>Each is carried on by this node's monotonic clock: a voter that is away goes on to count, and
- * no jump of this node's own wall clock moves it.
+ *
+ * <p>Each is extrapolated with this node's monotonic clock, so an unreachable voter still counts,
+ * and a jump of this node's own wall clock does not affect it.
  *
  * @param others the clocks that were heard
  * @param unheard how many voters were not heard since this node started

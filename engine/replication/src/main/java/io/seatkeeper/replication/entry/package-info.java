@@ -1,4 +1,6 @@
-/** What stands in the log: an entry's bytes, its times, and the node's own commands. */
+/**
+ * The content of the log: an entry's encoding, its timestamps, and the node's internal commands.
+ */
 @NullMarked
 package io.seatkeeper.replication.entry;
 

@@ -10,7 +10,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
-/** Renews the data directory's promises of how far its logs are durable. */
+/**
+ * Updates the data directory's markers of how far its logs are durable.
+ */
 final class DurableMarkerTask implements AutoCloseable {
   private final List<Promise> promises;
   private final NodeHealth health;
@@ -63,8 +65,7 @@ final class DurableMarkerTask implements AutoCloseable {
   private static String complaint(Exception failure) {
     return "The marker in the data directory cannot be written: "
         + NodeHealth.rootMessage(failure)
-        + ". Make room on the disk or replace it, then start again: everything acknowledged is"
-        + " there.";
+        + ". Free up disk space or replace the disk, then restart: no acknowledged data is lost.";
   }
 
   @Override

@@ -54,7 +54,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One process' part in the replicated log, living in one data directory. */
+/**
+ * One process's part in the replicated log, stored in one data directory.
+ */
 public final class Node implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(Node.class);
 
@@ -98,8 +100,7 @@ public final class Node implements AutoCloseable {
         cluster == null ? null : new PeerChannels(tls == null ? null : tls.client());
     if (cluster != null && tls == null) {
       LOGGER.warn(
-          "Nodes speak PLAIN TEXT to each other: whoever reaches {} can read and change everything."
-              + " Give every node certificates (cluster.tls).",
+          "Nodes communicate in PLAIN TEXT: anyone who can reach {} can read and change everything. Give every node certificates (cluster.tls).",
           cluster.address());
     }
     List<Replica> replicas = new ArrayList<>();
@@ -308,7 +309,7 @@ public final class Node implements AutoCloseable {
         node.release();
       }
     } catch (IOException | RuntimeException e) {
-      LOGGER.warn("While closing what could not be opened", e);
+      LOGGER.warn("Could not clean up after a failed start", e);
     }
   }
 
@@ -442,9 +443,9 @@ public final class Node implements AutoCloseable {
           StopReason.DISK,
           "The data directory "
               + config.dataDirectory()
-              + " could not be closed in order: "
+              + " could not be closed cleanly: "
               + NodeHealth.rootMessage(e)
-              + ". Everything acknowledged is in the log; check the disk, then start again.",
+              + ". Everything acknowledged is in the log; check the disk, then restart.",
           e);
     }
   }

@@ -21,8 +21,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Founds a cluster anew from the data directories that are left of one whose majority is gone for
- * good. Of each log it takes the copy that knows most, to its last entry.
+ * Bootstraps a new cluster from the surviving data directories of one that has permanently lost
+ * its majority. For each log it takes the most complete copy, up to its last entry.
  */
 public final class QuorumLossRecovery implements AutoCloseable {
   private final Path place;
@@ -78,7 +78,7 @@ public final class QuorumLossRecovery implements AutoCloseable {
       }
       if (survivors.isEmpty()) {
         throw new StorageException(
-            place + " is empty. Name the data directory of a node that is left.");
+            place + " is empty. Specify the data directory of a surviving node.");
       }
       requireOneCluster(survivors);
       refuseIfAlive(setup, survivors.getFirst().identity());
@@ -100,7 +100,7 @@ public final class QuorumLossRecovery implements AutoCloseable {
             first.root()
                 + " and "
                 + other.root()
-                + " are of different clusters. Name those of one.");
+                + " belong to different clusters. Specify directories of one cluster only.");
       }
     }
   }
@@ -117,11 +117,10 @@ public final class QuorumLossRecovery implements AutoCloseable {
       if (node.cluster().equals(lost.cluster().toString())) {
         boolean sells = node.groups().stream().anyMatch(log -> !log.leader().isEmpty());
         throw new PeerRefusedException(
-            "Node %s of this cluster runs at %s. ".formatted(node.name(), node.address())
+            "Node %s of this cluster is running at %s. ".formatted(node.name(), node.address())
                 + (sells
-                    ? "It has a leader, so nothing is lost: start this node, it gets what it lacks."
-                    : "Stop it, and name its data directory, too: it may know more than this"
-                        + " one."));
+                    ? "It has a leader, so nothing is lost: start this node and it will catch up."
+                    : "Stop it and specify its data directory too: it may have more entries than this one."));
       }
     }
   }

@@ -8,7 +8,8 @@ import io.seatkeeper.replication.storage.StorageException;
 import java.nio.file.Path;
 
 /**
- * Words what kept a node from starting, and what to do, which depends on whether there are others.
+ * Builds the message for a failed start: the cause and the remedy, which depends on whether the
+ * node has peers.
  */
 final class StartFailure {
   private static final long LITTLE_ROOM = 16L * 1024 * 1024;
@@ -43,6 +44,6 @@ final class StartFailure {
     long free = directory.toFile().getUsableSpace();
     return free > LITTLE_ROOM
         ? ""
-        : "Its disk has only " + free / 1024 + " KiB left: make room on it. ";
+        : "Its disk has only " + free / 1024 + " KiB left: free up space. ";
   }
 }

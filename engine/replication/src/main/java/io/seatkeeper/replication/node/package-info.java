@@ -1,4 +1,6 @@
-/** A node as a whole: how it opens, how it runs, and why it stopped last time. */
+/**
+ * The node's lifecycle: startup, operation, and the reason for its last shutdown.
+ */
 @NullMarked
 package io.seatkeeper.replication.node;
 

@@ -78,7 +78,7 @@ final class FrameTransport extends SimpleChannelInboundHandler<PeerFrame> implem
   }
 
   private static IOException hungUp() {
-    return new IOException("it has closed the connection");
+    return new IOException("it closed the connection");
   }
 
   /** Reads the answer to the greeting. */
@@ -112,7 +112,7 @@ final class FrameTransport extends SimpleChannelInboundHandler<PeerFrame> implem
         case GRPC -> greeted.complete(older.get());
         case OTHER ->
             greeted.completeExceptionally(
-                new ProtocolException("what listens there is no port for nodes"));
+                new ProtocolException("the port is not a Seatkeeper peer port"));
       }
     }
 

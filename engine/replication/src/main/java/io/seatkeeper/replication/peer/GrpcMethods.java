@@ -8,7 +8,7 @@ import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor.MethodType;
 
 /**
- * What older builds call each method. They speak gRPC, and the log's messages are the library's.
+ * The gRPC method names that older builds use. Their log messages are the Raft library's.
  */
 final class GrpcMethods {
   private static final String OWN = "seatkeeper.Peers/";

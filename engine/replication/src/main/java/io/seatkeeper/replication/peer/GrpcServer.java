@@ -23,7 +23,9 @@ import org.apache.ratis.thirdparty.io.netty.channel.local.LocalAddress;
 import org.apache.ratis.thirdparty.io.netty.channel.local.LocalServerChannel;
 import org.apache.ratis.thirdparty.io.netty.util.concurrent.DefaultThreadFactory;
 
-/** Answers older builds as they expect it. It has no port: {@link GrpcCallers} brings them here. */
+/**
+ * The gRPC server for older builds. It has no port: {@link GrpcCallers} passes connections to it.
+ */
 final class GrpcServer implements AutoCloseable {
   /** Older builds ping while they wait, which a server forbids by itself. */
   private static final long LEAST_PING_SECONDS = 1;

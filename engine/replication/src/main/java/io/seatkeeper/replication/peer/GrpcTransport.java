@@ -15,7 +15,9 @@ import org.apache.ratis.thirdparty.io.netty.channel.EventLoop;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.jspecify.annotations.Nullable;
 
-/** Brings calls to an older build, each as a call of gRPC with one message. */
+/**
+ * Sends calls to an older build, each as a gRPC call with one message.
+ */
 final class GrpcTransport implements PeerTransport {
   private final String address;
   private final @Nullable SslContext tls;

@@ -15,8 +15,8 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The calls that are under way over one connection, and whether the peer is still there. Used on
- * the connections' thread only.
+ * The calls in flight on one connection, and the peer's liveness. Used on the connections' thread
+ * only.
  */
 final class PeerConnection implements PeerTransport.Listener {
   /** A peer that is silent for so long while somebody waits is asked for a sign of life. */
@@ -222,6 +222,6 @@ final class PeerConnection implements PeerTransport.Listener {
             ? " in time: it may be busy"
             : ": " + NodeHealth.rootMessage(why);
     return new PeerUnreachableException(
-        "The node at " + address + " does not answer" + words, why, peerTransport != null);
+        "The node at " + address + " does not respond" + words, why, peerTransport != null);
   }
 }

@@ -19,7 +19,9 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslHandler;
 import org.jspecify.annotations.Nullable;
 
-/** Makes connections: finds the host, connects, shakes hands and greets. */
+/**
+ * Opens connections: resolves the host, connects, performs the handshake and sends the greeting.
+ */
 record PeerDialler(PeerThreads threads, @Nullable SslContext tls) {
   static final int CONNECT_MILLIS = 1_000;
 

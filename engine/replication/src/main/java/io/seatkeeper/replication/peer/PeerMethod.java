@@ -5,7 +5,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What one node can ask of another. */
+/**
+ * The RPC methods between nodes.
+ */
 public enum PeerMethod {
   /** Who are you, how are your logs, what time is it. */
   HELLO(1, Lane.SHORT),

@@ -24,7 +24,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Where a node listens for its peers. */
+/**
+ * The port on which a node listens for its peers.
+ */
 public final class PeerPort implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(PeerPort.class);
   private static final long GREETING_SECONDS = 30;
@@ -81,7 +83,7 @@ public final class PeerPort implements AutoCloseable {
 
   /** Refused certificates are told of where they are checked. */
   static void hangUp(ChannelHandlerContext context, Throwable why) {
-    LOGGER.debug("The connection of {} has failed", context.channel().remoteAddress(), why);
+    LOGGER.debug("The connection from {} failed", context.channel().remoteAddress(), why);
     var _ = context.close();
   }
 

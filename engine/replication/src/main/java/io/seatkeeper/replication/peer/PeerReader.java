@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Reads a message between nodes. Every method throws {@link PeerRefusedException} when the message
- * is not what was written.
+ * Reads a message between nodes. Every method throws {@link PeerRefusedException} if the message
+ * is malformed.
  */
 public final class PeerReader {
   private final ByteBuffer in;
@@ -78,6 +78,6 @@ public final class PeerReader {
 
   private static PeerRefusedException unreadable() {
     return new PeerRefusedException(
-        "The message cannot be read: the nodes run builds that do not fit together.");
+        "The message cannot be read: the nodes run incompatible builds.");
   }
 }

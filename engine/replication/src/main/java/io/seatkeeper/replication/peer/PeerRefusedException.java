@@ -1,6 +1,8 @@
 package io.seatkeeper.replication.peer;
 
-/** A peer's no, with its reason; nothing was done. */
+/**
+ * A peer's rejection of a call, with its reason; nothing was executed.
+ */
 public final class PeerRefusedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -6,7 +6,9 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** The node's answers to its peers; methods nobody handles are refused. */
+/**
+ * Dispatches peers' calls to this node's handlers; methods without a handler are rejected.
+ */
 public final class PeerService {
   private final Map<PeerMethod, Handler> handlers = new ConcurrentHashMap<>();
   private volatile Runnable leaderLost = () -> {};
@@ -70,7 +72,7 @@ public final class PeerService {
     Handler handler = handlers.get(method);
     if (handler == null) {
       return CompletableFuture.failedFuture(
-          new PeerRefusedException("The node is starting. Ask again in a second."));
+          new PeerRefusedException("The node is starting. Try again in a second."));
     }
     try {
       return handler.handle(request);
@@ -87,7 +89,7 @@ public final class PeerService {
   CompletableFuture<PeerFrame> answer(int id, @Nullable PeerMethod method, byte[] request) {
     if (method == null || !handlers.containsKey(method)) {
       return CompletableFuture.completedFuture(
-          PeerFrame.saying(id, PeerFrame.FAILED, "it is starting, or does not know the question"));
+          PeerFrame.saying(id, PeerFrame.FAILED, "it is starting, or does not support the method"));
     }
     return ask(method, request)
         .handle(

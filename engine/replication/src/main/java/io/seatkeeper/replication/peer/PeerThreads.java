@@ -12,7 +12,8 @@ import org.apache.ratis.thirdparty.io.netty.channel.nio.NioEventLoopGroup;
 import org.apache.ratis.thirdparty.io.netty.util.concurrent.DefaultThreadFactory;
 
 /**
- * The threads of one side of the connections: one that never waits, and others for all that may.
+ * The threads of one side of the connections: one that never blocks, and others for all blocking
+ * work.
  */
 final class PeerThreads implements AutoCloseable {
   private static final long IDLE_SECONDS = 30;

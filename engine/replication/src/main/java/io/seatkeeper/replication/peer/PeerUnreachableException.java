@@ -3,7 +3,9 @@ package io.seatkeeper.replication.peer;
 import java.net.ConnectException;
 import org.apache.ratis.thirdparty.io.netty.channel.ConnectTimeoutException;
 
-/** A call that came back without an answer: it may have been carried out or not. */
+/**
+ * Signals that a call got no response: it may or may not have been executed.
+ */
 public final class PeerUnreachableException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -8,11 +8,11 @@ import org.apache.ratis.thirdparty.io.netty.buffer.ByteBuf;
 import org.apache.ratis.thirdparty.io.netty.buffer.Unpooled;
 
 /**
- * The first bytes of a connection, by which both ends find out what the other speaks.
+ * The first bytes of a connection, with which both ends detect the other's protocol.
  *
- * <p>Older builds speak gRPC at the same port. So the caller's greeting is the beginning of HTTP/2
- * with one setting that nobody else has: an older build passes over it, and answers with its own
- * settings.
+ *
+ * <p>Older builds speak gRPC on the same port. So the caller's greeting is an HTTP/2 preface with
+ * one private setting: an older build ignores it and responds with its own settings.
  */
 final class ProtocolHandshake {
   private static final byte[] HTTP2 = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(US_ASCII);

@@ -23,11 +23,12 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Begins the log of personal data on a node.
+ * Bootstraps the personal data log on a node.
  *
- * <p>Once the catalogue is at the behaviour version that every build with such a log knows, its
- * leader writes there who votes in it first. So all nodes begin with the same members, whoever dies
- * meanwhile; nodes that are not among them begin empty, and ask to be taken in.
+ *
+ * <p>Once the catalogue reaches the feature version that every build with this log supports, its
+ * leader records the log's initial voters there. So all nodes start with the same members, even if
+ * some fail meanwhile. Other nodes start empty and ask to be added.
  */
 public final class PersonalDataBootstrap {
   private static final String NAME = "log/people";

@@ -3,7 +3,7 @@ package io.seatkeeper.replication.personaldata;
 import io.seatkeeper.core.command.Bytes;
 
 /**
- * A record to be stored, or to be forgotten where it has no bytes.
+ * A record to store, or to erase if it has no content.
  *
  * @param revision the revision that must be there; 0 for none, {@link #ANY_REVISION} for whatever
  *     is
@@ -18,7 +18,7 @@ public record PersonalDataChange(
   public static PersonalDataChange store(
       String workspace, String kind, String key, long revision, long endsWallMillis, byte[] bytes) {
     if (bytes.length == 0) {
-      throw new IllegalArgumentException("a record has bytes");
+      throw new IllegalArgumentException("a record must not be empty");
     }
     return new PersonalDataChange(
         workspace, kind, key, revision, endsWallMillis, Bytes.copyOf(bytes));

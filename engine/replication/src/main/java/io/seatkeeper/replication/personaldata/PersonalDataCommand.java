@@ -16,8 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A command for the log of personal data. It travels as the content of a paper, so that the log
- * needs no other way for its commands than those that sell.
+ * A command for the personal data log. It is wrapped as the content of a stored document, so that
+ * this log can use the same command path as the sales logs.
  */
 sealed interface PersonalDataCommand {
   /** The name of the papers that carry commands. */
@@ -87,7 +87,7 @@ sealed interface PersonalDataCommand {
       int format = from.readUnsignedByte();
       int type = from.readUnsignedByte();
       if (format != FORMAT || type < 1 || type > 3) {
-        throw new UnknownFormatException("a command about people of format " + format + "." + type);
+        throw new UnknownFormatException("a personal data command of format " + format + "." + type);
       }
       return switch (type) {
         case 1 -> new Change(changes(from));
@@ -95,7 +95,7 @@ sealed interface PersonalDataCommand {
         default -> new Filled();
       };
     } catch (IOException e) {
-      throw new UnreadableException("a command about people that ends too early", e);
+      throw new UnreadableException("a truncated personal data command", e);
     }
   }
 

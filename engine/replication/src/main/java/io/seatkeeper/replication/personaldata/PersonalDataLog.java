@@ -25,12 +25,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This node's replica of the log of personal data, and its erasure.
+ * This node's replica of the personal data log, and its erasure.
  *
- * <p>What was changed or has ended is in the log and in older snapshots for a while. Every few
- * hours the node that leads fills the log until its file is closed; then each node takes two
- * snapshots, and what is older than they are is deleted. A node answers nothing about people until
- * its own disk has come so far.
+ *
+ * <p>Changed and expired records remain in the log and in older snapshots for a while. Every few
+ * hours the leader pads the log until its segment is closed; then each node takes two snapshots
+ * and deletes everything older. A node serves no personal data until its own disk has reached that
+ * point.
  */
 public final class PersonalDataLog implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(PersonalDataLog.class);
@@ -129,8 +130,7 @@ public final class PersonalDataLog implements AutoCloseable {
 
   private static ShardUnavailableException notOpen() {
     return new ShardUnavailableException(
-        "This node does not answer about people yet; nothing was done. Try again in a few seconds."
-            + " After an upgrade the operator switches the cluster's behaviour version first.");
+        "This node does not serve personal data yet; nothing was executed. Try again in a few seconds. After an upgrade, the operator must first switch the cluster's feature version.");
   }
 
   private void run() throws InterruptedException {
@@ -141,7 +141,7 @@ public final class PersonalDataLog implements AutoCloseable {
     try {
       look();
     } catch (ExecutionException | IOException | RuntimeException e) {
-      LOGGER.debug("The log of personal data is looked at again soon", e);
+      LOGGER.debug("Could not check the personal data log; will retry", e);
     }
   }
 

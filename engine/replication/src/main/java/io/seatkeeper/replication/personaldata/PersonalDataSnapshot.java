@@ -73,7 +73,7 @@ final class PersonalDataSnapshot {
     try (DataOutputStream to = new DataOutputStream(bytes)) {
       fields.writeTo(to);
     } catch (IOException e) {
-      throw new IllegalStateException("a text is too long for a record", e);
+      throw new IllegalStateException("a string is too long for a record", e);
     }
     return bytes.toByteArray();
   }
@@ -87,7 +87,7 @@ final class PersonalDataSnapshot {
     }
     progress.behaviour = head.readInt();
     if (progress.behaviour > SeatEngine.NEWEST_BEHAVIOUR) {
-      throw new UnknownFormatException("personal data of behaviour version " + progress.behaviour);
+      throw new UnknownFormatException("personal data of feature version " + progress.behaviour);
     }
     progress.index = head.readLong();
     progress.position = head.readLong();
@@ -116,7 +116,7 @@ final class PersonalDataSnapshot {
   private static DataInputStream next(Frames frames) throws IOException {
     byte[] frame = frames.next();
     if (frame == null) {
-      throw new UnreadableException("the personal data ends too early");
+      throw new UnreadableException("the personal data is truncated");
     }
     return new DataInputStream(new ByteArrayInputStream(frame));
   }

@@ -30,8 +30,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state machine of personal data. It changes nothing that anybody else hears of: no change goes
- * to audit trails or to listeners.
+ * The state machine for personal data. It publishes no changes, neither to audit logs nor to
+ * listeners.
  */
 public final class PersonalDataState implements ReplicatedState {
   /** How large a record may be. */
@@ -129,7 +129,7 @@ public final class PersonalDataState implements ReplicatedState {
       case SwitchBehaviour(int version) -> {
         if (version > SeatEngine.NEWEST_BEHAVIOUR) {
           throw new UpgradeNeededException(
-              "it switches to behaviour version %d, and this build knows none above %d"
+              "it switches to feature version %d, but this build supports only up to %d"
                   .formatted(version, SeatEngine.NEWEST_BEHAVIOUR));
         }
         progress.behaviour = Math.max(progress.behaviour, version);
@@ -214,7 +214,7 @@ public final class PersonalDataState implements ReplicatedState {
             && position > progress.position - REACH;
     if (known && pastHashes[(int) (position % REACH)] != checkpoint.stateHash()) {
       throw new StateDivergedException(
-          "the personal data here is not what the leader had after command " + position);
+          "the personal data differs from the leader's after command " + position);
     }
   }
 

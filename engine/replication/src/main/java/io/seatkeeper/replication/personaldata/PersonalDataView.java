@@ -4,7 +4,9 @@ import io.seatkeeper.core.log.LogView;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Personal data, for reading between two entries of the log. */
+/**
+ * A read-only view of personal data, valid between two log entries.
+ */
 public final class PersonalDataView implements LogView {
   private final PersonalDataState state;
 

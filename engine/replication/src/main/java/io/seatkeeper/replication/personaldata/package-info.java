@@ -1,4 +1,6 @@
-/** The log of personal data: small records that can be forgotten, on every disk. */
+/**
+ * The personal data log: small records that can be erased from every disk.
+ */
 @NullMarked
 package io.seatkeeper.replication.personaldata;
 

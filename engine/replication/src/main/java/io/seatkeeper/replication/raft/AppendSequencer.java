@@ -14,12 +14,13 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 
 /**
- * Gives a leader's entries to the log one request after the other, each when the one before is on
- * the disk.
+ * Passes a leader's append requests to the log one at a time, each after the previous one is on
+ * disk.
  *
- * <p>A lost connection leaves requests behind that meet those of the next one. The Raft library's
- * own order does not stand that: its log fails for good when two come at the same moment, and an
- * entry that comes again counts as written while its first copy is still on the way to the disk.
+ *
+ * <p>Requests left over from a lost connection can race with those of the next one. The Raft
+ * library's own ordering cannot handle that: its log fails permanently when two arrive at once,
+ * and a resent entry counts as written while its first copy is still being flushed.
  */
 final class AppendSequencer {
   private final RaftServer server;

@@ -7,11 +7,12 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.raftlog.RaftLog;
 
 /**
- * What a leader has under way to one follower, and whether it may send more. Not safe for
+ * A leader's requests in flight to one follower, and whether it may send more. Not safe for
  * concurrent use.
  *
- * <p>Several requests are under way only while the follower's log is known to fit. When one is lost
- * or does not fit, a new round begins, after a pause that grows with each such failure.
+ *
+ * <p>Requests are pipelined only while the follower's log is known to match. When one is lost or
+ * does not match, a new round starts after a backoff that grows with each such failure.
  */
 final class FollowerProgress {
   static final int MAX_UNDER_WAY = 8;

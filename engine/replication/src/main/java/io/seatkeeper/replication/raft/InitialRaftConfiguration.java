@@ -14,10 +14,11 @@ import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.util.SizeInBytes;
 
 /**
- * The directory of a log that has not begun, with those who vote in it first.
+ * Prepares the directory of a new log with its initial voters.
  *
- * <p>The library keeps them in memory until a leader writes its first entry. A node that ended
- * before that had a log without members afterwards, which nobody could ever lead.
+ *
+ * <p>The library keeps them only in memory until a leader writes its first entry. A node that
+ * stopped before then would be left with a log without members, which could never elect a leader.
  */
 final class InitialRaftConfiguration {
   private static final String NEXT = ".next";

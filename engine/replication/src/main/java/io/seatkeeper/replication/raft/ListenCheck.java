@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Takes addresses for a moment, to find out whether a server could listen there: what would listen
- * later says less, or ends the process. Addresses are held until it is closed, so that two settings
- * with one port are found too.
+ * Binds addresses briefly to check that a server could listen on them: the real listeners give
+ * less detail, or end the process. Addresses stay bound until this is closed, so that two settings
+ * with the same port are detected too.
  */
 public final class ListenCheck implements AutoCloseable {
   private static final int FIRST_FREE_FOR_ALL = 1024;
@@ -74,7 +74,7 @@ public final class ListenCheck implements AutoCloseable {
   /** By trying: the system's own words differ by language. */
   private static String reason(InetSocketAddress address) {
     if (address.isUnresolved()) {
-      return "the name is not known here";
+      return "the host name cannot be resolved";
     }
     if (isNotHere(address)) {
       return "this machine does not have that address";

@@ -29,11 +29,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings a leader's entries and heartbeats to one follower.
+ * Sends a leader's entries and heartbeats to one follower.
  *
- * <p>While the follower keeps up, whoever has news does the work: the thread that appends an entry
- * sends it, and the thread that reads an answer counts it. The sender's own thread does what may
- * have to wait, and what is due at a time.
+ *
+ * <p>While the follower keeps up, the work is done inline: the thread that appends an entry sends
+ * it, and the thread that reads a response processes it. The replicator's own thread does blocking
+ * and timed work.
  */
 final class LogReplicator extends LogAppenderBase {
   private static final Logger LOGGER = LoggerFactory.getLogger(LogReplicator.class);
@@ -128,7 +129,7 @@ final class LogReplicator extends LogAppenderBase {
         done = sendDue(false);
       } catch (IOException | RuntimeException e) {
         // Mostly the leadership has just ended. If not, the own thread meets the same.
-        LOGGER.debug("{} leaves it to its own thread", this, e);
+        LOGGER.debug("{} could not send inline; its own thread will retry", this, e);
       } finally {
         turn.unlock();
       }
@@ -261,7 +262,7 @@ final class LogReplicator extends LogAppenderBase {
                 getFollower().updateLastRpcResponseTime();
                 answers.add(() -> answered.accept(answer));
               } else {
-                LOGGER.debug("{} gets no answer", this, failure);
+                LOGGER.debug("{} got no response", this, failure);
                 answers.add(lost);
               }
               if (turn.isHeldByCurrentThread()) {

@@ -20,7 +20,9 @@ import org.apache.ratis.thirdparty.com.google.protobuf.Parser;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Brings a log's messages to its other members, by their ids. Safe for concurrent use. */
+/**
+ * Sends a log's messages to its other members, by id. Safe for concurrent use.
+ */
 public final class MemberCalls {
   private static final Logger LOGGER = LoggerFactory.getLogger(MemberCalls.class);
   private static final long ANSWER_MILLIS = 3_000;
@@ -52,7 +54,7 @@ public final class MemberCalls {
   public void reach(RaftPeer member, boolean wasSilent) {
     String before = addresses.put(member.getId(), member.getAddress());
     if (before != null && !before.equals(member.getAddress())) {
-      LOGGER.info("Node {} is reached at {} from now on", member.getId(), member.getAddress());
+      LOGGER.info("Node {} is now at {}", member.getId(), member.getAddress());
       peers.hangUpOnEntries(before, 0);
     } else if (wasSilent) {
       peers.hangUpOnEntries(member.getAddress(), DEAD_MILLIS);
@@ -67,7 +69,7 @@ public final class MemberCalls {
     String address = addresses.get(member);
     if (address == null) {
       return CompletableFuture.failedFuture(
-          new IOException("Nobody knows where " + member + " is"));
+          new IOException("The address of " + member + " is unknown"));
     }
     long deadlineMillis = method == PeerMethod.ENTRIES ? ENTRIES_MILLIS : ANSWER_MILLIS;
     return peers
@@ -84,7 +86,7 @@ public final class MemberCalls {
       throw new IOException(NodeHealth.rootMessage(e), e.getCause());
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
-      throw new InterruptedIOException("interrupted while waiting for an answer to " + method);
+      throw new InterruptedIOException("interrupted while waiting for a response to " + method);
     }
   }
 

@@ -9,7 +9,7 @@ import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a cluster's node reaches the others, and they reach it.
+ * The outgoing and incoming connections between a cluster node and its peers.
  *
  * @param peers carries its calls; whoever made it closes it
  * @param service answers theirs

@@ -15,15 +15,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has this node vote from the moment somebody needs its vote.
+ * Lets a newly joined node vote as soon as a candidate needs its vote.
  *
- * <p>The Raft library lets a node that joins a log vote once its leader has told it, by a first
- * message after the change of members, that it has joined. Where the leader is lost before that
- * message, the log has a voter that refuses to vote. With two nodes it would have no leader ever
- * again.
  *
- * <p>Whoever asks for a vote has this node among the voters, which says as much as that message.
- * Whether the asker gets the vote is decided as always.
+ * <p>The Raft library lets a joining node vote only after the leader's first message following the
+ * membership change. If the leader is lost before that message, the log has a voter that refuses
+ * to vote. With two nodes it would never elect a leader again.
+ *
+ *
+ * <p>A candidate that requests a vote counts this node as a voter, which proves as much as that
+ * message. Whether the vote is granted is decided as usual.
  */
 final class NewVoter {
   private static final Logger LOGGER = LoggerFactory.getLogger(NewVoter.class);

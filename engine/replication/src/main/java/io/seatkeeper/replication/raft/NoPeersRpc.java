@@ -21,8 +21,8 @@ import org.apache.ratis.server.RaftServerRpc;
 import org.apache.ratis.server.ServerFactory;
 
 /**
- * The transport of a cluster of one: it opens no port, so that nobody can speak to the log but this
- * process. Named in the log's properties, which make it.
+ * The transport of a single-node cluster. It opens no port, so only this process can reach the
+ * log. Instantiated from its name in the log's properties.
  */
 public final class NoPeersRpc implements RpcType {
   @Override
@@ -94,7 +94,7 @@ public final class NoPeersRpc implements RpcType {
     public void close() {}
 
     private static IOException nobody() {
-      return new IOException("a cluster of one has no peers");
+      return new IOException("a single-node cluster has no peers");
     }
   }
 }

@@ -11,7 +11,10 @@ import org.apache.ratis.grpc.GrpcUtil;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.jspecify.annotations.Nullable;
 
-/** The certificates a node shows its peers and takes from them; read again when files change. */
+/**
+ * The certificates that a node presents to its peers and accepts from them; reloaded when the
+ * files change.
+ */
 public final class PeerTls implements AutoCloseable {
   private final PeerCertificates certificates;
   private final GrpcTlsConfig configuration;

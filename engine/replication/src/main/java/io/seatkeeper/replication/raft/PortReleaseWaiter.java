@@ -13,9 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Waits for the port of a node that was killed. Linux closes the sockets of io_uring in the
- * background, on a busy machine seconds after the process is gone: whoever starts the node again at
- * once is not to hear that another program uses its port.
+ * Waits for the port of a killed node to be released. Linux closes io_uring sockets in the
+ * background, on a busy machine seconds after the process has exited. An immediate restart should
+ * not report that another program uses the port.
  */
 final class PortReleaseWaiter {
   private static final Logger LOG = LoggerFactory.getLogger(PortReleaseWaiter.class);
@@ -51,7 +51,7 @@ final class PortReleaseWaiter {
         break;
       }
       if (tries == 0 && listener == Listener.SILENT) {
-        LOG.warn("{} is in use, but nothing answers there. Trying for ten seconds.", address);
+        LOG.warn("{} is in use, but nothing responds there; retrying for ten seconds", address);
       }
       try {
         pause.take();

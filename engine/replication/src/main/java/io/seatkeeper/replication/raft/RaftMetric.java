@@ -1,6 +1,8 @@
 package io.seatkeeper.replication.raft;
 
-/** A metric that the Raft library keeps of one of this node's logs. */
+/**
+ * A Raft library metric of one of this node's logs.
+ */
 public sealed interface RaftMetric {
   /** The shard whose log it is of. */
   String shard();

@@ -17,12 +17,12 @@ import org.apache.ratis.thirdparty.com.codahale.metrics.Timer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the metrics that the Raft library keeps of this node's logs: a fixed choice of them, so
- * that there are no more of them than shards times names, whoever joins and leaves.
+ * Reads a fixed set of the Raft library's metrics for this node's logs, so that their number is
+ * bounded by shards times names, however membership changes.
  *
- * <p>Left out are those that name peers (the standings have them under the nodes' names), watches
- * and reads through the library, which nobody here uses, its count of messages, and what {@link
- * ShardStatus} tells.
+ *
+ * <p>Omitted are per-peer metrics (the replication status has them by node name), the library's
+ * unused watches and reads, its message count, and what {@link ShardStatus} reports.
  */
 public final class RaftMetricsReader {
   private static final double NANOS = TimeUnit.SECONDS.toNanos(1);

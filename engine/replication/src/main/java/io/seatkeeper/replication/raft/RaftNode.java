@@ -30,7 +30,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** This node's server in the Raft library, with its part in every group. */
+/**
+ * This node's Raft server, with its membership in every group.
+ */
 public final class RaftNode implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(RaftNode.class);
 
@@ -100,7 +102,7 @@ public final class RaftNode implements AutoCloseable {
                 group -> {
                   if (!logs.containsKey(group)) {
                     throw new IllegalStateException(
-                        "The data directory has a log of nobody: " + group);
+                        "The data directory contains an unknown log: " + group);
                   }
                   return stateMachines.get(logs.get(group));
                 })
@@ -143,7 +145,7 @@ public final class RaftNode implements AutoCloseable {
             GroupManagementRequest.newAdd(
                 clientId, server.getId(), nextCallId(), RaftGroup.valueOf(log, members), told));
     if (!reply.isSuccess()) {
-      throw new IOException("The log " + name + " cannot be begun", reply.getException());
+      throw new IOException("The log " + name + " cannot be started", reply.getException());
     }
   }
 
@@ -224,7 +226,7 @@ public final class RaftNode implements AutoCloseable {
               try {
                 close();
               } catch (IOException | RuntimeException e) {
-                LOGGER.warn("While closing the logs of a node that breaks", e);
+                LOGGER.warn("Could not close the logs of the failed node", e);
               }
             });
   }

@@ -24,8 +24,8 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 
 /**
- * Handles the Raft calls of a log's other members: the Raft library does, with a few corrections.
- * No answer leaves before the {@link VoteSteps} for its vote or its term are done.
+ * Handles the Raft calls of a log's other members by delegating to the Raft library, with a few
+ * corrections. No response is sent before the {@link VoteSteps} for its vote or term are complete.
  */
 final class RaftRpcHandler implements AutoCloseable {
   private final RaftServer server;
@@ -67,7 +67,7 @@ final class RaftRpcHandler implements AutoCloseable {
   private RaftGroupId ownLog(RaftRpcRequestProto head) {
     RaftGroupId log = RaftGroupId.valueOf(head.getRaftGroupId().getId());
     if (!head.getReplyId().equals(server.getId().toByteString()) || !threads.containsKey(log)) {
-      throw new PeerRefusedException("Another node stands here now.");
+      throw new PeerRefusedException("A different node is now at this address.");
     }
     return log;
   }
@@ -156,7 +156,7 @@ final class RaftRpcHandler implements AutoCloseable {
 
   private static PeerRefusedException notVouched(IOException why) {
     return new PeerRefusedException(
-        "This node cannot vouch for its vote: " + NodeHealth.rootMessage(why));
+        "This node cannot guarantee its vote: " + NodeHealth.rootMessage(why));
   }
 
   @Override

@@ -8,9 +8,9 @@ import java.nio.file.Path;
 import org.apache.ratis.protocol.RaftGroupId;
 
 /**
- * Makes a vote survive a power cut. The Raft library writes it aside, flushes it and gives it its
- * name, but the name is in the folder, which it does not flush: the node would come back with the
- * vote before, and could give a second one in the same term.
+ * Makes a vote survive a power failure. The Raft library writes a temporary file, flushes it and
+ * renames it, but does not flush the directory. The node could restart with its previous vote and
+ * vote twice in the same term.
  */
 final class VoteFlush implements VoteSteps.Step {
   private final Path logs;
@@ -30,7 +30,7 @@ final class VoteFlush implements VoteSteps.Step {
   @Override
   public synchronized void beforeVote(RaftGroupId log) throws IOException {
     if (health.isBroken()) {
-      throw new IOException("the node ends");
+      throw new IOException("the node is stopping");
     }
     Path folder = logs.resolve(log.getUuid().toString()).resolve("current");
     try {
@@ -42,8 +42,7 @@ final class VoteFlush implements VoteSteps.Step {
               + folder
               + ": "
               + NodeHealth.rootMessage(e)
-              + ". Make room on the disk or replace it, then start again: everything acknowledged"
-              + " is there.",
+              + ". Free up disk space or replace the disk, then restart: no acknowledged data is lost.",
           e);
       throw e;
     }

@@ -10,9 +10,9 @@ import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftGroupId;
 
 /**
- * What is done before a vote leaves this node: its answer to whoever asks for one, and its own
- * question, which tells that it votes for itself. A term that the others have not yet heard from it
- * counts as much. While a step fails, the message stays here.
+ * The steps that must complete before this node sends a vote: a response to a candidate, or its
+ * own vote request, which is a vote for itself. The same applies to a term that it has not yet
+ * sent to its peers. While a step fails, the message is held back.
  */
 public final class VoteSteps {
   private final List<Step> steps;
@@ -47,7 +47,7 @@ public final class VoteSteps {
     try {
       done.join();
     } catch (CompletionException e) {
-      throw new IOException("What must be done before a vote failed", e.getCause());
+      throw new IOException("A step required before voting failed", e.getCause());
     }
     toldTerms.merge(log, term, Math::max);
   }

@@ -1,4 +1,6 @@
-/** The Raft library: how it is started, what its members say to each other, and how they vote. */
+/**
+ * The Raft library integration: startup, messages between members, and voting.
+ */
 @NullMarked
 package io.seatkeeper.replication.raft;
 

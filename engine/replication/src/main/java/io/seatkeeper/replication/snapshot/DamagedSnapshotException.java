@@ -2,7 +2,9 @@ package io.seatkeeper.replication.snapshot;
 
 import java.io.IOException;
 
-/** A snapshot file that is not what was written; the message names the file and the place. */
+/**
+ * Thrown for a corrupt snapshot file; the message names the file and the offset.
+ */
 public final class DamagedSnapshotException extends IOException {
   private static final long serialVersionUID = 1L;
 

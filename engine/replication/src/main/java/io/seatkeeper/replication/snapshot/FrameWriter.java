@@ -2,7 +2,9 @@ package io.seatkeeper.replication.snapshot;
 
 import java.io.IOException;
 
-/** Gives a snapshot's content, frame by frame. */
+/**
+ * Writes a snapshot's content, frame by frame.
+ */
 @FunctionalInterface
 public interface FrameWriter {
   /** Passes every frame on, in order. */

@@ -101,7 +101,7 @@ public final class SnapshotFile {
           new DataInputStream(new BufferedInputStream(Files.newInputStream(file), BUFFER_BYTES));
       try {
         if (!MessageDigest.isEqual(MAGIC, take(MAGIC.length))) {
-          throw damaged(0, "it does not begin like a snapshot");
+          throw damaged(0, "it has no snapshot header");
         }
       } catch (IOException | RuntimeException e) {
         in.close();
@@ -126,7 +126,7 @@ public final class SnapshotFile {
       int crc = ByteBuffer.wrap(take(4)).getInt();
       byte[] bytes = take(length);
       if (crc(bytes, length) != crc) {
-        throw damaged(start, "a frame's check sum does not fit");
+        throw damaged(start, "a frame's checksum does not match");
       }
       return bytes;
     }
@@ -135,10 +135,10 @@ public final class SnapshotFile {
       ended = true;
       byte[] expected = digest.digest();
       if (!MessageDigest.isEqual(expected, take(DIGEST_BYTES))) {
-        throw damaged(position - DIGEST_BYTES, "its SHA-256 does not fit");
+        throw damaged(position - DIGEST_BYTES, "its SHA-256 does not match");
       }
       if (in.read() >= 0) {
-        throw damaged(position, "bytes follow its end");
+        throw damaged(position, "it has trailing bytes");
       }
     }
 
@@ -147,7 +147,7 @@ public final class SnapshotFile {
       try {
         in.readFully(bytes);
       } catch (EOFException e) {
-        throw damaged(Files.size(file), "it ends too early");
+        throw damaged(Files.size(file), "it is truncated");
       }
       digest.update(bytes);
       position += length;

@@ -5,7 +5,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The place in the log after which a snapshot was taken.
+ * The log position after which a snapshot was taken.
  *
  * @param term the term of the entry
  * @param index the index of the entry

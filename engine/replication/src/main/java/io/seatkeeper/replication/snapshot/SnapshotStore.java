@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A shard's snapshots on disk. The newest two are kept, each with the log after it, so that a
- * damaged one can be put aside by the operator without losing anything.
+ * A shard's snapshots on disk. The newest two are kept, each with the log after it, so that the
+ * operator can move a damaged one away without losing anything.
  */
 public final class SnapshotStore {
   private static final int KEPT = 2;

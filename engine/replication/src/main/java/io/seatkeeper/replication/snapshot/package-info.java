@@ -1,4 +1,6 @@
-/** Snapshots of a shard: written aside, verified when read. */
+/**
+ * Snapshots of a shard: written to a temporary file, and verified when read.
+ */
 @NullMarked
 package io.seatkeeper.replication.snapshot;
 

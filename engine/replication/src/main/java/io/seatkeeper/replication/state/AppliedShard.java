@@ -23,8 +23,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The shard's state behind its one lock, with the place in the log it stands for. One thread
- * applies; anybody reads between two entries.
+ * The shard's state behind a single lock, with the log position that it reflects. One thread
+ * applies entries; any thread may read between two entries.
  */
 public final class AppliedShard implements InternalCommands.AppliedState {
   /** How many other answers one refusal outweighs, and how many refusals are remembered. */

@@ -18,8 +18,8 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the log of a node that does not run leads to: its newest snapshot, and every entry behind
- * it, acknowledged or not. Changes nothing in the node's directory.
+ * Replays a stopped node's log: its newest snapshot and every later entry, committed or not. Does
+ * not modify the node's directory.
  */
 public final class LogReplay {
   private static final byte[] NO_COMMANDS = {};
@@ -115,8 +115,7 @@ public final class LogReplay {
               + directory.log()
               + " cannot be applied: "
               + e.getMessage()
-              + ". Use the build that wrote it, name another node's directory, or restore a"
-              + " backup.",
+              + ". Use the build that wrote it, specify another node's directory, or restore a backup.",
           e);
     }
   }
@@ -157,7 +156,7 @@ public final class LogReplay {
                   : damaged.getMessage())
               + " The log begins at index "
               + first
-              + ": what was before is gone. Name another node's directory, or restore a backup.");
+              + ": earlier entries are gone. Specify another node's directory, or restore a backup.");
     }
     return OfflineState.from(null, new SnapshotId(0, -1), incarnation, states, trailsRoot);
   }

@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Keeps entries in the log that a backup still has to copy, however long its disk is away. A log
- * that fills the node's own disk would end the sale: so entries go when that disk gets full.
+ * Retains log entries that the backup has yet to copy, however long its disk is unavailable. They
+ * are released when the node's own disk is nearly full, as a full disk would stop sales.
  */
 public final class LogRetentionHold {
   /** How much of the disk stays free, as one part of so many. */

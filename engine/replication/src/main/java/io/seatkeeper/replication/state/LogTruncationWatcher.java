@@ -12,9 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches the Raft library cut off the end of this node's log, because the leader's goes on
- * differently. That is usual for entries that never reached a majority. One that this node has
- * applied had reached it: the others have forgotten it, and may have sold its seats again.
+ * Watches the Raft library truncate this node's log where it conflicts with the leader's. That is
+ * normal for entries that never reached a majority. But an entry that this node has applied did
+ * reach one: the other nodes have lost it, and may have sold its seats again.
  */
 public final class LogTruncationWatcher implements StateMachine.DataApi {
   private static final Logger LOGGER = LoggerFactory.getLogger(LogTruncationWatcher.class);
@@ -38,13 +38,13 @@ public final class LogTruncationWatcher implements StateMachine.DataApi {
     String kept;
     try {
       Path copy = directory.keepEntries(from);
-      kept = copy == null ? "no copy is kept of personal data" : "kept in " + copy;
+      kept = copy == null ? "no copy of personal data is kept" : "kept in " + copy;
     } catch (IOException e) {
       health.breaks(
           StopReason.DISK,
-          "The entries that the log is to lose cannot be kept aside: "
+          "The log entries about to be truncated cannot be saved: "
               + NodeHealth.rootMessage(e)
-              + ". Make room on the disk or replace it, then start again.",
+              + ". Free up disk space or replace the disk, then restart.",
           e);
       throw new UncheckedIOException(e);
     }
@@ -53,21 +53,19 @@ public final class LogTruncationWatcher implements StateMachine.DataApi {
       LOGGER
           .atInfo()
           .addKeyValue("shard", directory.group())
-          .log("Entries from {} on reached no majority. They are replaced: {}", from, kept);
+          .log("Entries from {} on did not reach a majority and are being replaced: {}", from, kept);
       return CompletableFuture.completedFuture(null);
     }
     String line =
         "The cluster has FORGOTTEN SALES of "
             + directory.group()
-            + " that this node knows: entries "
+            + " that this node has: entries "
             + from
             + " to "
             + acknowledged
-            + " were acknowledged, and its leader has others in their place. Seats may have been"
-            + " sold twice. What was replaced: "
+            + " were acknowledged, but the leader has different entries at those indexes. Seats may have been sold twice. Replaced entries: "
             + kept
-            + ". This node does not take part until a person has compared both: see"
-            + " docs/OPERATIONS.md.";
+            + ". This node stays out of the cluster until an operator has compared both: see docs/OPERATIONS.md.";
     health.breaks(StopReason.LOG, line, null);
     throw new IllegalStateException(line);
   }

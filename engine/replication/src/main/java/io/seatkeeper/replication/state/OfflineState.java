@@ -15,8 +15,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A log's state outside of a node, brought from a snapshot to a later entry. The log has hashes of
- * the state in it: where the state differs from what the nodes had, an entry cannot be applied.
+ * A log's state outside a node, advanced from a snapshot to a later entry. The log contains state
+ * hashes, so applying an entry fails if the state differs from what the nodes had.
  */
 public final class OfflineState implements AutoCloseable {
   private static final long SYNC_SECONDS = 600;
@@ -108,7 +108,7 @@ public final class OfflineState implements AutoCloseable {
               new AppliedShard.Image(after, applied.capture().content()),
               written.barrier().get(SYNC_SECONDS, TimeUnit.SECONDS));
     } catch (ExecutionException | TimeoutException e) {
-      throw new IOException("the trails cannot be written", e);
+      throw new IOException("the audit logs cannot be written", e);
     }
     store.adopt(after, store.file(after));
   }

@@ -12,7 +12,10 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the log drives: an engine with its wire formats. Not safe for concurrent use. */
+/**
+ * The state machine that the log drives: an engine with its wire formats. Not safe for concurrent
+ * use.
+ */
 public interface ReplicatedState {
 
   /** Applies one encoded request. */

@@ -17,7 +17,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The real state: a seat engine. */
+/**
+ * The production state machine: a seat engine.
+ */
 public final class SeatState implements ReplicatedState {
   public static final Factory FACTORY =
       new Factory() {

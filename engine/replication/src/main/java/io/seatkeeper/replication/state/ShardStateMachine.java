@@ -41,8 +41,8 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 
 /**
- * Where the Raft library hands committed entries over: applies them in order, tells the listeners,
- * has the callers answered. Whatever breaks here breaks the node.
+ * Receives committed entries from the Raft library: applies them in order, notifies the listeners
+ * and dispatches the replies. Any failure here is fatal to the node.
  */
 public final class ShardStateMachine extends BaseStateMachine {
   private static final Logger LOGGER = LoggerFactory.getLogger(ShardStateMachine.class);
@@ -151,7 +151,7 @@ public final class ShardStateMachine extends BaseStateMachine {
   public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
     LogEntryProto entry = transaction.getLogEntry();
     if (health.isBroken()) {
-      return CompletableFuture.failedFuture(new IllegalStateException("the node is broken"));
+      return CompletableFuture.failedFuture(new IllegalStateException("the node has failed"));
     }
     try {
       StateMachineLogEntryProto payload = entry.getStateMachineLogEntry();
@@ -171,7 +171,7 @@ public final class ShardStateMachine extends BaseStateMachine {
     } catch (StateDivergedException e) {
       return broken(StopReason.HASH_MISMATCH, entry, "cannot be applied: " + e.getMessage(), e);
     } catch (RuntimeException | Error e) {
-      return broken(StopReason.LOG, entry, "broke the engine: " + e, e);
+      return broken(StopReason.LOG, entry, "caused an engine failure: " + e, e);
     }
   }
 
@@ -215,8 +215,7 @@ public final class ShardStateMachine extends BaseStateMachine {
             + (failedEntry == null ? "" : " at index " + failedEntry.getIndex())
             + ": "
             + NodeHealth.rootMessage(cause)
-            + ". Make room on the disk or replace it, then start again: everything acknowledged is"
-            + " there.",
+            + ". Free up disk space or replace the disk, then restart: no acknowledged data is lost.",
         cause);
   }
 
@@ -251,7 +250,7 @@ public final class ShardStateMachine extends BaseStateMachine {
       result.complete(fetched == null ? null : TermIndex.valueOf(fetched.term(), fetched.index()));
     } catch (IOException | RuntimeException e) {
       LOGGER.warn(
-          "The snapshot cannot be fetched from {}: {}. It is tried again.",
+          "Could not fetch the snapshot from {}: {}; will retry",
           leader,
           NodeHealth.rootMessage(e));
       result.completeExceptionally(e);
@@ -279,7 +278,7 @@ public final class ShardStateMachine extends BaseStateMachine {
     if (!health.isClosing()) {
       health.breaks(
           StopReason.LOG,
-          "The log closed by itself. The lines before this one say why; start again.",
+          "The log closed unexpectedly. See the preceding lines for the cause, then restart the node.",
           null);
     }
   }

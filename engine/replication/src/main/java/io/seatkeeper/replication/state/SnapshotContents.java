@@ -12,8 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a snapshot file contains: a head that names the log entry it was taken after, how far the
- * audit trails had come, then the state's frames.
+ * The contents of a snapshot file: a header with the last log entry included, the positions of the
+ * audit logs, then the state's frames.
  */
 public final class SnapshotContents {
   private static final int HEAD_BYTES = 24;
@@ -82,7 +82,7 @@ public final class SnapshotContents {
       SnapshotId written = new SnapshotId(head.getLong(), head.getLong());
       if (writtenIncarnation != incarnation || !written.equals(snapshot)) {
         throw new DamagedSnapshotException(
-            file + " was written as another snapshot: " + written + ".");
+            file + " was written as a different snapshot: " + written + ".");
       }
       List<AuditHead> auditHeads = new ArrayList<>();
       byte[] first = next(reader, file);
@@ -91,7 +91,7 @@ public final class SnapshotContents {
       }
       ReplicatedState state = states.restore(reader::next);
       if (reader.next() != null) {
-        throw new DamagedSnapshotException(file + " has more in it than a state.");
+        throw new DamagedSnapshotException(file + " has extra data after the state.");
       }
       return new Restored(snapshot, state, auditHeads);
     }
@@ -100,7 +100,7 @@ public final class SnapshotContents {
   private static byte[] next(SnapshotFile.Reader reader, Path file) throws IOException {
     byte[] frame = reader.next();
     if (frame == null) {
-      throw new DamagedSnapshotException(file + " has too little in it for a snapshot.");
+      throw new DamagedSnapshotException(file + " is too short to be a snapshot.");
     }
     return frame;
   }

@@ -21,8 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The newest snapshot of another node with its audit trails, to be fetched file by file, piece by
- * piece.
+ * Downloads another node's newest snapshot with its audit logs, file by file and in chunks.
  *
  * @param snapshot the snapshot
  * @param file its file
@@ -57,7 +56,7 @@ public record SnapshotDownload(
     }
     SnapshotId snapshot =
         SnapshotId.ofFileName(name)
-            .orElseThrow(() -> new IOException("'" + name + "' is no snapshot."));
+            .orElseThrow(() -> new IOException("'" + name + "' is not a snapshot."));
     return new SnapshotDownload(
         peers,
         address,
@@ -83,7 +82,7 @@ public record SnapshotDownload(
     for (Item trail : trails) {
       Path target = root.resolve(trail.path()).normalize();
       if (!target.startsWith(root)) {
-        throw new IOException("'" + trail.path() + "' is no audit file.");
+        throw new IOException("'" + trail.path() + "' is not an audit file.");
       }
       DurableFiles.createDirectories(Objects.requireNonNull(target.getParent()));
       copy(AUDIT, trail, target);
@@ -111,7 +110,7 @@ public record SnapshotDownload(
                     .number(position)
                     .toBytes());
         if (piece.length == 0) {
-          throw new IOException(item.path() + " became shorter while it was fetched.");
+          throw new IOException(item.path() + " shrank during the download.");
         }
         DurableFiles.writeFully(channel, ByteBuffer.wrap(piece));
         position += piece.length;

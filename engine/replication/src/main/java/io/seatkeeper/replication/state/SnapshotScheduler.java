@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides when a snapshot is taken, has it written aside, and says how much of the log it makes
- * superfluous.
+ * Decides when to take a snapshot, has it written in the background, and reports how much of the
+ * log it makes obsolete.
  */
 public final class SnapshotScheduler implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(SnapshotScheduler.class);
@@ -181,7 +181,7 @@ public final class SnapshotScheduler implements AutoCloseable {
     } catch (TimeoutException e) {
       // A slow disk is no broken one: what was written meanwhile need not be written again.
       LOGGER.warn(
-          "The audit trails were not on the disk within {} s: the snapshot at {} is left out",
+          "The audit logs were not flushed within {} s; skipping the snapshot at {}",
           LONGEST_SYNC_SECONDS,
           image.after().index());
       requested = true;
@@ -192,8 +192,7 @@ public final class SnapshotScheduler implements AutoCloseable {
               + file
               + " cannot be written: "
               + NodeHealth.rootMessage(e)
-              + ". Make room on the disk or replace it, then start again: everything acknowledged"
-              + " is in the log.",
+              + ". Free up disk space or replace the disk, then restart: everything acknowledged is in the log.",
           e);
     }
   }

@@ -20,7 +20,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Hands a snapshot with its audit trails to other nodes, and takes theirs. */
+/**
+ * Sends a snapshot with its audit logs to other nodes, and receives theirs.
+ */
 public final class SnapshotTransfer {
   private static final int PIECE_BYTES = 1024 * 1024;
 

@@ -13,8 +13,8 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares what a data directory has with what it promised: log, snapshot and marker must fit
- * together before anything is loaded from them.
+ * Checks that a data directory's log, snapshot and durability marker are consistent before
+ * anything is loaded from them.
  */
 public final class StartupIntegrityCheck {
   private StartupIntegrityCheck() {}
@@ -63,7 +63,7 @@ public final class StartupIntegrityCheck {
               + (newest == null ? "there is no snapshot" : "the newest snapshot ends at " + covered)
               + " in "
               + directory.snapshots()
-              + ": what lies between is gone.");
+              + ": the entries in between are missing.");
     }
     if (log.last() < covered) {
       throw StorageException.lost(

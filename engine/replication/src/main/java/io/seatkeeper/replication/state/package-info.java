@@ -1,4 +1,6 @@
-/** A shard's state as the log makes it, and its snapshots. */
+/**
+ * A shard's state as produced by the log, and its snapshots.
+ */
 @NullMarked
 package io.seatkeeper.replication.state;
 

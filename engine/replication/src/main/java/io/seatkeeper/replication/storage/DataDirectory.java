@@ -21,10 +21,11 @@ import java.util.function.Supplier;
 /**
  * A node's data directory, locked for this process.
  *
- * <p>Its identity is first written as {@code node.id.unfinished} where something explicit makes it
- * a node's, becomes {@code node.id.new} once everything is there that a first start needs, and
- * takes its name {@code node.id} only once the log has a durable entry: a directory whose founding
- * or first start was cut short begins anew, and one that has {@code node.id} must have a log.
+ *
+ * <p>An explicit initialisation first writes the identity as {@code node.id.unfinished}. It
+ * becomes {@code node.id.new} once everything for a first start is in place, and {@code node.id}
+ * only once the log has a durable entry. So a directory whose bootstrap or first start was
+ * interrupted starts over, and one with {@code node.id} must have a log.
  */
 public final class DataDirectory implements AutoCloseable {
   /** The log that keeps the catalogue. */
@@ -94,9 +95,7 @@ public final class DataDirectory implements AutoCloseable {
           throw new StorageException(
               "The data directory "
                   + root
-                  + " is empty: this node belongs to no cluster yet. Run 'seatkeeper admin init'"
-                  + " once for the first node of a new cluster, 'seatkeeper admin join' for every"
-                  + " other node, with this configuration.");
+                  + " is empty: this node does not belong to a cluster yet. With this configuration, run 'seatkeeper admin init' once for the first node of a new cluster, or 'seatkeeper admin join' for every other node.");
         });
   }
 
@@ -173,7 +172,7 @@ public final class DataDirectory implements AutoCloseable {
               + root
               + " cannot be used: "
               + e
-              + ". Check the disk, and whether there is room on it.",
+              + ". Check the disk and its free space.",
           e);
     }
   }
@@ -203,7 +202,7 @@ public final class DataDirectory implements AutoCloseable {
       throw new StorageException(
           "The data directory "
               + root
-              + " is a node's already. Start it with 'seatkeeper serve', or choose an empty one.");
+              + " already belongs to a node. Start it with 'seatkeeper serve', or choose an empty directory.");
     }
   }
 
@@ -232,7 +231,7 @@ public final class DataDirectory implements AutoCloseable {
             root.resolve(FORMED)
                 + " is missing, but "
                 + part
-                + " is there: nobody can tell whose data this is.");
+                + " exists: the node that owns this data is unknown.");
       }
     }
   }
@@ -320,8 +319,7 @@ public final class DataDirectory implements AutoCloseable {
         throw new StorageException(
             "The data directory "
                 + root
-                + " is not filled: what was to make it a node's was cut short. Give the same"
-                + " 'seatkeeper admin init', 'join' or 'restore' again; it begins anew.");
+                + " is incomplete: its initialisation was interrupted. Run the same 'seatkeeper admin init', 'join' or 'restore' again to start over.");
       }
       refuseParts(root);
       whenEmpty.get().write(tentative);
@@ -379,7 +377,7 @@ public final class DataDirectory implements AutoCloseable {
     if (!Files.exists(file)) {
       if (Files.exists(root.resolve(FORMED))) {
         throw StorageException.lost(
-            file + " is missing: nobody can tell which build wrote the data.");
+            file + " is missing: the build that wrote the data is unknown.");
       }
       DurableFiles.replace(file, (VERSION + "\n").getBytes(UTF_8));
       return;
@@ -390,7 +388,7 @@ public final class DataDirectory implements AutoCloseable {
           file
               + " says format "
               + version
-              + ", this build reads format "
+              + ", but this build reads format "
               + VERSION
               + ". Start the build that wrote it.");
     }

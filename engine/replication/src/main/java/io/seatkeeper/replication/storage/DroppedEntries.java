@@ -12,7 +12,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Keeps the end of a log aside before it is cut off, as a log file of its own. */
+/**
+ * Saves the tail of a log as a separate log file before it is truncated.
+ */
 final class DroppedEntries {
   private static final Pattern SEGMENT = Pattern.compile("log_(?:inprogress_)?(\\d+).*");
 

@@ -13,7 +13,9 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.stream.Stream;
 
-/** Writes that are on the disk when they return, names included. */
+/**
+ * File writes that are durable when they return, including the directory entries.
+ */
 public final class DurableFiles {
   private DurableFiles() {}
 

@@ -10,12 +10,13 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The file that says up to which index the log was durable: a log that ends before it has lost
- * something.
+ * The file that records the index up to which the log was durable: a log that ends earlier has
+ * lost entries.
  *
- * <p>It is a new file each time, and says where it lies on the file system: one that lies elsewhere
- * was put back from a copy, and its log with it, even where that was written over the old files.
- * The index stands there twice, so that a torn write leaves the other.
+ *
+ * <p>It is recreated each time and records its own identity on the file system. A mismatch means
+ * that it was restored from a copy, and its log with it, even if the old files were overwritten.
+ * The index is stored twice, so that one survives a torn write.
  */
 public final class DurableMarker {
   private static final long MAGIC = 0x534b4d41524b3031L;
@@ -56,7 +57,7 @@ public final class DurableMarker {
   static DurableMarker open(Path file) throws IOException {
     if (!Files.exists(file)) {
       throw StorageException.lost(
-          file + " is missing: nobody can tell whether the log beside it is whole.");
+          file + " is missing: the log next to it cannot be checked for completeness.");
     }
     long bestSequence = -1;
     long bestIndex = -1;

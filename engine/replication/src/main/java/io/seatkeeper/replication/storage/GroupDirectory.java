@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node keeps of one replicated log beside the log itself: snapshots, audit trails and the
+ * A node's files for one replicated log, other than the log itself: snapshots, audit logs and the
  * marker of the last durable index.
  */
 public final class GroupDirectory {

@@ -7,7 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 
-/** The file in which a node keeps when it was last told that a backup of its cluster is whole. */
+/**
+ * The file that records when a node was last notified of a completed backup of its cluster.
+ */
 public final class LastBackupFile {
   private final Path file;
   private volatile long finishedWallMillis;

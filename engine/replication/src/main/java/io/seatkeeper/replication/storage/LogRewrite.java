@@ -8,11 +8,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * Writes a file of a log once more, before anybody is answered from it.
+ * Rewrites a log file before any response is based on it.
  *
- * <p>What a flush could not write Linux takes for written: it can still be read, the next flush
- * succeeds, and a power cut takes it away. Only bytes that are written anew are certain to be there
- * after a flush.
+ *
+ * <p>Linux marks pages as clean after a failed flush: they can still be read and the next flush
+ * succeeds, but a power failure loses them. Only rewritten bytes are certain to be durable after a
+ * flush.
  */
 final class LogRewrite {
   /** No name that the Raft library or {@link LogVerifier} takes for a part of the log. */

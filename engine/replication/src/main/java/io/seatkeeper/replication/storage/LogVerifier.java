@@ -16,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads a Raft log from end to end before it is opened, so that a changed byte is reported with its
- * place, and a log that lacks something it had is refused. Only an entry that was still being
- * written when the node died is cut off: nobody was told of it.
+ * Reads a whole Raft log before it is opened, to report corruption with its offset and to reject a
+ * log that has lost entries. Only an entry that was still being written when the node died is
+ * truncated: it was never acknowledged.
  */
 public final class LogVerifier {
   private static final Logger LOGGER = LoggerFactory.getLogger(LogVerifier.class);
@@ -57,8 +57,7 @@ public final class LogVerifier {
     /** Removes it, so that the log ends with its last whole entry. */
     public void cut() throws IOException {
       LOGGER.warn(
-          "{} ends at byte {} with part of an entry that was being written when the node died."
-              + " Nobody was told of it. It is cut off.",
+          "{} ends at byte {} with a partial entry that was being written when the node died. It was never acknowledged; truncating it.",
           file,
           position);
       try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
@@ -162,7 +161,7 @@ public final class LogVerifier {
                 + segment.start()
                 + ", but the log file before it ends at index "
                 + (next - 1)
-                + ": a log file is missing or there twice.");
+                + ": a log file is missing or duplicated.");
       }
       byte[] bytes = Files.readAllBytes(segment.file());
       LogEntryScanner scanner = new LogEntryScanner(bytes);
@@ -182,7 +181,7 @@ public final class LogVerifier {
         return segment.start();
       }
       throw StorageException.lost(
-          segment.file() + " is damaged at byte 0: it does not begin like a log.");
+          segment.file() + " is damaged at byte 0: it has no log header.");
     }
     long index = segment.start();
     while (scanner.next(index)) {
@@ -198,7 +197,7 @@ public final class LogVerifier {
               + scanner.position()
               + ": log entry "
               + index
-              + " is not what was written.");
+              + " is corrupt.");
     }
     tornTail = new TornTail(segment.file(), scanner.position());
     return index;

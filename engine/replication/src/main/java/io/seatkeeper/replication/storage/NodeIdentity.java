@@ -16,7 +16,7 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who a data directory is.
+ * The identity of the node that owns a data directory.
  *
  * @param node this node, for ever
  * @param cluster the cluster it belongs to
@@ -165,6 +165,6 @@ public record NodeIdentity(
   }
 
   private static StorageException damaged(Path file) {
-    return StorageException.lost(file + " is damaged: its check sum does not fit.");
+    return StorageException.lost(file + " is damaged: its checksum does not match.");
   }
 }

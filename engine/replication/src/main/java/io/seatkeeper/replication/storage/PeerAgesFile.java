@@ -45,7 +45,7 @@ public final class PeerAgesFile {
         peerAgesFile.read(Files.readString(file, UTF_8));
       }
     } catch (IOException | RuntimeException e) {
-      LOGGER.warn("{} cannot be read; it is written anew", file, e);
+      LOGGER.warn("Could not read {}; it will be rewritten", file, e);
     }
     return peerAgesFile;
   }
@@ -55,7 +55,7 @@ public final class PeerAgesFile {
     if (check < 0
         || !text.substring(check)
             .equals(CHECK + NodeIdentity.checksum(text.substring(0, check)) + "\n")) {
-      throw new IllegalArgumentException("its check sum does not fit");
+      throw new IllegalArgumentException("its checksum does not match");
     }
     text.substring(0, check)
         .lines()

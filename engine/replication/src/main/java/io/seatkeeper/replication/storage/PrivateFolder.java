@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Folders with buyers' names and with what makes keys. Whatever the umask, other users of the
- * machine do not get past them, so that the modes of the files in them do not matter.
+ * Restricts access to folders with buyers' names or key material. Other users of the machine
+ * cannot enter them, whatever the umask, so the modes of the files inside do not matter.
  */
 public final class PrivateFolder {
   private static final Logger LOGGER = LoggerFactory.getLogger(PrivateFolder.class);
@@ -98,21 +98,20 @@ public final class PrivateFolder {
     if ((mode & EVERYBODY) == 0) {
       return;
     }
-    String why = "users share it";
+    String why = "it is a shared directory";
     if ((mode & SHARED) == 0) {
       try {
         Files.setAttribute(folder, MODE, (mode & HANDED_ON) | wanted);
         if ((mode(folder) & EVERYBODY) == 0) {
           return;
         }
-        why = "its file system keeps no modes";
+        why = "its file system does not store modes";
       } catch (FileSystemException e) {
         why = Objects.requireNonNullElse(e.getReason(), "refused");
       }
     }
     LOGGER.warn(
-        "{} cannot be closed to other users of this machine ({}; mode {}): they may read the"
-            + " personal data in it. Only this node's user needs access.",
+        "Could not protect {} from other users of this machine ({}; mode {}): they may be able to read the personal data in it. Only this node's user needs access.",
         folder,
         why,
         Integer.toOctalString(mode));

@@ -11,8 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The data of a directory's node from before it became another node: it is put aside, whole, in a
- * folder of the same directory.
+ * The data of a directory's previous node identity, set aside intact in a subfolder.
  */
 final class RetiredNodeData {
   /** The folder in which another node is put together that takes the place of the old one. */

@@ -1,7 +1,7 @@
 package io.seatkeeper.replication.storage;
 
 /**
- * How a node's process ended, or is about to.
+ * The reason why a node's process ended, or is about to end.
  *
  * @param reason the reason
  * @param line one line for the operator: what broke, which file, what to do; empty where nothing

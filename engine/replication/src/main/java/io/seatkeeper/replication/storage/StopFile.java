@@ -12,11 +12,11 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * The file in a data directory that says why the last process ended.
+ * The file in a data directory that records why the last process ended.
  *
- * <p>It is there while a process runs, and says so: a process that is killed leaves that. It always
- * has the same length, so that a full disk, which has no room for another file, can be written over
- * it.
+ *
+ * <p>While a process runs, the file says so, which is what a killed process leaves behind. It has
+ * a fixed length, so that it can be overwritten in place on a full disk.
  */
 public final class StopFile {
   private static final String RUNNING = "running";

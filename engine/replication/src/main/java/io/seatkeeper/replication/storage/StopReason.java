@@ -3,7 +3,9 @@ package io.seatkeeper.replication.storage;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Why a node's process ended. */
+/**
+ * The reasons for which a node's process ends.
+ */
 public enum StopReason {
   /** It was asked to. */
   ORDERLY,

@@ -10,9 +10,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data directory of a node that does not run, to read it and to put another in its place: what
- * a node could not start from may still be worth a lot. Locked for this process where it can be
- * written.
+ * The data directory of a stopped node, opened to read or replace it: data that a node cannot
+ * start from may still be valuable. Locked for this process if it is writable.
  */
 public final class StoppedNode implements AutoCloseable {
   private final Path root;
@@ -40,7 +39,7 @@ public final class StoppedNode implements AutoCloseable {
   public static StoppedNode open(Path root) {
     if (!DataDirectory.hasBegun(root)) {
       throw new StorageException(
-          root + " is not the data directory of a node whose log has begun. Name another one.");
+          root + " is not the data directory of a node that has a log. Specify another one.");
     }
     FileChannel lock = null;
     try {
@@ -99,7 +98,7 @@ public final class StoppedNode implements AutoCloseable {
               + root
               + " cannot be written: "
               + e
-              + ". Check the disk, and whether there is room on it.",
+              + ". Check the disk and its free space.",
           e);
     }
   }

@@ -5,7 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Reads the log of a node that does not run, entry by entry, and changes nothing in it. */
+/**
+ * Reads a stopped node's log entry by entry, without modifying it.
+ */
 public final class StoredLog {
   private StoredLog() {}
 

@@ -1,4 +1,6 @@
-/** The node's data directory: whose it is, who uses it, and what it vouches for. */
+/**
+ * The node's data directory: its identity, its lock, and its durability guarantees.
+ */
 @NullMarked
 package io.seatkeeper.replication.storage;
 

@@ -3,8 +3,8 @@ package io.seatkeeper.replication.time;
 import java.time.Duration;
 
 /**
- * The period in which a peer's answer counts as recent. It runs in real time, like the network: an
- * advance of a node's time does not make its healthy peers look silent.
+ * The period in which a peer's response counts as recent. It runs in real time, like the network,
+ * so advancing a node's clock does not make its healthy peers look silent.
  */
 public final class Lease {
   /** A lease that has run out. */

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether a certificate names the host of its node. The other nodes refuse it otherwise, and only
+ * Checks that a certificate names its node's host. Otherwise the other nodes reject it, and only
  * their logs would say so.
  */
 final class CertificateHost {
@@ -26,9 +26,9 @@ final class CertificateHost {
     return isNamed(file.certificates().getFirst(), host)
         ? null
         : file.name()
-            + " would be refused by other nodes: it does not name "
+            + " would be rejected by other nodes: it does not name "
             + host
-            + ", where they reach this one.";
+            + ", the host at which they reach this node.";
   }
 
   private static boolean isNamed(X509Certificate certificate, String host) {

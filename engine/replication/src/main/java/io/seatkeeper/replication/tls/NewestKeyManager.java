@@ -11,8 +11,8 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows the newest certificate. A handshake asks for an alias, then for the chain and the key under
- * it; each loading has an alias of its own, so that it gets both of the same one.
+ * Presents the newest certificate. A handshake asks for an alias, then for its chain and key; each
+ * reload has its own alias, so that both come from the same reload.
  */
 final class NewestKeyManager extends X509ExtendedKeyManager {
   private final Supplier<String> newestAlias;

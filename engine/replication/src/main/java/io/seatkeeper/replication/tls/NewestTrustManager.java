@@ -11,8 +11,8 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Accepts whom the newest CA file accepts. A server must also have a certificate for the host it
- * was reached at: a connection that would not check that is refused.
+ * Trusts the peers that the newest CA file trusts. A server's certificate must also match the host
+ * it was reached at; a connection without that check is rejected.
  */
 final class NewestTrustManager extends X509ExtendedTrustManager {
   private static final String HOST_CHECK = "HTTPS";
@@ -107,7 +107,7 @@ final class NewestTrustManager extends X509ExtendedTrustManager {
               ? ", which sent none"
               : " for "
                   + chain[0].getSubjectX500Principal()
-                  + ", number "
+                  + ", serial number "
                   + chain[0].getSerialNumber().toString(16);
       log.refused(who + subject, RefusalReason.of(e));
       throw e;

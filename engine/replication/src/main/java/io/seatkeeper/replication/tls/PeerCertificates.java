@@ -17,9 +17,10 @@ import org.slf4j.LoggerFactory;
 /**
  * A node's certificate and the CAs it trusts, from files that may be replaced while it runs.
  *
- * <p>The files are looked at each second. When they have changed and are right, handshakes from
- * then on use them; connections that exist stay as they are. When they are not right, the old ones
- * stay in use and the log says why. Safe for concurrent use.
+ *
+ * <p>The files are polled every second. If they have changed and are valid, new handshakes use
+ * them; existing connections are unaffected. If they are invalid, the old ones stay in use and the
+ * reason is logged. Safe for concurrent use.
  */
 public final class PeerCertificates implements AutoCloseable {
   private static final Duration POLL = Duration.ofSeconds(1);
@@ -185,7 +186,7 @@ public final class PeerCertificates implements AutoCloseable {
     // Files are replaced one after the other: only a fault that stays is worth a line.
     told &= fault.equals(lastFault);
     if (!fault.isEmpty() && fault.equals(lastFault) && !told) {
-      logger.warn("New TLS files are not used, the old ones stay in use: {}", fault);
+      logger.warn("Could not load the new TLS files; the old ones stay in use: {}", fault);
       told = true;
     }
     lastFault = fault;
@@ -206,7 +207,7 @@ public final class PeerCertificates implements AutoCloseable {
     } catch (TlsFileException e) {
       return String.valueOf(e.getMessage());
     } catch (RuntimeException e) {
-      return "They cannot be made sense of: " + e;
+      return "They cannot be parsed: " + e;
     }
   }
 }

@@ -20,7 +20,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A PEM file as it was read: labelled blocks of Base64 between other text.
+ * A parsed PEM file: labelled Base64 blocks among other text.
  *
  * @param name what the file is to the operator, with its path
  * @param path where it is
@@ -56,7 +56,7 @@ record PemFile(String name, Path path, ByteBuffer bytes) {
     } catch (NoSuchFileException e) {
       throw new TlsFileException(name + " does not exist.", e);
     } catch (AccessDeniedException e) {
-      throw new TlsFileException(name + " may not be read by this user.", e);
+      throw new TlsFileException(name + " is not readable by this user.", e);
     } catch (IOException e) {
       throw new TlsFileException(name + " cannot be read: " + e.getMessage() + ".", e);
     }
@@ -72,7 +72,7 @@ record PemFile(String name, Path path, ByteBuffer bytes) {
         byte[] content = Base64.getMimeDecoder().decode(matcher.group(2).strip());
         blocks.add(new Block(matcher.group(1), ByteBuffer.wrap(content)));
       } catch (IllegalArgumentException e) {
-        throw new TlsFileException(name + " is not PEM: a block in it is no Base64.", e);
+        throw new TlsFileException(name + " is not PEM: a block in it is not valid Base64.", e);
       }
     }
     if (blocks.isEmpty()) {
@@ -101,7 +101,7 @@ record PemFile(String name, Path path, ByteBuffer bytes) {
           CertificateFactory.getInstance("X.509")
               .generateCertificate(new ByteArrayInputStream(encoded));
     } catch (CertificateException e) {
-      throw new TlsFileException(name + " holds a block that is no X.509 certificate.", e);
+      throw new TlsFileException(name + " holds a block that is not an X.509 certificate.", e);
     }
   }
 }

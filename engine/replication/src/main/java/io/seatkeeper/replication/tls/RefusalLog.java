@@ -4,8 +4,8 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 
 /**
- * Writes down who was refused and why: a few lines a minute, then only how many more there were.
- * Safe for concurrent use.
+ * Logs rejected peers and the reasons: a few lines a minute, then only a count of the rest. Safe
+ * for concurrent use.
  */
 final class RefusalLog {
   static final int MAX_LINES = 10;
@@ -30,7 +30,7 @@ final class RefusalLog {
     long now = nanoTime.getAsLong();
     if (now - windowNanos >= WINDOW_NANOS) {
       if (untold > 0) {
-        logger.warn("Refused {} more connections of nodes by their certificates", untold);
+        logger.warn("Rejected the certificates of {} more peer connections", untold);
       }
       windowNanos = now;
       lines = 0;
@@ -38,7 +38,7 @@ final class RefusalLog {
     }
     if (lines < MAX_LINES) {
       lines++;
-      logger.warn("Refused the certificate of {}: {}", harmless(who), harmless(why));
+      logger.warn("Rejected the certificate of {}: {}", harmless(who), harmless(why));
     } else {
       untold++;
     }

@@ -6,7 +6,9 @@ import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
 import org.jspecify.annotations.Nullable;
 
-/** Words why a certificate was not accepted. */
+/**
+ * Describes why a certificate was rejected.
+ */
 final class RefusalReason {
   private RefusalReason() {}
 
@@ -22,7 +24,7 @@ final class RefusalReason {
           return "it is not valid yet";
         }
         case CertPathBuilderException _ -> {
-          return "no CA of the CA file has signed it";
+          return "it is not signed by a CA in the CA file";
         }
         default -> last = cause.getMessage() == null ? last : cause.getMessage();
       }

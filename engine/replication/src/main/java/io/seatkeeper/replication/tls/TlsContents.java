@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bytes of the files, to tell whether they have changed.
+ * The raw contents of the TLS files, used to detect changes.
  *
  * @param authorities null for a server that asks nobody for a certificate
  */

@@ -1,6 +1,9 @@
 package io.seatkeeper.replication.tls;
 
-/** A TLS file is not usable. The message is one sentence for the operator: which file, and why. */
+/**
+ * Thrown for an unusable TLS file. The message is one sentence for the operator: which file, and
+ * why.
+ */
 public final class TlsFileException extends Exception {
   private static final long serialVersionUID = 1L;
 

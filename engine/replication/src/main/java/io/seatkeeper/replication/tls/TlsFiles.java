@@ -3,7 +3,7 @@ package io.seatkeeper.replication.tls;
 import java.nio.file.Path;
 
 /**
- * The files a node speaks TLS with, all PEM.
+ * A node's TLS files, all in PEM format.
  *
  * @param certificate the node's certificate, then those between it and a CA, if any
  * @param key the certificate's private key, PKCS#8, not encrypted

@@ -22,7 +22,7 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * What one reading of the files gave: checked, and whole.
+ * The validated, complete result of loading the TLS files once.
  *
  * @param chain the node's certificate first
  * @param key its private key
@@ -45,7 +45,7 @@ record TlsMaterial(List<X509Certificate> chain, PrivateKey key, X509ExtendedTrus
     if (!fits(key, own.getPublicKey())) {
       throw new TlsFileException(
           contents.key().name()
-              + " does not fit the certificate in "
+              + " does not match the certificate in "
               + certificateFile.path()
               + ".");
     }
@@ -95,7 +95,7 @@ record TlsMaterial(List<X509Certificate> chain, PrivateKey key, X509ExtendedTrus
     String algorithm = publicKey.getAlgorithm();
     if (!algorithm.equals("EC") && !algorithm.equals("RSA")) {
       throw new TlsFileException(
-          certificateFile.name() + " has a key of the kind " + algorithm + ". Use EC or RSA.");
+          certificateFile.name() + " has a key of type " + algorithm + ". Use EC or RSA.");
     }
     try {
       return KeyFactory.getInstance(algorithm)
@@ -103,14 +103,14 @@ record TlsMaterial(List<X509Certificate> chain, PrivateKey key, X509ExtendedTrus
     } catch (InvalidKeySpecException e) {
       throw new TlsFileException(
           file.name()
-              + " does not fit the certificate in "
+              + " does not match the certificate in "
               + certificateFile.path()
               + ": it holds no "
               + algorithm
               + " key.",
           e);
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("this Java knows no " + algorithm + " keys", e);
+      throw new IllegalStateException("this Java runtime does not support " + algorithm + " keys", e);
     }
   }
 
@@ -143,7 +143,7 @@ record TlsMaterial(List<X509Certificate> chain, PrivateKey key, X509ExtendedTrus
       if (authority.getBasicConstraints() < 0) {
         throw new TlsFileException(
             file.name()
-                + " holds a certificate that is no CA: "
+                + " holds a certificate that is not a CA: "
                 + authority.getSubjectX500Principal()
                 + ".");
       }
@@ -152,7 +152,7 @@ record TlsMaterial(List<X509Certificate> chain, PrivateKey key, X509ExtendedTrus
       }
     }
     if (valid.isEmpty()) {
-      throw new TlsFileException(file.name() + " holds no CA that has not expired.");
+      throw new TlsFileException(file.name() + " holds only expired CAs.");
     }
     return valid;
   }
@@ -171,9 +171,9 @@ record TlsMaterial(List<X509Certificate> chain, PrivateKey key, X509ExtendedTrus
           return trust;
         }
       }
-      throw new IllegalStateException("this Java checks no certificate chains");
+      throw new IllegalStateException("this Java runtime cannot validate certificate chains");
     } catch (GeneralSecurityException | IOException e) {
-      throw new IllegalStateException("this Java checks no certificate chains", e);
+      throw new IllegalStateException("this Java runtime cannot validate certificate chains", e);
     }
   }
 
@@ -187,7 +187,7 @@ record TlsMaterial(List<X509Certificate> chain, PrivateKey key, X509ExtendedTrus
       trust.checkServerTrusted(array, "UNKNOWN");
     } catch (CertificateException e) {
       throw new TlsFileException(
-          file.name() + " would be refused by other nodes: " + RefusalReason.of(e) + ".", e);
+          file.name() + " would be rejected by other nodes: " + RefusalReason.of(e) + ".", e);
     }
   }
 }

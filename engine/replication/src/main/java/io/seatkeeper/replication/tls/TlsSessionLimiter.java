@@ -11,11 +11,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The sessions that peers could resume: none for longer than a second, none across new files.
+ * Limits TLS session resumption to one second, and never across a reload of the files.
  *
- * <p>A connection that resumes a session shows no certificate, so it would outlive its CA. gRPC
- * gives no hook to check it again. Between nodes connections are few and long: full handshakes cost
- * nothing. Safe for concurrent use.
+ *
+ * <p>A resumed session presents no certificate, so it would outlive its CA, and gRPC has no hook
+ * to check it again. Connections between nodes are few and long-lived, so full handshakes cost
+ * next to nothing. Safe for concurrent use.
  */
 final class TlsSessionLimiter {
   private static final Logger LOGGER = LoggerFactory.getLogger(TlsSessionLimiter.class);
@@ -48,7 +49,7 @@ final class TlsSessionLimiter {
       try {
         context.setTicketKeys(freshKey());
       } catch (RuntimeException e) {
-        LOGGER.debug("A TLS context is gone already", e);
+        LOGGER.debug("A TLS context was already released", e);
       }
     }
   }

@@ -20,11 +20,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** What an operator does to a cluster. */
+/**
+ * The operator's commands for managing a cluster.
+ */
 @Command(
     name = "admin",
     mixinStandardHelpOptions = true,
-    description = "Founds clusters, joins nodes to them, shows and moves what runs where.",
+    description = "Bootstraps clusters, joins nodes to them, and shows and changes what runs where.",
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {
       AdminCommand.Init.class,
@@ -54,7 +56,7 @@ public final class AdminCommand implements Runnable {
   @Override
   public void run() {
     throw new ParameterException(
-        Objects.requireNonNull(spec).commandLine(), "a command is missing: say what to do");
+        Objects.requireNonNull(spec).commandLine(), "a command is missing");
   }
 
   /** What every command of an operator needs. */
@@ -78,8 +80,7 @@ public final class AdminCommand implements Runnable {
         throw new CommandException(
             ExitCode.USAGE,
             config
-                + " has no section 'cluster': this node is alone. docs/operators/cluster.md says"
-                + " how it becomes the first of several.");
+                + " has no section 'cluster': this node is standalone. To make it the first node of a cluster, see docs/operators/cluster.md.");
       }
       try (ClusterSetup setup = new ClusterSetup(node)) {
         return order.applyAsInt(setup);
@@ -97,12 +98,12 @@ public final class AdminCommand implements Runnable {
   @Command(
       name = "init",
       mixinStandardHelpOptions = true,
-      description = "Makes the empty data directory the first node's of a new cluster.")
+      description = "Initialises an empty data directory as the first node of a new cluster.")
   static final class Init extends Order {
     @Option(
         names = "--shards",
         defaultValue = "1",
-        description = "How many shards keep the events, for good (default: ${DEFAULT-VALUE}).")
+        description = "Number of shards for events; cannot be changed later (default: ${DEFAULT-VALUE}).")
     private int shards;
 
     @Override
@@ -123,8 +124,8 @@ public final class AdminCommand implements Runnable {
       name = "join",
       mixinStandardHelpOptions = true,
       description = {
-        "Makes the empty data directory a further node's of the cluster that the seeds belong to.",
-        "Writes nothing when no seed answers."
+        "Initialises an empty data directory as an additional node of the seeds' cluster.",
+        "Writes nothing if no seed responds."
       })
   static final class Join extends Order {
     @Override
@@ -144,8 +145,8 @@ public final class AdminCommand implements Runnable {
       name = "members",
       mixinStandardHelpOptions = true,
       description = {
-        "Lists the nodes, those that do not answer too, and who votes.",
-        "Then it says how many voters each log can lose."
+        "Lists the nodes, including unreachable ones, and which are voters.",
+        "Also shows how many voters each log can lose."
       })
   static final class Members extends Order {
     @Override
@@ -163,7 +164,7 @@ public final class AdminCommand implements Runnable {
       name = "shards",
       mixinStandardHelpOptions = true,
       description = {
-        "Lists the logs of every node; of one that does not answer, how they were heard last.",
+        "Lists the logs of every node, with the last known status for unreachable nodes.",
         "Nodes at the same index of a shard have the same state hash."
       })
   static final class Shards extends Order {
@@ -209,15 +210,14 @@ public final class AdminCommand implements Runnable {
       name = "move",
       mixinStandardHelpOptions = true,
       description = {
-        "Moves a placement group to another shard while it sells, and waits until it is there.",
-        "Buyers wait a moment; nothing is lost. An event's group is what stands before the dot of"
-            + " its key, or all of it."
+        "Moves a placement group to another shard while sales continue, and waits for the move to finish.",
+        "Buyers wait briefly; nothing is lost. An event's group is the part of its key before the dot, or the whole key."
       })
   static final class Move extends Order {
-    @Option(names = "--group", required = true, description = "The group, as 'admin groups' says.")
+    @Option(names = "--group", required = true, description = "The group, as listed by 'admin groups'.")
     private String group = "";
 
-    @Option(names = "--to", required = true, paramLabel = "SHARD", description = "The shard.")
+    @Option(names = "--to", required = true, paramLabel = "SHARD", description = "The target shard.")
     private String target = "";
 
     @Override
@@ -235,9 +235,9 @@ public final class AdminCommand implements Runnable {
   @Command(
       name = "transfer",
       mixinStandardHelpOptions = true,
-      description = "Hands the leadership of a shard to another node.")
+      description = "Transfers the leadership of a shard to another node.")
   static final class Transfer extends Order {
-    @Option(names = "--shard", required = true, description = "The shard, as 'admin shards' says.")
+    @Option(names = "--shard", required = true, description = "The shard, as listed by 'admin shards'.")
     private String shard = "";
 
     @Option(names = "--to", required = true, paramLabel = "NODE", description = "The node's name.")
@@ -259,18 +259,17 @@ public final class AdminCommand implements Runnable {
       name = "drain",
       mixinStandardHelpOptions = true,
       description = {
-        "Has a node hand its leaderships over and call itself not ready, so that load balancers"
-            + " send nothing new.",
-        "It goes on answering. Starting it again ends that, and so does --end."
+        "Makes a node transfer its leaderships and report not ready, so that load balancers send it no new requests.",
+        "The node keeps serving requests. A restart or --end ends the drain."
       })
   static final class Drain extends Order {
     @Option(
         names = "--node",
         paramLabel = "NODE",
-        description = "Its name (default: the node whose configuration this is).")
+        description = "The node's name (default: the node of the configuration file).")
     private @Nullable String node;
 
-    @Option(names = "--end", description = "Ends it: the node takes work again.")
+    @Option(names = "--end", description = "Ends the drain: the node accepts work again.")
     private boolean end;
 
     @Override

@@ -1,8 +1,8 @@
 package io.seatkeeper.server.cli;
 
 /**
- * How long to wait before something is started again: {@code firstMillis}, doubled with each time
- * in a row that it did not run for {@code wellMillis}, up to {@code longestMillis}.
+ * The delay before a restart: {@code firstMillis}, doubled for each consecutive run shorter than
+ * {@code wellMillis}, up to {@code longestMillis}.
  */
 public record Backoff(long firstMillis, long longestMillis, long wellMillis) {
   /** For a node: at once when it ran well, every ten seconds when it cannot run at all. */

@@ -22,15 +22,16 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Copies a cluster, or a node that is alone. */
+/**
+ * Backs up a cluster or a standalone node.
+ */
 @Command(
     name = "backup",
     mixinStandardHelpOptions = true,
     description = {
-      "Copies the cluster while it sells: a snapshot of each log with its trails.",
-      "A node without a cluster is copied on its own machine, by its own user.",
-      "Without --to: says up to when the node on this machine has copied its logs (setting"
-          + " 'backup')."
+      "Backs up the cluster while sales continue: a snapshot of each log with its audit logs.",
+      "For a standalone node, run it on the node's machine as the node's user.",
+      "Without --to: shows how far the continuous backup of the node on this machine reaches (setting 'backup')."
     })
 final class BackupCommand extends AdminCommand.Order {
   private static final String ROUTE = "/v1/cluster/backup";
@@ -41,7 +42,7 @@ final class BackupCommand extends AdminCommand.Order {
   @Option(
       names = "--to",
       paramLabel = "DIR",
-      description = "An empty directory, or one that is not there yet.")
+      description = "A directory that is empty or does not exist yet.")
   private @Nullable Path target;
 
   /** Makes the copy. */
@@ -67,7 +68,7 @@ final class BackupCommand extends AdminCommand.Order {
     if (status.folder() == null) {
       throw new CommandException(
           ExitCode.USAGE,
-          "This node copies nothing while it runs: set 'backup.folder', or give --to.");
+          "This node has no continuous backup. Set 'backup.folder', or pass --to.");
     }
     String until = status.copiedUntil();
     System.out.println(
@@ -79,7 +80,7 @@ final class BackupCommand extends AdminCommand.Order {
                     + "."));
     if (status.fault() != null) {
       throw new CommandException(
-          ExitCode.NOT_VERIFIED, "Nothing can be copied now: " + status.fault() + ".");
+          ExitCode.NOT_VERIFIED, "Continuous backup is failing: " + status.fault() + ".");
     }
     return ExitCode.WELL;
   }

@@ -11,30 +11,30 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Shows and switches the shards' behaviour version. */
+/**
+ * Shows and switches the shards' feature version ({@code admin behaviour}).
+ */
 @Command(
     name = "behaviour",
     mixinStandardHelpOptions = true,
     description = {
-      "Shows each shard's behaviour version, and the newest that each node's build knows.",
-      "--switch brings every shard to a newer one, for good: builds that do not know it can be in"
-          + " the cluster no more. It is refused while a member, with or without a vote, does not"
-          + " know it or is away."
+      "Shows each shard's feature version (behaviour version), and the newest that each node's build supports.",
+      "--switch permanently moves every shard to a newer version: builds that do not support it can no longer be in the cluster. It is rejected while any member, voter or not, lacks support or is unreachable."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:shown, or switched",
-      "1:refused, or no node answers; the line says why",
-      "2:the command was not called right"
+      "1:rejected, or no node responds; the message says why",
+      "2:invalid usage"
     })
 final class BehaviourCommand extends AdminCommand.Order {
-  @Option(names = "--switch", description = "Switches every shard that is at an older one.")
+  @Option(names = "--switch", description = "Switches every shard that is at an older version.")
   private boolean switches;
 
   @Option(
       names = "--to",
       paramLabel = "VERSION",
-      description = "To which version (default: the newest that this program knows).")
+      description = "The target version (default: the newest that this program supports).")
   private @Nullable Integer to;
 
   @Override

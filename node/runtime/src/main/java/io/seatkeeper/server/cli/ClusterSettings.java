@@ -44,9 +44,8 @@ final class ClusterSettings {
       throw cluster.wrong(
           plainText ? "plain-text" : "tls",
           plainText
-              ? "must be false, or 'cluster.tls' must go: it is one or the other"
-              : "is missing: give 'certificate', 'key' and 'authorities'. Or say 'plain-text:"
-                  + " true': then whoever reaches the address can read and change everything");
+              ? "cannot be combined with 'cluster.tls': set it to false, or remove 'cluster.tls'"
+              : "is missing: set 'certificate', 'key' and 'authorities'. Or set 'plain-text: true', which lets anyone who can reach the address read and change everything");
     }
     ClusterConfig config =
         new ClusterConfig(
@@ -89,7 +88,7 @@ final class ClusterSettings {
   static Path file(YamlSection section, String key) {
     Path file = section.path(key, null);
     if (file == null) {
-      throw section.wrong(key, "is missing: name a PEM file");
+      throw section.wrong(key, "is missing: specify a PEM file");
     }
     return file;
   }

@@ -13,7 +13,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** What {@code admin members} and {@code admin shards} print, line by line. */
+/**
+ * Formats the output of {@code admin members} and {@code admin shards}, line by line.
+ */
 final class ClusterTables {
   private ClusterTables() {}
 

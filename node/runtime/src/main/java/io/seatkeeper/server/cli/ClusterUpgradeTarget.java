@@ -22,7 +22,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * A running cluster as an upgrade's stage: asked as an operator asks, its builds kept by a fleet.
+ * A running cluster as an upgrade target: queried through the operator's interfaces, with its
+ * builds managed by a fleet.
  */
 public final class ClusterUpgradeTarget implements UpgradeTarget {
   private static final int LEAST_VOTERS = 3;
@@ -103,15 +104,15 @@ public final class ClusterUpgradeTarget implements UpgradeTarget {
     for (PeerStatus status : hellos) {
       if (!urls.containsKey(status.name())) {
         return status.name()
-            + " is a node of the cluster, too, and nobody said where it answers. Name every node.";
+            + " is also a node of the cluster, but its URL was not given. Specify every node.";
       }
       unheard.remove(status.name());
       if (status.draining()) {
-        return status.name() + " is drained: start it again, or end that with admin drain --end.";
+        return status.name() + " is drained: restart it, or run admin drain --end.";
       }
     }
     if (!unheard.isEmpty()) {
-      return String.join(", ", unheard) + " does not answer the other nodes: start it first.";
+      return String.join(", ", unheard) + " does not respond to the other nodes: start it first.";
     }
     for (String node : urls.keySet()) {
       String wrong = fleet.whatIsWrong(node);
@@ -132,7 +133,7 @@ public final class ClusterUpgradeTarget implements UpgradeTarget {
         return "it does not take part in " + shard.shard() + " yet.";
       }
     }
-    return readiness.reason().isEmpty() ? "its log says why." : readiness.reason();
+    return readiness.reason().isEmpty() ? "see its log for the reason." : readiness.reason();
   }
 
   private static String wrongWithLogs(List<PeerStatus> hellos) {
@@ -144,11 +145,10 @@ public final class ClusterUpgradeTarget implements UpgradeTarget {
             log.peers().stream().filter(PeerStatus.Peer::voter).map(PeerStatus.Peer::id).toList();
         if (voters.stream().filter(live::contains).count() < LEAST_VOTERS) {
           return log.group()
-              + " has fewer than three voters that live: without one of them nobody could sell."
-              + " Join and start another node.";
+              + " has fewer than three live voters: stopping one would stop sales. Join and start another node.";
         }
         if (!live.containsAll(voters)) {
-          return "A voter of " + log.group() + " is away: start it, or wait for the repair.";
+          return "A voter of " + log.group() + " is unreachable: start it, or wait for the repair.";
         }
         if (hellos.stream().filter(each -> leads(each, log.group())).count() != 1) {
           return log.group() + " has no leader just now: try again in a second.";
@@ -166,7 +166,7 @@ public final class ClusterUpgradeTarget implements UpgradeTarget {
             + placement.group()
             + " is moving to "
             + target
-            + ": try again when it is there (admin groups).";
+            + ": try again when the move is complete (admin groups).";
       }
     }
     return "";

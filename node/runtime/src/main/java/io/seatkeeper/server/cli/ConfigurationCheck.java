@@ -13,10 +13,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks at everything that a start with a configuration would read or write. Opens no port, writes
- * nothing, and may be run beside the node.
+ * Checks everything that a start with a configuration would read or write. Opens no port and
+ * writes nothing, so it is safe to run next to the node.
  *
- * <p>Reading the configuration has read the files with passwords and payment keys already.
+ *
+ * <p>The files with passwords and payment keys were already read with the configuration.
  */
 final class ConfigurationCheck {
   private ConfigurationCheck() {}

@@ -9,14 +9,15 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Shows what a node's log had, and the cluster's has not. */
+/**
+ * Lists the entries that were dropped from a node's log and are not in the cluster's.
+ */
 @Command(
     name = "dropped",
     mixinStandardHelpOptions = true,
     description = {
-      "Lists the log entries that this node had to drop, because the cluster's log goes on without"
-          + " them: index, time, and what was asked for.",
-      "Most never reached a majority, and nobody was told that they were done."
+      "Lists the log entries that this node had to drop because the cluster's log continued without them: index, time and request.",
+      "Most never reached a majority and were never acknowledged."
     })
 final class DroppedCommand implements Callable<Integer> {
   @Option(
@@ -41,7 +42,7 @@ final class DroppedCommand implements Callable<Integer> {
       return ExitCode.WELL;
     } catch (IOException e) {
       throw new CommandException(
-          ExitCode.BROKEN, "What was dropped cannot be read: " + e.getMessage(), e);
+          ExitCode.BROKEN, "The dropped entries cannot be read: " + e.getMessage(), e);
     }
   }
 }

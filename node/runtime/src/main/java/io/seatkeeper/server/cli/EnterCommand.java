@@ -11,21 +11,17 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * Brings a node into its cluster before each of its starts, where nobody types {@code init} or
- * {@code join}: in an init container, or before a unit's first start.
+ * Joins a node to its cluster before each start where nobody runs {@code init} or {@code join} by
+ * hand: in an init container, or before a unit's first start.
  */
 @Command(
     name = "enter",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Sees that the data directory is a node's, before a start that nobody watches.",
-      "One that is a node's already stays as it is. An empty one joins the cluster of the first"
-          + " seed that answers. None of them answers for so long: exit code 1, nothing was"
-          + " written.",
-      "Only the node that --founder names founds a cluster, and only when nobody answers it. Take"
-          + " that option away once there is a cluster: with it, that node founds a second one when"
-          + " it has lost its directory and reaches nobody."
+      "Ensures that the data directory is initialised before an unattended start.",
+      "An initialised directory is left unchanged. An empty one joins the cluster of the first seed that responds. If none responds in time, the exit code is 1 and nothing is written.",
+      "Only the node named by --founder bootstraps a cluster, and only if no seed responds. Remove that option once the cluster exists: otherwise that node bootstraps a second cluster if it loses its directory and cannot reach any seed."
     })
 final class EnterCommand extends AdminCommand.Order {
   /** How often a node is asked for, between two times that nobody answered. */
@@ -36,21 +32,20 @@ final class EnterCommand extends AdminCommand.Order {
   @Option(
       names = "--founder",
       paramLabel = "NODE",
-      description = "The name of the one node that founds the cluster when nobody answers it.")
+      description = "The name of the one node that bootstraps the cluster if no seed responds.")
   private @Nullable String founder;
 
   @Option(
       names = "--shards",
       defaultValue = "1",
-      description = "How many shards it founds, for good (default: ${DEFAULT-VALUE}).")
+      description = "Number of shards to create; cannot be changed later (default: ${DEFAULT-VALUE}).")
   private int shards;
 
   @Option(
       names = "--seconds",
       defaultValue = "60",
       description =
-          "How long it waits for an answer (default: ${DEFAULT-VALUE}); the founder a quarter of"
-              + " that.")
+          "Seconds to wait for a response (default: ${DEFAULT-VALUE}); the founder waits a quarter of that.")
   private int seconds;
 
   @Override

@@ -2,7 +2,9 @@ package io.seatkeeper.server.cli;
 
 import io.seatkeeper.replication.storage.StopReason;
 
-/** What the process' exit codes mean. */
+/**
+ * The process's exit codes.
+ */
 public final class ExitCode {
   /** All went well. */
   public static final int WELL = 0;

@@ -8,8 +8,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends this process once its node is broken: says why on one line, lets health checks and monitors
- * read it for a moment, and halts.
+ * Ends this process after a fatal node failure: prints the reason on one line, gives health checks
+ * and monitors a moment to read it, and halts.
  */
 final class FatalExit implements FatalHandler {
   private final long millis;

@@ -44,9 +44,9 @@ public final class FolderFleet implements ClusterUpgradeTarget.Fleet {
     Optional<ProcessHandle> keeper = keeper(node(node)).filter(ProcessHandle::isAlive);
     return keeper.isPresent()
         ? ""
-        : "Nobody who can replace its build keeps "
+        : "No supervisor that can replace its build is running "
             + node
-            + " running: start the cluster with this program's 'cluster --data', in its folder.";
+            + ": start the cluster with this program's 'cluster --data', in its folder.";
   }
 
   private static Optional<ProcessHandle> keeper(LocalNode node) {

@@ -10,7 +10,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a configuration file says of gateways: which roles a process has, and whom it forwards to.
+ * The gateway settings of a configuration file: a process's roles, and the nodes that it forwards
+ * to.
  */
 final class GatewaySettings {
   private static final String DATA = "data";
@@ -37,7 +38,7 @@ final class GatewaySettings {
     }
     throw node.wrong(
         "roles",
-        "must be [data, gateway], which is the default, or [gateway] for one without data");
+        "must be [data, gateway], which is the default, or [gateway] for a node without data");
   }
 
   /**
@@ -55,7 +56,7 @@ final class GatewaySettings {
       @Nullable HttpsSettings https) {
     for (String section : OF_DATA_NODES) {
       if (root.section(section).isThere()) {
-        throw root.wrong(section, "is for data nodes, and 'node.roles' is [gateway]. Remove it");
+        throw root.wrong(section, "applies only to data nodes, but 'node.roles' is [gateway]. Remove it");
       }
     }
     YamlSection gateway = root.section(GATEWAY);
@@ -74,9 +75,8 @@ final class GatewaySettings {
       throw gateway.wrong(
           plainText ? "plain-text" : "tls",
           plainText
-              ? "must be false, or 'gateway.tls' must go: it is one or the other"
-              : "is missing: give 'certificate', 'key' and 'authorities'. Or say 'plain-text:"
-                  + " true' where the data nodes do: then keys travel in plain text");
+              ? "cannot be combined with 'gateway.tls': set it to false, or remove 'gateway.tls'"
+              : "is missing: set 'certificate', 'key' and 'authorities'. Or set 'plain-text: true' if the data nodes do, which sends keys in plain text");
     }
     GatewayConfig config =
         new GatewayConfig(

@@ -16,18 +16,19 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * Asks the process of a configuration file whether it is live, where no other program can: in a
- * container.
+ * Checks the liveness of the process that a configuration file describes, where no other tool is
+ * available: in a container.
  *
- * <p>It runs all the time beside a node that sells, so it reads no more of the file than it needs
- * and takes the lightest client that the JDK has.
+ *
+ * <p>It runs constantly next to a busy node, so it reads only the settings it needs and uses the
+ * JDK's lightest HTTP client.
  */
 @Command(
     name = "health",
     mixinStandardHelpOptions = true,
-    description = "Asks the node or gateway of a configuration file whether it is live.",
+    description = "Checks whether the node or gateway of a configuration file is live.",
     exitCodeListHeading = "%nExit codes:%n",
-    exitCodeList = {"0:it is live", "1:it is not, or does not answer"})
+    exitCodeList = {"0:it is live", "1:it is not live, or does not respond"})
 public final class HealthCommand implements Callable<Integer> {
   private static final int PATIENCE_MILLIS = 4_000;
   private static final int MAX_BYTES = 2_000;
@@ -51,9 +52,9 @@ public final class HealthCommand implements Callable<Integer> {
         return ExitCode.WELL;
       }
       throw new CommandException(
-          ExitCode.NOT_VERIFIED, route + " answers " + status + " " + said(connection));
+          ExitCode.NOT_VERIFIED, route + " responded with " + status + " " + said(connection));
     } catch (IOException e) {
-      throw notLive(route + " does not answer: " + e.getMessage(), e);
+      throw notLive(route + " does not respond: " + e.getMessage(), e);
     }
   }
 

@@ -4,7 +4,9 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 
-/** Paths as people write them in files that no shell reads: a {@code ~} is their home folder. */
+/**
+ * Expands {@code ~} to the user's home folder in paths from files that no shell reads.
+ */
 public final class HomeFolder {
   private static final String HOME = "~";
 

@@ -27,14 +27,14 @@ final class HttpsSection {
     String typed = root.isText(KEY) ? root.text(KEY, "") : https.text("name", "");
     String name = typed.isEmpty() ? "" : AcmeSettings.nameOf(typed);
     if (name == null) {
-      throw root.wrong(KEY, "must name a site alone, such as tickets.example.org, or be off");
+      throw root.wrong(KEY, "must be a plain host name, such as tickets.example.org, or off");
     }
     if (!possible && (https.isThere() || !name.isEmpty())) {
-      throw root.wrong(KEY, "is for nodes with data that have no 'http.tls': take one of them out");
+      throw root.wrong(KEY, "applies only to data nodes without 'http.tls': remove one of the conflicting settings");
     }
     String directory = https.text("directory", usual.directory().toString());
     if (!UrlInput.isPage(directory) || !directory.startsWith("https://")) {
-      throw https.wrong("directory", "must be the address of an ACME directory, with https://");
+      throw https.wrong("directory", "must be the https:// URL of an ACME directory");
     }
     Path authorities = https.path("authorities", null);
     if (authorities != null && !Files.isReadable(authorities)) {

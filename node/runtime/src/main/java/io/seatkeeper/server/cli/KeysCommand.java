@@ -20,15 +20,14 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Lists the keys that open the workspace, adds one, or revokes one, while it sells.",
-      "Asks the node that runs on this machine, and needs no key itself. What changes holds on all"
-          + " nodes of the cluster within a second."
+      "Lists, adds or revokes the workspace's keys while sales continue.",
+      "Talks to the node running on this machine, and needs no key itself. Changes take effect on all nodes of the cluster within a second."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:listed, added or revoked",
-      "1:refused, or the node does not answer; the line says why",
-      "2:the command was not called right"
+      "1:rejected, or the node does not respond; the message says why",
+      "2:invalid usage"
     })
 final class KeysCommand implements Callable<Integer> {
   @Option(
@@ -55,8 +54,7 @@ final class KeysCommand implements Callable<Integer> {
       names = "--role",
       paramLabel = "ROLE",
       description =
-          "With --add: what the secret key is for. owner (everything, the default), box-office,"
-              + " door or reader.")
+          "With --add: the secret key's role: owner (full access, the default), box-office, door or reader.")
   private @Nullable String role;
 
   @Option(
@@ -68,14 +66,14 @@ final class KeysCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     if (added != null && revoked != null) {
-      throw new CommandException(ExitCode.USAGE, "Give --add or --revoke, one after the other.");
+      throw new CommandException(ExitCode.USAGE, "--add and --revoke cannot be combined. Run them one after the other.");
     }
     if (forBrowsers && added == null) {
-      throw new CommandException(ExitCode.USAGE, "--public says what --add adds. Give both.");
+      throw new CommandException(ExitCode.USAGE, "--public requires --add.");
     }
     if (role != null && (added == null || forBrowsers)) {
       throw new CommandException(
-          ExitCode.USAGE, "--role says what a secret key is for. Give it with --add alone.");
+          ExitCode.USAGE, "--role applies only to secret keys. Use it with --add, without --public.");
     }
     Path directory =
         Configuration.read(config).overriddenBy(data, null, null, null).node().dataDirectory();

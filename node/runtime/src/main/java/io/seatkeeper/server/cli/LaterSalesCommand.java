@@ -14,28 +14,29 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Lists who bought something after a moment to which a cluster goes back. */
+/**
+ * Lists the orders and buyers that a point-in-time recovery would lose.
+ */
 @Command(
     name = "later-sales",
     mixinStandardHelpOptions = true,
     description = {
-      "Lists the orders whose places were sold after a moment, with their buyers, as CSV: after"
-          + " 'admin restore --until' nobody else knows of them.",
-      "Reads the folder to which nodes copy their logs, and changes nothing."
+      "Lists the orders sold after a point in time, with their buyers, as CSV. After 'admin restore --until' there is no other record of them.",
+      "Reads the continuous backup folder and changes nothing."
     })
 final class LaterSalesCommand implements Callable<Integer> {
   @Option(
       names = "--from",
       required = true,
       paramLabel = "DIR",
-      description = "The folder to which nodes copy their logs.")
+      description = "The continuous backup folder.")
   private @Nullable Path folder;
 
   @Option(
       names = "--after",
       required = true,
       paramLabel = "TIME",
-      description = "The moment, as 'admin restore --until' takes it.")
+      description = "The point in time, in the format of 'admin restore --until'.")
   private @Nullable String after;
 
   @Override
@@ -51,7 +52,7 @@ final class LaterSalesCommand implements Callable<Integer> {
       throw new CommandException(ExitCode.BROKEN, String.valueOf(e.getMessage()), e);
     } catch (IOException e) {
       throw new CommandException(
-          ExitCode.BROKEN, "The copies cannot be read: " + e.getMessage(), e);
+          ExitCode.BROKEN, "The backup cannot be read: " + e.getMessage(), e);
     }
   }
 }

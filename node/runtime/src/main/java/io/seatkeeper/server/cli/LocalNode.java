@@ -57,8 +57,8 @@ public record LocalNode(String name, Path folder, String host, int port, int clu
         throw new CommandException(
             ExitCode.USAGE,
             folder
-                + (" holds a cluster of " + planned.size() + " nodes, not of " + nodes)
-                + ". Say --nodes "
+                + (" holds a cluster of " + planned.size() + " nodes, not " + nodes)
+                + ". Pass --nodes "
                 + planned.size()
                 + ", or use another folder.");
       }
@@ -207,6 +207,6 @@ public record LocalNode(String name, Path folder, String host, int port, int clu
             () ->
                 new CommandException(
                     ExitCode.USAGE,
-                    "There is no free port from " + port + " on. Begin with a lower one."));
+                    "There is no free port from " + port + " upwards. Start from a lower port."));
   }
 }

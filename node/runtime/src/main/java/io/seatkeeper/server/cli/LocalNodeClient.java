@@ -17,7 +17,9 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Asks the node on this machine for something, with its operator's key. */
+/**
+ * Sends requests to the node on this machine, using its operator key.
+ */
 record LocalNodeClient(OperatorKey key) {
   private static final Duration ANSWER = Duration.ofSeconds(15);
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(15);
@@ -35,9 +37,9 @@ record LocalNodeClient(OperatorKey key) {
     } catch (NoSuchFileException _) {
       throw new CommandException(
           ExitCode.NOT_VERIFIED,
-          "No node runs on "
+          "No node is running on "
               + dataDirectory
-              + ". Start it, or name the directory of one that runs.");
+              + ". Start it, or specify the directory of a running node.");
     } catch (IOException e) {
       throw new CommandException(
           ExitCode.NOT_VERIFIED, "The operator's key cannot be read: " + e.getMessage(), e);
@@ -83,7 +85,7 @@ record LocalNodeClient(OperatorKey key) {
     } catch (IOException e) {
       throw new CommandException(
           ExitCode.NOT_VERIFIED,
-          "The node does not answer at " + key.url() + ": start it, then try again.",
+          "The node does not respond at " + key.url() + ": start it, then try again.",
           e);
     }
   }

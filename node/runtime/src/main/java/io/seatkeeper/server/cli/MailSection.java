@@ -11,7 +11,9 @@ import java.nio.file.Path;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** The section {@code mail} of a configuration file: how buyers get mail. */
+/**
+ * The section {@code mail} of a configuration file: the delivery of emails to buyers.
+ */
 final class MailSection {
   private static final String PASSWORD = "password-file";
   private static final String TOKEN = "token-file";
@@ -28,17 +30,17 @@ final class MailSection {
     if (!mail.isThere()) {
       return null;
     }
-    String host = needed(mail, "host", "name the mail server, such as smtp.example.org");
+    String host = needed(mail, "host", "specify the mail server, such as smtp.example.org");
     int port = mail.number("port", MailSettings.PORT, 1, 65_535);
     String security = mail.word("security", "starttls", "starttls", "tls", "none");
     String user = mail.text("user", "");
     Path passwordFile = mail.path(PASSWORD, null);
     Path tokenFile = mail.path(TOKEN, null);
     if (passwordFile != null && tokenFile != null) {
-      throw mail.wrong(TOKEN, "and 'mail.password-file' exclude each other: set one of them");
+      throw mail.wrong(TOKEN, "and 'mail.password-file' are mutually exclusive: set only one");
     }
     if (user.isEmpty() != (passwordFile == null && tokenFile == null)) {
-      throw mail.wrong(PASSWORD, "and 'mail.user' go together: set both or none");
+      throw mail.wrong(PASSWORD, "and 'mail.user' go together: set both or neither");
     }
     String password = passwordFile == null ? "" : secret(mail, PASSWORD, "password", passwordFile);
     if (tokenFile != null) {
@@ -46,12 +48,12 @@ final class MailSection {
     }
     String from = address(mail, "from");
     if (from.isEmpty()) {
-      throw mail.wrong("from", "is missing: give the address that mail comes from");
+      throw mail.wrong("from", "is missing: specify the sender's email address");
     }
     String name = mail.text("from-name", "");
     if (!name.matches(MailSettings.NAME)) {
       throw mail.wrong(
-          "from-name", "must be up to 100 letters in one line, without < > ( ) @ and quotes");
+          "from-name", "must be at most 100 characters on one line, without < > ( ) @ or quotes");
     }
     MailSettings settings =
         new MailSettings(
@@ -80,7 +82,7 @@ final class MailSection {
   private static String address(YamlSection mail, String key) {
     String address = mail.text(key, "");
     if (!address.isEmpty() && !address.matches(MailSettings.ADDRESS)) {
-      throw mail.wrong(key, "must be one mail address, such as tickets@example.org");
+      throw mail.wrong(key, "must be a single email address, such as tickets@example.org");
     }
     return address;
   }
@@ -89,7 +91,7 @@ final class MailSection {
     try {
       String secret = Files.readString(file, UTF_8).strip();
       if (secret.isEmpty() || secret.lines().count() > 1) {
-        throw mail.wrong(key, "must name a file with the " + what + " alone, in one line");
+        throw mail.wrong(key, "must name a file that contains only the " + what + ", on one line");
       }
       return secret;
     } catch (IOException e) {
@@ -99,11 +101,11 @@ final class MailSection {
 
   private static String pages(YamlSection mail, String usual) {
     String advice =
-        "give the address at which buyers open the pages, such as https://tickets.example";
+        "specify the URL at which buyers open the pages, such as https://tickets.example";
     String text = usual.isEmpty() ? needed(mail, "pages", advice) : mail.text("pages", usual);
     String origin = UrlInput.origin(text);
     if (origin == null) {
-      throw mail.wrong("pages", "is no such address: " + advice);
+      throw mail.wrong("pages", "is not a valid URL: " + advice);
     }
     return origin;
   }

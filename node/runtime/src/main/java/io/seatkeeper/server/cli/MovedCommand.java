@@ -5,22 +5,21 @@ import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Lets a cluster go on whose data directories were moved. */
+/**
+ * Lets a cluster resume after its data directories were moved.
+ */
 @Command(
     name = "moved",
     mixinStandardHelpOptions = true,
     description = {
-      "Says that the whole cluster was stopped in order, and this node's data directory moved"
-          + " here.",
-      "Without that, a node whose directory was copied joins its cluster as a new one, since it may"
-          + " have forgotten sales. Give it on every node before the first one starts."
+      "Confirms that the whole cluster was shut down cleanly and this node's data directory was moved here.",
+      "Otherwise a node whose directory was copied rejoins its cluster as a new node, since it may be missing sales. Run it on every node before starting the first one."
     })
 final class MovedCommand extends AdminCommand.Order {
   @Option(
       names = "--put-back",
       description =
-          "Says instead that the disks of all nodes were put back to snapshots. What was sold since"
-              + " then is given up.")
+          "Confirms instead that the disks of all nodes were rolled back to snapshots. Sales made since then are lost.")
   private boolean putBack;
 
   @Override

@@ -22,10 +22,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A node in a process of its own: this program's {@code serve}, on the same Java and class path.
+ * A node in a child process: this program's {@code serve}, on the same Java and class path.
  *
- * <p>The child ends with its parent, however the parent ends: it stops when its standard input, a
- * pipe that the parent holds, comes to its end.
+ *
+ * <p>The child exits with its parent, however the parent ends: it stops at the end of its standard
+ * input, a pipe that the parent holds.
  */
 public final class NodeProcess implements ProcessSupervisor.Child {
   /** What {@code serve} prints, followed by its URL, when it answers. */
@@ -122,7 +123,7 @@ public final class NodeProcess implements ProcessSupervisor.Child {
     } catch (TimeoutException e) {
       node.kill();
       throw new IOException(
-          "The node did not answer within " + READY_MILLIS / 1000 + " s. " + node.lastWords(), e);
+          "The node did not respond within " + READY_MILLIS / 1000 + " s. " + node.lastWords(), e);
     } catch (InterruptedException e) {
       node.kill();
       throw e;
@@ -170,7 +171,7 @@ public final class NodeProcess implements ProcessSupervisor.Child {
     } catch (IOException _) {
       // The process has ended, which the next line says.
     }
-    ready.completeExceptionally(new IOException("the node has ended"));
+    ready.completeExceptionally(new IOException("the node has exited"));
   }
 
   /** Where it answers. */

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a node says at {@code /health/ready}.
+ * A node's response to {@code /health/ready}.
  *
  * @param ready whether other nodes can be stopped, as far as it is up to this one
  * @param reason why not, in a sentence; empty where it is ready or does not say

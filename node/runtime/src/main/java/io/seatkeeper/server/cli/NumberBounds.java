@@ -1,6 +1,8 @@
 package io.seatkeeper.server.cli;
 
-/** NumberBounds of numbers on the command line. */
+/**
+ * Range checks for numeric command-line options.
+ */
 public final class NumberBounds {
   private NumberBounds() {}
 

@@ -23,8 +23,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster as an operator's command sees it: what the nodes that answer say of themselves, and
- * what they know of those that do not.
+ * A cluster as an operator's command sees it: the status of the nodes that respond, and what they
+ * know of those that do not.
  *
  * @param nodes who answers; at least one
  * @param known what one of them knows of all; null where no build among them says it

@@ -7,7 +7,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** The section {@code payments} of a configuration file: who takes the buyers' money. */
+/**
+ * The section {@code payments} of a configuration file: the payment provider.
+ */
 final class PaymentSection {
   private static final String KEYS = "stripe-keys";
   private static final String STAND_IN = "stripe-stand-in";
@@ -31,7 +33,7 @@ final class PaymentSection {
     if (mode == Mode.LIVE && keys.mode() != Mode.LIVE) {
       throw payments.wrong(
           KEYS,
-          "names the keys of a sandbox, which takes no money. A live workspace needs live keys");
+          "names sandbox keys, which cannot take real payments. A live workspace needs live keys");
     }
     return StripeSettings.of(keys).answeredBy(standIn);
   }
@@ -47,7 +49,7 @@ final class PaymentSection {
     } catch (IOException e) {
       throw payments.wrong(KEYS, "names a file that cannot be read: " + e);
     } catch (IllegalArgumentException e) {
-      throw payments.wrong(KEYS, "names a file with a fault. " + e.getMessage());
+      throw payments.wrong(KEYS, "names an invalid file. " + e.getMessage());
     }
   }
 }

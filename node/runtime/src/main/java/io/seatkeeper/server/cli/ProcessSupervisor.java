@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a program running: starts it, and starts it again whenever it has ended, after a pause that
- * grows while it does not run for long.
+ * Keeps a program running: restarts it whenever it exits, with a backoff that grows while its runs
+ * are short.
  */
 public final class ProcessSupervisor implements AutoCloseable {
   private final Launcher launcher;

@@ -51,7 +51,7 @@ public record ProgramBuild(String classPath) {
     }
     throw new CommandException(
         ExitCode.USAGE,
-        path + " is no build: name " + JAR + " with its folder lib beside it, or their folder.");
+        path + " is not a build: specify " + JAR + " with its lib folder next to it, or the folder that contains both.");
   }
 
   /** What people call it. */

@@ -15,23 +15,24 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Founds a cluster anew from the disks that are left of one. */
+/**
+ * Bootstraps a new cluster from the surviving disks of an old one.
+ */
 @Command(
     name = "recover",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Founds a cluster anew from what is left of one whose majority of disks is lost for good.",
-      "Of each log it takes the copy that knows most. Without --accept-lost-sales it only says what"
-          + " there is, and changes nothing.",
-      "No node of the old cluster may run. This node's old files are put aside."
+      "Bootstraps a new cluster from the surviving disks of one that has permanently lost a majority of them.",
+      "Takes the most complete copy of each log. Without --accept-lost-sales it only reports what it found, and changes nothing.",
+      "All nodes of the old cluster must be stopped. This node's old files are set aside."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:founded",
-      "1:nothing was changed: --accept-lost-sales is missing, or a node of the cluster runs",
-      "2:the command was not called right",
-      "3:a directory cannot be used as it is; the line says why"
+      "1:nothing was changed: --accept-lost-sales is missing, or a node of the cluster is running",
+      "2:invalid usage",
+      "3:a directory is unusable; the message says why"
     })
 final class RecoverCommand extends AdminCommand.Order {
   private static final String ACCEPT = "--accept-lost-sales";
@@ -40,12 +41,12 @@ final class RecoverCommand extends AdminCommand.Order {
       names = "--from",
       paramLabel = "DIR",
       description =
-          "The data directory of another node that is left, or a copy of it. Name all there are.")
+          "The data directory of another surviving node, or a copy of it. Specify all that exist.")
   private List<Path> others = new ArrayList<>();
 
   @Option(
       names = ACCEPT,
-      description = "Founds it, and gives up what was sold and is only on the lost disks.")
+      description = "Bootstraps the cluster, giving up the sales that exist only on the lost disks.")
   private boolean accepted;
 
   @Override
@@ -57,7 +58,7 @@ final class RecoverCommand extends AdminCommand.Order {
             return accepted ? found(setup, recovery) : refuse();
           } catch (IOException e) {
             throw new CommandException(
-                ExitCode.BROKEN, "What is left cannot be read: " + e.getMessage(), e);
+                ExitCode.BROKEN, "The surviving data cannot be read: " + e.getMessage(), e);
           }
         });
   }
@@ -74,7 +75,7 @@ final class RecoverCommand extends AdminCommand.Order {
   private static int refuse() {
     throw new CommandException(
         ExitCode.NOT_VERIFIED,
-        "Nothing was changed. If no more disks can be saved, give the command again with "
+        "Nothing was changed. If no more disks can be recovered, run the command again with "
             + ACCEPT
             + ".");
   }

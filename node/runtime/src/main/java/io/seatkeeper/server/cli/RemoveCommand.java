@@ -3,23 +3,23 @@ package io.seatkeeper.server.cli;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Takes a node out of its cluster for good. */
+/**
+ * Permanently removes a node from its cluster.
+ */
 @Command(
     name = "remove",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Removes a node for good, while the others sell: its vote goes to one that has caught up and"
-          + " has none, if there is one.",
-      "Refused while the others would be no living majority. The node ends itself and is not taken"
-          + " in again; its machine can join with an empty directory."
+      "Permanently removes a node while sales continue. Its vote goes to a caught-up non-voter, if there is one.",
+      "Rejected if the remaining live nodes would not form a majority. The node exits and cannot rejoin; its machine can join with an empty directory."
     })
 final class RemoveCommand extends AdminCommand.Order {
   @Option(
       names = "--node",
       required = true,
       paramLabel = "NODE",
-      description = "Its name. Its id, where a lost node and its successor have one name.")
+      description = "The node's name, or its id if a lost node and its successor share a name.")
   private String node = "";
 
   @Override

@@ -3,29 +3,30 @@ package io.seatkeeper.server.cli;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Puts one node in the place of another. */
+/**
+ * Replaces one node with another.
+ */
 @Command(
     name = "replace",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Gives a node's votes to a new node and removes the old one for good, while the cluster"
-          + " sells.",
-      "Join the new node first, under a name of its own, and wait until it is ready."
+      "Gives a node's votes to a new node and permanently removes the old one, while sales continue.",
+      "Join the new node first, under its own name, and wait until it is ready."
     })
 final class ReplaceCommand extends AdminCommand.Order {
   @Option(
       names = "--node",
       required = true,
       paramLabel = "NODE",
-      description = "The name or id of the node that goes.")
+      description = "The name or id of the node to remove.")
   private String node = "";
 
   @Option(
       names = "--by",
       required = true,
       paramLabel = "NODE",
-      description = "The name of the node that takes its place.")
+      description = "The name of the node that replaces it.")
   private String heir = "";
 
   @Override

@@ -15,30 +15,29 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Begins a cluster with a backup. */
+/**
+ * Bootstraps a cluster from a backup.
+ */
 @Command(
     name = "restore",
     mixinStandardHelpOptions = true,
     description = {
-      "Makes the empty data directory the first node's of a new cluster that goes on from a"
-          + " backup.",
-      "What was sold after the backup is not in it. Refuses a backup that is not whole."
+      "Initialises an empty data directory from a backup, as the first node of a new cluster.",
+      "Sales made after the backup are not restored. Rejects an incomplete or damaged backup."
     })
 final class RestoreCommand extends AdminCommand.Order {
   @Option(
       names = "--from",
       required = true,
       paramLabel = "DIR",
-      description = "What 'admin backup' has made, or the folder to which nodes copy their logs.")
+      description = "A backup made by 'admin backup', or the continuous backup folder.")
   private @Nullable Path backup;
 
   @Option(
       names = "--until",
       paramLabel = "TIME",
       description =
-          "With such a folder: the moment to go back to, such as '2026-12-18 20:15:30'. It is in"
-              + " this machine's time zone unless +01:00, Z or Europe/Paris follows. (default: the"
-              + " newest)")
+          "With a continuous backup: the point in time to restore, such as '2026-12-18 20:15:30'. Uses this machine's time zone unless followed by a zone such as +01:00, Z or Europe/Paris (default: the latest).")
   private @Nullable String until;
 
   @Override
@@ -62,7 +61,7 @@ final class RestoreCommand extends AdminCommand.Order {
   private NodeIdentity restoreCopy(Path from, Path data) throws IOException {
     if (until != null) {
       throw new CommandException(
-          ExitCode.USAGE, from + " was made at one moment. Leave --until out to go back to that.");
+          ExitCode.USAGE, from + " is a backup of a single point in time. Omit --until to restore it.");
     }
     return ClusterBackup.restore(from, data);
   }

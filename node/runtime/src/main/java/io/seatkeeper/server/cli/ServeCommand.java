@@ -28,30 +28,28 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Runs a node. The first start on a data directory founds a workspace and tells its keys,"
-          + " once.",
-      "SIGTERM and Ctrl-C stop it in order: it answers what it has begun and closes its log.",
+      "Runs a node. The first start on a data directory creates a workspace and prints its keys, once.",
+      "SIGTERM and Ctrl-C shut it down gracefully: it completes the requests in progress and closes its log.",
       "Options override the configuration file, which docs/operators/configuration.md describes."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:stopped in order",
-      "2:a setting is wrong, or a port cannot be listened on",
-      "3:the data directory cannot be opened, the disk broke, or a certificate for other nodes is"
-          + " wrong",
-      "4:the log closed by itself, or has an entry that this build cannot apply",
+      "0:shut down gracefully",
+      "2:a setting is invalid, or a port cannot be bound",
+      "3:the data directory cannot be opened, the disk failed, or a peer certificate is invalid",
+      "4:the log closed unexpectedly, or has an entry that this build cannot apply",
       "5:the node made no progress",
       "6:the state differed from the log's checkpoint",
-      "7:as 6, and there is no other node to copy the state from: a person must decide"
+      "7:as 6, and there is no other node to copy the state from: an operator must decide"
     })
 public final class ServeCommand implements Callable<Integer> {
   @Option(
       names = "--data",
       paramLabel = "DIR",
-      description = "Where the node keeps everything (default: ./data).")
+      description = "The node's data directory (default: ./data).")
   private @Nullable Path data;
 
-  @Option(names = "--port", description = "Where it answers (default: 8080); 0 for any free port.")
+  @Option(names = "--port", description = "The HTTP port (default: 8080); 0 for any free port.")
   private @Nullable Integer port;
 
   @Option(
@@ -74,8 +72,7 @@ public final class ServeCommand implements Callable<Integer> {
   @Option(
       names = "--check",
       description =
-          "Reads the configuration and every file that it names, says what is wrong with them, and"
-              + " ends. Opens and changes nothing; the exit codes are those below.")
+          "Validates the configuration and every file that it names, reports errors, and exits. Opens and changes nothing; uses the exit codes below.")
   private boolean check;
 
   @Option(
@@ -88,7 +85,7 @@ public final class ServeCommand implements Callable<Integer> {
       names = "--pages",
       paramLabel = "FOLDER",
       hidden = true,
-      description = "Shows the pages as they are in this folder: for developers, who edit them.")
+      description = "Serves the pages from this folder, for developers who edit them.")
   private @Nullable Path pages;
 
   @Override
@@ -104,8 +101,7 @@ public final class ServeCommand implements Callable<Integer> {
         && (configuration.gateway() != null || !Files.isDirectory(pages.resolve("shop")))) {
       throw new CommandException(
           ExitCode.USAGE,
-          "--pages is for a node with data, and names the folder of the pages' sources:"
-              + " web/pages/src/main/resources/page.");
+          "--pages requires a data node, and must name the pages' source folder: web/pages/src/main/resources/page.");
     }
     configuration.logFormat().use(configuration.telemetry().node());
     requirePorts(configuration);
@@ -235,7 +231,7 @@ public final class ServeCommand implements Callable<Integer> {
       closing.run();
       return fatalExit.exitCode();
     } catch (RuntimeException e) {
-      System.err.println("seatkeeper: the node did not close in order: " + e);
+      System.err.println("seatkeeper: the node did not shut down cleanly: " + e);
       return ExitCode.BROKEN;
     }
   }

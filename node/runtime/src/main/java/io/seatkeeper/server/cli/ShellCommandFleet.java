@@ -6,9 +6,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Nodes that something else keeps running, which a shell command of the operator's tells to run a
- * build: it finds the node's name in {@code SEATKEEPER_NODE}, the build in {@code
- * SEATKEEPER_BUILD}, stops the node in order and starts it.
+ * Nodes under an external supervisor, switched to a build by an operator's shell command. The
+ * command gets the node's name in {@code SEATKEEPER_NODE} and the build in {@code
+ * SEATKEEPER_BUILD}, stops the node gracefully and starts it again.
  */
 final class ShellCommandFleet implements ClusterUpgradeTarget.Fleet {
   private static final long MAX_SECONDS = 120;
@@ -41,10 +41,10 @@ final class ShellCommandFleet implements ClusterUpgradeTarget.Fleet {
     Process process = builder.start();
     try {
       if (!process.waitFor(MAX_SECONDS, TimeUnit.SECONDS)) {
-        throw new IOException("the command did not end within " + MAX_SECONDS + " s");
+        throw new IOException("the command did not finish within " + MAX_SECONDS + " s");
       }
       if (process.exitValue() != 0) {
-        throw new IOException("the command ended with " + process.exitValue());
+        throw new IOException("the command exited with " + process.exitValue());
       }
     } finally {
       process.destroyForcibly();

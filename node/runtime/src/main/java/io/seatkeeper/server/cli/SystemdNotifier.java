@@ -11,9 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells systemd how the process fares, by the protocol of {@code sd_notify}; nobody where nothing
- * listens for it. While the process is live, the watchdog hears of it twice in each of its
- * intervals; a process that is not, or hangs, is missed and started anew.
+ * Reports the process's status to systemd with the {@code sd_notify} protocol; does nothing if
+ * there is no listener. While the process is live it pings the watchdog twice per interval, so a
+ * process that is not live or hangs is restarted.
  */
 final class SystemdNotifier implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SystemdNotifier.class);
@@ -90,7 +90,7 @@ final class SystemdNotifier implements AutoCloseable {
     try {
       UnixDatagram.send(socket, message);
     } catch (IOException | RuntimeException | LinkageError e) {
-      LOG.warn("The service manager does not hear of this process: {}", e.toString());
+      LOG.warn("Could not notify the service manager: {}", e.toString());
     }
   }
 

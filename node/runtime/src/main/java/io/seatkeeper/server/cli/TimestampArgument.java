@@ -14,8 +14,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Parses and prints timestamps on the command line: a date, a time, and a zone where it is not
- * their own.
+ * Parses and prints timestamps on the command line: a date, a time, and a zone unless it is the
+ * local one.
  */
 final class TimestampArgument {
   private static final Pattern FORM =
@@ -39,7 +39,7 @@ final class TimestampArgument {
     Matcher form = FORM.matcher(text.strip());
     if (!form.matches()) {
       throw wrong(
-          text, "write it as 2026-12-18 20:15:30, with +01:00, Z or Europe/Paris behind it");
+          text, "write it as 2026-12-18 20:15:30, optionally followed by +01:00, Z or Europe/Paris");
     }
     try {
       ZoneId zone = form.group(3) == null ? own : ZoneId.of(form.group(3));
@@ -58,24 +58,24 @@ final class TimestampArgument {
   private static Instant instant(String text, LocalDateTime local, ZoneId zone) {
     List<ZoneOffset> offsets = zone.getRules().getValidOffsets(local);
     if (offsets.isEmpty()) {
-      throw wrong(text, "the clocks of " + zone + " were put forward over it");
+      throw wrong(text, "the clocks in " + zone + " went forward and skipped it");
     }
     if (offsets.size() > 1) {
       throw wrong(
           text,
-          "the clocks of "
+          "the clocks in "
               + zone
-              + " were put back, so it came twice; write "
+              + " went back, so it occurred twice; add "
               + offsets.get(0)
               + " or "
               + offsets.get(1)
-              + " behind it");
+              + " after it");
     }
     return local.toInstant(offsets.getFirst());
   }
 
   private static CommandException wrong(String text, String why) {
-    return new CommandException(ExitCode.USAGE, "'" + text + "' is no moment: " + why + ".");
+    return new CommandException(ExitCode.USAGE, "'" + text + "' is not a valid time: " + why + ".");
   }
 
   /** A moment in somebody's zone, and the same in UTC. */

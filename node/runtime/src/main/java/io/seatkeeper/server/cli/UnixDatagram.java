@@ -13,8 +13,8 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.VarHandle;
 
 /**
- * Sends to Unix datagram sockets, which Java does not: by the C library's {@code socket}, {@code
- * sendto} and {@code close}, with Linux' numbers for what they take.
+ * Sends to Unix datagram sockets, which Java does not support, through the C library's {@code
+ * socket}, {@code sendto} and {@code close} with Linux constants.
  */
 final class UnixDatagram {
   private static final int AF_UNIX = 1;
@@ -71,7 +71,7 @@ final class UnixDatagram {
     byte[] name = path.getBytes(UTF_8);
     boolean isAbstract = path.startsWith("@");
     if (name.length == 0 || name.length >= MAX_PATH_BYTES) {
-      throw new IOException("'" + path + "' is no path of a socket");
+      throw new IOException("'" + path + "' is not a valid socket path");
     }
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment state = arena.allocate(CALL_STATE);
@@ -87,7 +87,7 @@ final class UnixDatagram {
       MemorySegment.copy(bytes, 0, content, ValueLayout.JAVA_BYTE, 0, bytes.length);
       int descriptor = (int) SOCKET.invokeExact(state, AF_UNIX, SOCK_DGRAM_CLOEXEC, 0);
       if (descriptor < 0) {
-        throw new IOException("no socket: error " + (int) ERRNO_OF.get(state, 0L));
+        throw new IOException("cannot create a socket: error " + (int) ERRNO_OF.get(state, 0L));
       }
       long sent =
           (long)
@@ -102,7 +102,7 @@ final class UnixDatagram {
       int error = (int) ERRNO_OF.get(state, 0L);
       int _ = (int) CLOSE.invokeExact(state, descriptor);
       if (sent != bytes.length) {
-        throw new IOException("'" + path + "' does not take a message: error " + error);
+        throw new IOException("'" + path + "' did not accept the message: error " + error);
       }
     } catch (IOException | RuntimeException | Error e) {
       throw e;

@@ -27,26 +27,25 @@ import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Gives a running cluster's nodes another build, one by one. */
+/**
+ * Performs a rolling upgrade of a running cluster.
+ */
 @Command(
     name = "upgrade",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Gives the nodes of a running cluster another build, one by one, while it sells: each hands"
-          + " its leaderships over, stops in order, starts with the build and is watched; the next"
-          + " one comes when it has caught up.",
-      "When a node does not become ready in time, ends, or fails on more requests than it did and"
-          + " the others do, every node gets back what it had.",
-      "The behaviour version stays as it is, so that one can go back: see admin behaviour."
+      "Upgrades the nodes of a running cluster one by one while sales continue. Each node transfers its leaderships, shuts down gracefully, starts with the new build and is monitored; the next follows once it has caught up.",
+      "If a node does not become ready in time, exits, or fails more requests than it did before and than the others do, every node is rolled back.",
+      "The feature version is not changed, so that a rollback stays possible: see admin behaviour."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:every node runs the build",
-      "1:the build did not do, and every node runs again what it ran before",
-      "2:refused, or not called right: nothing was touched",
-      "3:not every node runs again what it ran before; the lines say why",
-      "4:every node runs the build, but --finish did not switch the behaviour version"
+      "1:the upgrade failed, and every node was rolled back",
+      "2:rejected, or invalid usage: nothing was changed",
+      "3:not every node was rolled back; the output says why",
+      "4:every node runs the build, but --finish did not switch the feature version"
     })
 final class UpgradeCommand implements Callable<Integer> {
   static final int NOT_SWITCHED = 4;
@@ -81,22 +80,21 @@ final class UpgradeCommand implements Callable<Integer> {
         required = true,
         paramLabel = "COMMAND",
         description =
-            "Run by /bin/sh to stop the node $$SEATKEEPER_NODE in order and start it with the build"
-                + " $$SEATKEEPER_BUILD.")
+            "Run by /bin/sh to stop the node $$SEATKEEPER_NODE gracefully and start it with the build $$SEATKEEPER_BUILD.")
     private String restart = "";
 
     @Option(
         names = "--previous",
         required = true,
         paramLabel = "BUILD",
-        description = "What the nodes run now, for the way back: $$SEATKEEPER_BUILD then.")
+        description = "The build that the nodes run now; passed as $$SEATKEEPER_BUILD in a rollback.")
     private String previous = "";
 
     @Option(
         names = "--node",
         required = true,
         paramLabel = "NAME=URL",
-        description = "Where each node answers HTTP; once for every node.")
+        description = "A node's HTTP URL; repeat for every node.")
     private Map<String, URI> urls = Map.of();
   }
 
@@ -104,15 +102,14 @@ final class UpgradeCommand implements Callable<Integer> {
       names = "--build",
       paramLabel = "JAR",
       description = {
-        "The build: seatkeeper-server.jar with its folder lib beside it, or their folder (default:"
-            + " this program). It must stay there, and be another file than what runs now."
+        "The build: seatkeeper-server.jar with its lib folder next to it, or the folder that contains both (default: this program). It must stay there, and must not be the file that is running now."
       })
   private @Nullable Path build;
 
   @Option(
       names = "--ready-seconds",
       defaultValue = "120",
-      description = "How long a node may take until it is ready again (default: ${DEFAULT-VALUE}).")
+      description = "How long a node may take to become ready again (default: ${DEFAULT-VALUE}).")
   private long readySeconds;
 
   @Option(
@@ -125,13 +122,13 @@ final class UpgradeCommand implements Callable<Integer> {
 
   @Option(
       names = "--finish",
-      description = "In the end also switches the behaviour version: there is no way back then.")
+      description = "Also switches the feature version at the end, after which no rollback is possible.")
   private boolean finish;
 
   @Option(
       names = "--json",
       paramLabel = "FILE",
-      description = "Writes what came of it for machines, as one JSON object.")
+      description = "Writes the result as one JSON object.")
   private @Nullable Path json;
 
   @Override
@@ -155,7 +152,7 @@ final class UpgradeCommand implements Callable<Integer> {
     List<LocalNode> nodes = LocalNode.in(folder);
     if (nodes.isEmpty()) {
       throw new CommandException(
-          ExitCode.USAGE, folder + " holds no cluster of 'seatkeeper cluster'.");
+          ExitCode.USAGE, folder + " does not contain a cluster created by 'seatkeeper cluster'.");
     }
     Map<String, URI> urls = new LinkedHashMap<>();
     nodes.forEach(node -> urls.put(node.name(), node.url()));
@@ -168,7 +165,7 @@ final class UpgradeCommand implements Callable<Integer> {
         ClusterSetup operator =
             new ClusterSetup(Configuration.read(nodes.getFirst().config()).node())) {
       if (lock == null) {
-        throw new CommandException(ExitCode.USAGE, "Another upgrade of " + folder + " runs.");
+        throw new CommandException(ExitCode.USAGE, "Another upgrade of " + folder + " is running.");
       }
       return upgrade(operator, urls, new FolderFleet(nodes), target);
     }
@@ -178,7 +175,7 @@ final class UpgradeCommand implements Callable<Integer> {
     NodeConfig node = Configuration.read(cluster.config).node();
     if (node.cluster() == null) {
       throw new CommandException(
-          ExitCode.USAGE, cluster.config + " has no section 'cluster': it names no cluster.");
+          ExitCode.USAGE, cluster.config + " has no section 'cluster'.");
     }
     try (ClusterSetup operator = new ClusterSetup(node)) {
       ShellCommandFleet fleet = new ShellCommandFleet(cluster.restart, cluster.previous);
@@ -210,15 +207,15 @@ final class UpgradeCommand implements Callable<Integer> {
         yield ExitCode.WELL;
       }
       case REFUSED ->
-          throw new CommandException(ExitCode.USAGE, "Nothing was touched. " + report.reason());
+          throw new CommandException(ExitCode.USAGE, "Nothing was changed. " + report.reason());
       case ROLLED_BACK ->
           throw new CommandException(
               ExitCode.NOT_VERIFIED,
-              "Rolled back: every node runs again what it ran before. " + report.reason());
+              "Rolled back: every node runs its previous build again. " + report.reason());
       case STUCK ->
           throw new CommandException(
               ExitCode.BROKEN,
-              "Not every node runs again what it ran before; see the lines above. "
+              "Not every node was rolled back; see the lines above. "
                   + report.reason());
     };
   }
@@ -231,10 +228,9 @@ final class UpgradeCommand implements Callable<Integer> {
     if (everyNode) {
       throw new CommandException(
           ExitCode.USAGE,
-          "Every node was told to run "
+          "Every node is already set to run "
               + target.words()
-              + " already. A newer build belongs in another folder: without the old one there is"
-              + " no way back.");
+              + ". Put a newer build in another folder: a rollback needs the old one.");
     }
   }
 
@@ -247,9 +243,9 @@ final class UpgradeCommand implements Callable<Integer> {
         throw new CommandException(
             ExitCode.USAGE,
             log.group()
-                + (" is at behaviour version " + needed)
-                + (", and " + target.words() + " knows none above " + knows.getAsInt())
-                + ": it could not read the log. Take a build that is not older.");
+                + (" is at feature version " + needed)
+                + (", but " + target.words() + " supports only up to " + knows.getAsInt())
+                + ": it could not read the log. Use a build that supports this version.");
       }
     }
   }
@@ -271,9 +267,9 @@ final class UpgradeCommand implements Callable<Integer> {
       if (finish) {
         throw new CommandException(
             NOT_SWITCHED,
-            "Every node runs the build, but not every shard's behaviour version was switched: "
+            "Every node runs the build, but not every shard's feature version was switched: "
                 + e.getMessage()
-                + " Then: seatkeeper admin behaviour --switch",
+                + " Then run: seatkeeper admin behaviour --switch",
             e);
       }
       System.out.println("The behaviour versions cannot be seen now: " + e.getMessage());

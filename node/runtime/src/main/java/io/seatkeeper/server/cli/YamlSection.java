@@ -25,9 +25,10 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 import org.snakeyaml.engine.v2.nodes.Tag;
 
 /**
- * A mapping in a YAML file whose every key must be taken by its reader.
+ * A mapping in a YAML file whose keys must all be consumed by its reader.
  *
- * <p>Each fault is a {@link CommandException} of one line with the file and the line in it.
+ *
+ * <p>Each error is a one-line {@link CommandException} with the file and line number.
  */
 public final class YamlSection {
   private final Path file;
@@ -104,7 +105,7 @@ public final class YamlSection {
       return otherwise;
     }
     if (!scalar.getTag().equals(Tag.STR)) {
-      throw fault(scalar, "'" + qualified(key) + "' must be a text. Put it in quotes");
+      throw fault(scalar, "'" + qualified(key) + "' must be a string. Put it in quotes");
     }
     return scalar.getValue();
   }
@@ -118,7 +119,7 @@ public final class YamlSection {
     try {
       return text.isEmpty() ? otherwise : HomeFolder.path(text);
     } catch (InvalidPathException e) {
-      throw wrong(key, "is no path: " + e.getReason());
+      throw wrong(key, "is not a valid path: " + e.getReason());
     }
   }
 
@@ -212,13 +213,13 @@ public final class YamlSection {
     if (value instanceof SequenceNode sequence) {
       for (Node item : sequence.getValue()) {
         if (!(item instanceof ScalarNode scalar)) {
-          throw fault(item, "'" + qualified(key) + "' must be a list of texts");
+          throw fault(item, "'" + qualified(key) + "' must be a list of strings");
         }
         texts.add(scalar.getValue());
       }
       return texts;
     }
-    throw fault(value, "'" + qualified(key) + "' must be a list of texts");
+    throw fault(value, "'" + qualified(key) + "' must be a list of strings");
   }
 
   /** Whether anything is set here. */
@@ -237,7 +238,7 @@ public final class YamlSection {
       if (!known.contains(entry.getKey())) {
         throw fault(
             entry.getValue().getKeyNode(),
-            "there is no setting '" + qualified(entry.getKey()) + "'. Known here: " + known());
+            "there is no setting '" + qualified(entry.getKey()) + "'. Valid settings here: " + known());
       }
     }
   }

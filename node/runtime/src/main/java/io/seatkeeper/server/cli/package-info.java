@@ -1,4 +1,6 @@
-/** The commands of {@code ./seatkeeper}, their configuration file and what they show. */
+/**
+ * The commands of {@code ./seatkeeper}, their configuration file and their output.
+ */
 @NullMarked
 package io.seatkeeper.server.cli;
 

@@ -27,7 +27,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The two ports of a certificate that the nodes get by themselves: open while one is wanted. */
+/**
+ * The two ports for a certificate that the nodes obtain automatically (ACME); open while one is
+ * configured.
+ */
 final class AcmeHttpsPorts implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AcmeHttpsPorts.class);
 
@@ -98,7 +101,7 @@ final class AcmeHttpsPorts implements AutoCloseable {
       fault = String.valueOf(e.getMessage());
     }
     if (!fault.isEmpty() && !fault.equals(before)) {
-      LOG.warn("HTTPS for {} waits: {}", name, fault);
+      LOG.warn("HTTPS for {} is not available yet: {}", name, fault);
     }
     renewer.portsSay(fault);
   }

@@ -9,8 +9,8 @@ import io.vertx.core.net.HostAndPort;
 import java.util.Set;
 
 /**
- * Sends browsers that open a page over plain HTTP to the same page over HTTPS. Programs, and those
- * that a proxy has sent, are answered where they are.
+ * Redirects browsers that open a page over plain HTTP to HTTPS. Programs and proxied requests are
+ * served without a redirect.
  *
  * @param port where the node speaks HTTPS
  * @param pages answers all others

@@ -21,8 +21,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Sizes the idempotency cache of each shard that this node leads, from its configuration or heap:
- * at its start, and whenever it is elected later. Once for each leadership, so that nodes whose
- * configurations differ do not overrule each other in between.
+ * at startup, and whenever it is elected later. Runs once per leadership, so that nodes with
+ * different configurations do not keep overriding each other.
  */
 final class IdempotencySizingTask implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(IdempotencySizingTask.class);
@@ -64,9 +64,9 @@ final class IdempotencySizingTask implements AutoCloseable {
           settled.put(shard.name(), leadership);
         }
       } catch (ExecutionException e) {
-        LOG.info("{} is told later what to remember: {}", shard.name(), e.getMessage());
+        LOG.info("Could not configure the idempotency cache of {}; will retry: {}", shard.name(), e.getMessage());
       } catch (RuntimeException e) {
-        LOG.warn("{} is told later what to remember", shard.name(), e);
+        LOG.warn("Could not configure the idempotency cache of {}; will retry", shard.name(), e);
       }
     }
   }
@@ -90,9 +90,9 @@ final class IdempotencySizingTask implements AutoCloseable {
             .get()
             .outcome();
     if (outcome instanceof Refused) {
-      LOG.warn("{} does not take what it is to remember: {}", shard.name(), outcome);
+      LOG.warn("{} rejected its idempotency cache settings: {}", shard.name(), outcome);
     } else {
-      LOG.info("{} remembers up to {} outcomes to answer retries", shard.name(), outcomes);
+      LOG.info("The idempotency cache of {} holds up to {} outcomes", shard.name(), outcomes);
     }
     return mayBeLarge;
   }

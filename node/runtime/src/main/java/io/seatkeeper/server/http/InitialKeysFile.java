@@ -12,10 +12,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The file in a data directory that keeps a first workspace's keys until somebody was told them.
+ * The file in a data directory that keeps the first workspace's keys until they have been shown.
  *
- * <p>The log has only digests of them: a node that dies between founding the workspace and saying
- * its keys tells them at its next start.
+ *
+ * <p>The log has only their digests. A node that dies between creating the workspace and showing
+ * its keys shows them at its next start.
  */
 final class InitialKeysFile {
   private static final String NAME = "keys.untold";

@@ -21,7 +21,7 @@ public final class LocalUrl {
     try {
       return new URI("http", null, reached, port, "/", null, null);
     } catch (URISyntaxException e) {
-      throw new IOException(host + " is no host: " + e.getReason(), e);
+      throw new IOException(host + " is not a valid host: " + e.getReason(), e);
     }
   }
 }

@@ -21,8 +21,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the initial entries into the logs that a starting node leads: a first workspace, how
- * shards number events. Everything may be written again.
+ * Writes the initial entries into the logs that a starting node leads: the first workspace, and
+ * the shards' event numbering. Every entry is safe to repeat.
  */
 final class LogBootstrap {
   private static final int TOKEN_SECRET_BYTES = 32;
@@ -113,7 +113,7 @@ final class LogBootstrap {
     Outcome outcome = outcome(shard, command);
     if (outcome instanceof Refused) {
       throw new IllegalStateException(
-          "The shard refuses a " + command.getClass().getSimpleName() + ": " + outcome);
+          "The shard rejected a " + command.getClass().getSimpleName() + ": " + outcome);
     }
   }
 

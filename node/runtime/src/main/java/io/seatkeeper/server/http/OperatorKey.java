@@ -16,11 +16,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The secret key of whoever runs a node: in a file of its data directory while it runs, new at each
- * start, and of use with this node only.
+ * The secret key of a node's operator: kept in a file in the data directory while the node runs,
+ * regenerated at each start, and valid only on this node.
  *
- * <p>It gives a way back to operators whose keys were lost, or revoked by a thief. Whoever can read
- * the data directory can read everything anyway.
+ *
+ * <p>It restores access for operators whose keys were lost, or revoked by an attacker. Anyone who
+ * can read the data directory can read everything anyway.
  *
  * @param url where the node answers on this machine
  */
@@ -43,7 +44,7 @@ public record OperatorKey(URI url, String secretKey) {
     try {
       Files.deleteIfExists(dataDirectory.resolve(NAME));
     } catch (IOException e) {
-      LOG.warn("The operator's key stays in the data directory; it opens nothing", e);
+      LOG.warn("Could not delete the operator's key from the data directory; it is no longer valid", e);
     }
   }
 
@@ -56,7 +57,7 @@ public record OperatorKey(URI url, String secretKey) {
   public static OperatorKey read(Path dataDirectory) throws IOException {
     List<String> lines = Files.readAllLines(dataDirectory.resolve(NAME), UTF_8);
     if (lines.size() < 2) {
-      throw new IOException(dataDirectory.resolve(NAME) + " is cut short; start the node again");
+      throw new IOException(dataDirectory.resolve(NAME) + " is truncated; restart the node");
     }
     return new OperatorKey(URI.create(lines.get(0)), lines.get(1));
   }

@@ -1,7 +1,8 @@
 package io.seatkeeper.server.http;
 
 /**
- * How many outcomes of changing requests a shard remembers, and for how long, to answer retries.
+ * The size and retention time of a shard's idempotency cache, which holds the outcomes of write
+ * requests for retries.
  *
  * @param outcomes remembered at most; {@link #AS_THE_HEAP_ALLOWS} where nobody says it
  * @param windowMillis how long each is remembered, in log time
@@ -35,7 +36,7 @@ public record RetryMemory(int outcomes, long windowMillis) {
 
   public RetryMemory {
     if (outcomes < 0 || outcomes > MOST_OUTCOMES || windowMillis < SHORTEST_WINDOW_MILLIS) {
-      throw new IllegalArgumentException("a memory for retries that cannot be");
+      throw new IllegalArgumentException("invalid idempotency cache limits");
     }
   }
 

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a node runs.
+ * A node's runtime configuration.
  *
  * @param node its log and data directory
  * @param host the address it listens on

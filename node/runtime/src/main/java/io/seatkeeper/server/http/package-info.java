@@ -1,4 +1,6 @@
-/** The node as one running thing: wires log, API and HTTP server, starts and stops them. */
+/**
+ * The running node: wires log, API and HTTP server together, and starts and stops them.
+ */
 @NullMarked
 package io.seatkeeper.server.http;
 

@@ -12,11 +12,13 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Gives the nodes of a running cluster another build, one after the other, and gives them back what
- * they had when one of them does not become ready with it or fails more than it should.
+ * Upgrades the nodes of a running cluster one at a time, and rolls them back if one does not
+ * become ready or fails too many requests.
  *
- * <p>Who follows goes first, who leads last, each once it leads nothing any more; the next one only
- * when the last one has caught up and the cluster could spare another. Every wait ends.
+ *
+ * <p>Followers go first and leaders last, each once it no longer leads anything. The next node
+ * follows only when the previous one has caught up and the cluster can spare another. Every wait
+ * has a timeout.
  */
 public final class RollingUpgrade {
   private static final long HAND_OVER_MILLIS = 30_000;
@@ -136,7 +138,7 @@ public final class RollingUpgrade {
             Locale.ROOT, "%s: ready again after %.1f s, watching it", node, awayMillis / 1000.0));
     wrong = awaitWell();
     if (!wrong.isEmpty()) {
-      throw new NodeFailedException("The cluster is not well with " + node + ": " + wrong);
+      throw new NodeFailedException("The cluster is unhealthy after upgrading " + node + ": " + wrong);
     }
     Map<String, RequestCounts> watched = watch(target.nodes());
     RequestCounts own = Objects.requireNonNull(watched.remove(node));
@@ -204,11 +206,11 @@ public final class RollingUpgrade {
       target.install(node, build);
     } catch (IOException e) {
       String reason =
-          node + " cannot be given " + target.words(build) + ": " + e.getMessage() + ".";
+          node + " cannot be switched to " + target.words(build) + ": " + e.getMessage() + ".";
       if (isStillUp(node, startSeconds)) {
         endDrain(node);
         touched.remove(node);
-        reason += " It was not stopped and runs on.";
+        reason += " It was not stopped and is still running.";
       }
       throw new NodeFailedException(reason);
     }
@@ -222,7 +224,7 @@ public final class RollingUpgrade {
                 node,
                 options.readyMillis() / 1000.0,
                 target.words(build),
-                words.isEmpty() ? "" : " It said last: " + words));
+                words.isEmpty() ? "" : " Last output: " + words));
       }
       target.pause(LOOK_MILLIS);
     }
@@ -268,7 +270,7 @@ public final class RollingUpgrade {
       RequestCounts to = Objects.requireNonNull(last.get(node));
       if (from.startSeconds() != to.startSeconds()) {
         throw new NodeFailedException(
-            node + " ended while it was watched. It said last: " + target.lastWords(node));
+            node + " exited while it was being monitored. Last output: " + target.lastWords(node));
       }
       watched.put(node, to.since(from));
     }
@@ -284,7 +286,7 @@ public final class RollingUpgrade {
       while (some.isEmpty()) {
         if (target.clockMillis() > untilMillis) {
           throw new NodeFailedException(
-              node + " does not show its figures. It said last: " + target.lastWords(node));
+              node + " does not serve its metrics. Last output: " + target.lastWords(node));
         }
         target.pause(LOOK_MILLIS);
         some = target.figures(node);

@@ -5,7 +5,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 
 /**
- * What came of an upgrade.
+ * The result of an upgrade.
  *
  * @param reason why not all nodes run the build; empty when they do
  * @param build what they were to run

@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** The cluster that is upgraded: what an operator sees of it and does to it. */
+/**
+ * The cluster being upgraded: the status that an operator can read and the actions they can take.
+ */
 public interface UpgradeTarget {
   /** The nodes' names, in order. */
   List<String> nodes();

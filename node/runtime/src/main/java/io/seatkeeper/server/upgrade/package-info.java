@@ -1,6 +1,6 @@
 /**
- * A rolling upgrade: a running cluster's nodes are given another build one by one, and the one that
- * they had when the new one does not do.
+ * Rolling upgrades: a running cluster's nodes get a new build one by one, and are rolled back if
+ * it fails.
  */
 @NullMarked
 package io.seatkeeper.server.upgrade;
