@@ -11,7 +11,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The JSON schemas of request bodies and answers, made of their records. */
+/**
+ * JSON schemas of request and response bodies, derived from their records.
+ */
 public final class BodySchemas {
   static final String REFERENCE = "#/components/schemas/";
 
@@ -31,7 +33,7 @@ public final class BodySchemas {
         .forEach(
             type -> {
               if (schemas.put(name(type), schema(type.asSubclass(Record.class))) != null) {
-                throw new IllegalStateException("two records are called " + name(type));
+                throw new IllegalStateException("two records are named " + name(type));
               }
             });
     return schemas;

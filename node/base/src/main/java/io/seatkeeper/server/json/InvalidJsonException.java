@@ -1,6 +1,8 @@
 package io.seatkeeper.server.json;
 
-/** A body that is not what its endpoint takes. Carries no stack trace: it is an answer. */
+/**
+ * A request body that its endpoint does not accept. Has no stack trace: it becomes a response.
+ */
 public final class InvalidJsonException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

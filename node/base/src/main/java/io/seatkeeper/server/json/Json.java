@@ -9,7 +9,9 @@ import io.avaje.jsonb.Jsonb;
 import java.io.ByteArrayOutputStream;
 import java.util.function.Consumer;
 
-/** The one set of generated JSON codecs, configured strictly where nothing else is said. */
+/**
+ * The shared set of generated JSON codecs, strict by default.
+ */
 public final class Json {
   private static final Jsonb JSONB =
       Jsonb.builder()

@@ -5,7 +5,7 @@ import io.avaje.jsonb.JsonType;
 import io.seatkeeper.server.json.InvalidJsonException.Kind;
 
 /**
- * Reads bodies of one kind: first holds them to the record's {@link JsonShape}, then makes the
+ * Reads bodies of one type: validates them against the record's {@link JsonShape}, then builds the
  * record.
  */
 public final class JsonBody<T extends Record> {
@@ -43,7 +43,7 @@ public final class JsonBody<T extends Record> {
       throw new IllegalArgumentException(record + " is not public", e);
     } catch (JsonException | IllegalStateException e) {
       throw new InvalidJsonException(
-          Kind.JSON_MALFORMED, "", "The body cannot be read: " + e.getMessage() + ". Correct it.");
+          Kind.JSON_MALFORMED, "", "The body cannot be parsed: " + e.getMessage() + ". Correct it.");
     }
   }
 }

@@ -7,7 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The expected structure of a JSON value; read once from the record it becomes. */
+/**
+ * The expected structure of a JSON value, derived once from its target record.
+ */
 public sealed interface JsonShape {
 
   /**
@@ -109,7 +111,7 @@ public sealed interface JsonShape {
           ? fields
           : new TextOrFields(new Text(1, shorthand.most(), List.of()), fields);
     }
-    throw new IllegalArgumentException("a request cannot carry a " + type);
+    throw new IllegalArgumentException("unsupported type in a request: " + type);
   }
 
   private static Text text(@Nullable FieldLimits fieldLimits) {

@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.server.json.InvalidJsonException.Kind;
 
-/** Walks over the tokens of a JSON document (RFC 8259) in UTF-8, one byte at a time. */
+/**
+ * Tokenises a UTF-8 JSON document (RFC 8259), one byte at a time.
+ */
 final class JsonTokenizer {
   private final byte[] json;
   private int position;
@@ -51,7 +53,7 @@ final class JsonTokenizer {
   int next() {
     int next = peek();
     if (next < 0) {
-      throw malformed("ends too early");
+      throw malformed("ends unexpectedly");
     }
     position++;
     return next;
@@ -73,7 +75,7 @@ final class JsonTokenizer {
     int here = next();
     if (here != ',' && here != closing) {
       position--;
-      throw malformed("has neither a comma nor " + (char) closing);
+      throw malformed("is missing a comma or " + (char) closing);
     }
     return here;
   }
@@ -81,7 +83,7 @@ final class JsonTokenizer {
   void colon() {
     skipSpace();
     if (peek() != ':') {
-      throw malformed("lacks a colon");
+      throw malformed("is missing a colon");
     }
     position++;
     skipSpace();
@@ -91,13 +93,13 @@ final class JsonTokenizer {
   String name() {
     skipSpace();
     if (peek() != '"') {
-      throw malformed("lacks a field's name in quotes");
+      throw malformed("is missing a quoted field name");
     }
     int start = position;
     skipString();
     for (int index = start; index < position; index++) {
       if (json[index] == '\\') {
-        throw malformed("has an escape in a field's name");
+        throw malformed("has an escape sequence in a field name");
       }
     }
     return decode(start);
@@ -150,11 +152,11 @@ final class JsonTokenizer {
     }
     int digits = position - start;
     if (digits == 0 || (digits > 1 && json[start] == '0')) {
-      throw malformed("has no proper number");
+      throw malformed("has an invalid number");
     }
     if (peek() == '.' || peek() == 'e' || peek() == 'E') {
       throw new TextFault(
-          Kind.TYPE_WRONG, "The value here must be a whole number, without a point or exponent.");
+          Kind.TYPE_WRONG, "The value here must be a whole number, without a decimal point or exponent.");
     }
     long value = negative ? -magnitude : magnitude;
     return fits && value >= least && value <= most;
@@ -182,13 +184,13 @@ final class JsonTokenizer {
       }
       boolean low = unit >= 0xDC00 && unit <= 0xDFFF;
       if (low != (highSurrogate != 0)) {
-        throw malformed("has half a surrogate pair");
+        throw malformed("has an unpaired surrogate");
       }
       highSurrogate = unit >= 0xD800 && unit <= 0xDBFF ? unit : 0;
       length += here >= 0x80 ? 0 : 1;
     }
     if (highSurrogate != 0) {
-      throw malformed("has half a surrogate pair");
+      throw malformed("has an unpaired surrogate");
     }
     return length;
   }
@@ -198,7 +200,7 @@ final class JsonTokenizer {
     return switch (kind) {
       case '"', '\\', '/', 'b', 'f', 'n', 'r', 't' -> kind;
       case 'u' -> escapedUnit();
-      default -> throw malformed("has an escape that is none");
+      default -> throw malformed("has an invalid escape sequence");
     };
   }
 
@@ -207,7 +209,7 @@ final class JsonTokenizer {
     for (int digit = 0; digit < 4; digit++) {
       int value = Character.digit(next(), 16);
       if (value < 0) {
-        throw malformed("has an escape that is none");
+        throw malformed("has an invalid escape sequence");
       }
       unit = unit << 4 | value;
     }

@@ -19,8 +19,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Validates a body against its shape in one pass over its bytes, before it is parsed.
  *
- * <p>The depth it goes to is the shape's own: what the shape does not name is refused where it
- * begins, so no body makes it go deeper.
+ *
+ * <p>The shape limits the depth: anything it does not define is rejected at its first byte, so no
+ * body can force deeper recursion.
  */
 public final class JsonValidator {
   private static final int DEEPEST = 16;
@@ -51,7 +52,7 @@ public final class JsonValidator {
       validator.text.skipSpace();
       if (!validator.text.atEnd()) {
         throw validator.text.fault(
-            Kind.TRAILING_CONTENT, "Something follows the JSON document. Send one document only.");
+            Kind.TRAILING_CONTENT, "There is trailing content after the JSON document. Send one document only.");
       }
     } catch (JsonTokenizer.TextFault fault) {
       throw validator.fault(fault.kind(), fault.sentence());
@@ -107,7 +108,7 @@ public final class JsonValidator {
     enter(name);
     if (index < 0) {
       throw fault(
-          Kind.FIELD_UNKNOWN, "There is no field " + shorten(name) + " here. Remove or rename it.");
+          Kind.FIELD_UNKNOWN, "Unknown field " + shorten(name) + ". Remove or rename it.");
     }
     long bit = 1L << index;
     if ((seen & bit) != 0) {
@@ -137,14 +138,14 @@ public final class JsonValidator {
     Set<String> seen = new HashSet<>();
     do {
       if (seen.size() == shape.most()) {
-        throw fault(Kind.OUT_OF_RANGE, "At most " + shape.most() + " names go here.");
+        throw fault(Kind.OUT_OF_RANGE, "At most " + shape.most() + " names are allowed here.");
       }
       text.skipSpace();
       String name = text.name();
       enter(name);
       if (!PAIR_NAME.matcher(name).matches()) {
         throw fault(
-            Kind.OUT_OF_RANGE, "A name here has 1 to 40 of A to Z, a to z, digits, dots, _ and -.");
+            Kind.OUT_OF_RANGE, "A name here must have 1 to 40 characters: A to Z, a to z, digits, dots, _ and -.");
       }
       if (!seen.add(name)) {
         throw fault(Kind.FIELD_REPEATED, "This name is given twice. Give each name once.");
@@ -168,7 +169,7 @@ public final class JsonValidator {
         enter(items);
         if (items == shape.read()) {
           leave();
-          throw fault(Kind.OUT_OF_RANGE, "At most " + shape.most() + " items go here.");
+          throw fault(Kind.OUT_OF_RANGE, "At most " + shape.most() + " items are allowed here.");
         }
         value(shape.item());
         leave();
@@ -235,7 +236,7 @@ public final class JsonValidator {
           default -> "";
         };
     return found.isEmpty()
-        ? fault(Kind.JSON_MALFORMED, "This is no JSON at byte " + text.position() + ".")
+        ? fault(Kind.JSON_MALFORMED, "Invalid JSON at byte " + text.position() + ".")
         : fault(Kind.TYPE_WRONG, "The value here must be " + wanted + ", but is " + found + ".");
   }
 

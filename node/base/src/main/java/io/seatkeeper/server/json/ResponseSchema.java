@@ -6,8 +6,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a record that is a response body only: its description is made of the record, and of what
- * {@link ApiDoc} says of its components.
+ * Marks a record that is only used as a response body. Its schema is derived from the record and
+ * the {@link ApiDoc} annotations of its components.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)

@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The JSON schemas of responses. They have no bounds, and leave out what is null. */
+/**
+ * JSON schemas of responses. They have no limits and omit null values.
+ */
 final class ResponseSchemas {
   private ResponseSchemas() {}
 
@@ -90,7 +92,7 @@ final class ResponseSchemas {
     if (type == int.class || type == Integer.class || type == long.class || type == Long.class) {
       return "integer";
     }
-    throw new IllegalArgumentException("no answer has a " + type + " so far");
+    throw new IllegalArgumentException("the type " + type + " is not supported in responses yet");
   }
 
   private static void put(Map<String, Object> schema, String name, String value) {

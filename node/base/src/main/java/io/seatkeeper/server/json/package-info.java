@@ -1,5 +1,6 @@
 /**
- * Reads request bodies strictly and writes answers: nothing unknown, repeated or missing passes.
+ * Parses request bodies strictly and writes responses. Unknown, duplicate and missing fields are
+ * rejected.
  */
 @NullMarked
 package io.seatkeeper.server.json;

@@ -4,7 +4,8 @@ import io.avaje.jsonb.Json;
 import java.util.List;
 
 /**
- * What only a person can say of a seat list. The list sent again with the option answers it.
+ * A question about a seat list that only a person can answer, by sending the list again with the
+ * option set.
  *
  * @param code what is unclear, for programs
  * @param option the query parameter that answers

@@ -5,19 +5,21 @@ import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.ResponseSchema;
 import java.util.List;
 
-/** The beginning of a seat list as it was read, for people to look at. */
+/**
+ * A preview of the first rows of a seat list, as they were parsed.
+ */
 @Json
-@ResponseSchema("How the beginning of a seat list was read.")
+@ResponseSchema("A preview of how the first rows of a seat list were parsed.")
 public record ListSample(
-    @ApiDoc("What each column was taken for, in the words of `columns`; empty for nothing.")
+    @ApiDoc("The detected meaning of each column, using the values of `columns`; empty for none.")
         List<String> columns,
-    @ApiDoc("The first lines, headers included.") List<Line> lines) {
+    @ApiDoc("The first rows, including headers.") List<Line> lines) {
 
   /** A line, by the number that a spreadsheet has for it. */
   @Json
   public record Line(
-      @ApiDoc("The line, counted from 1.") int number,
-      @ApiDoc("The texts in it.") List<String> cells) {
+      @ApiDoc("The row number, starting at 1.") int number,
+      @ApiDoc("The text of each cell.") List<String> cells) {
     /** Keeps its own list. */
     public Line {
       cells = List.copyOf(cells);

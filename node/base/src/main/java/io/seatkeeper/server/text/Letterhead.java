@@ -4,7 +4,7 @@ import io.seatkeeper.core.command.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What says whose a list, a ticket or a mail is.
+ * The organiser's branding on a list, a ticket or an email.
  *
  * @param name of the house; empty where nobody has said it
  * @param logo the name of a JPEG or PNG picture; empty for none

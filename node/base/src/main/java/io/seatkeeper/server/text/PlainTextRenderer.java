@@ -2,7 +2,9 @@ package io.seatkeeper.server.text;
 
 import java.util.regex.Pattern;
 
-/** Renders an event's description without markup: calendars, feeds, shared links. */
+/**
+ * Renders an event's description without markup, for calendars, feeds and shared links.
+ */
 public final class PlainTextRenderer {
   private static final Pattern LINK =
       Pattern.compile("\\[([^\\]\\n]+)]\\(((?:https?://|mailto:)[^\\s)]+)\\)");

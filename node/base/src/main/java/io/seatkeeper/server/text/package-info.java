@@ -1,4 +1,6 @@
-/** Text as people read it, whatever the characters are. */
+/**
+ * Parsing, normalisation and rendering of human-readable text.
+ */
 @NullMarked
 package io.seatkeeper.server.text;
 

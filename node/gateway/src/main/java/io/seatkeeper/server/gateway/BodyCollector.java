@@ -15,9 +15,10 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * Takes a request's body in whole, so that it can be sent to another data node when one is lost.
+ * Buffers a whole request body, so that it can be resent to another data node if one is lost.
  *
- * <p>What it takes of the budget for all bodies is for {@link #release} to give back.
+ *
+ * <p>{@link #release} returns its share of the budget for all bodies.
  */
 final class BodyCollector {
   private static final Pattern DRAWING =

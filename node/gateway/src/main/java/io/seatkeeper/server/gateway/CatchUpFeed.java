@@ -3,8 +3,8 @@ package io.seatkeeper.server.gateway;
 import io.vertx.core.buffer.Buffer;
 
 /**
- * The feed that a data node sends to a single watcher: a whole map, or what they missed. Once they
- * know as much as those who share the event's feed they join them, and the data node has one less.
+ * The feed from a data node to a single watcher: a full map, or the changes they missed. Once
+ * caught up, the watcher moves to the event's shared feed, which saves the data node one stream.
  */
 final class CatchUpFeed {
   private final FeedMultiplexer feedMultiplexer;

@@ -5,7 +5,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A data node as a gateway sees it. */
+/**
+ * A gateway's view of a data node.
+ */
 final class DataNode {
   private final String address;
   private final String host;

@@ -8,7 +8,10 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The live feeds of one event loop: each event's comes once, for all who watch it there. */
+/**
+ * The live feeds of one event loop: one upstream feed per event, shared by all its watchers on
+ * that loop.
+ */
 final class FeedMultiplexer {
   private final TimeSource time;
   private final Vertx vertx;

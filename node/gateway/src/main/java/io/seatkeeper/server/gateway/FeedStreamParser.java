@@ -3,8 +3,8 @@ package io.seatkeeper.server.gateway;
 import io.vertx.core.buffer.Buffer;
 
 /**
- * Reads along in a live feed that comes in pieces: where its messages end, and up to which version
- * of the event it has told.
+ * Incrementally parses a chunked live feed to track message boundaries and the event version
+ * reached.
  */
 final class FeedStreamParser {
   /** What stands before the version that a new watcher has been told everything of. */

@@ -22,11 +22,12 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request on its way to a data node, and to another one where that is lost. Lives on the
+ * A request being forwarded to a data node, with failover if that node is lost. Confined to the
  * request's event loop.
  *
- * <p>What a data node may have carried out is sent to another one only when that has one effect all
- * the same: reads, what is idempotent by its method, and what has an idempotency key.
+ *
+ * <p>A request that may already have been executed is only retried on another node if it is
+ * idempotent: reads, idempotent methods, and requests with an idempotency key.
  */
 final class ForwardedRequest {
   private static final int MAX_ATTEMPTS = 3;
@@ -262,11 +263,10 @@ final class ForwardedRequest {
         uncertain
             ? Problem.of(
                 ProblemCode.OUTCOME_UNKNOWN,
-                "The data node was lost before it answered: the request may have been carried out,"
-                    + " or not. Ask again with the same idempotency key: it is carried out once.")
+                "The data node was lost before it responded, so the request may or may not have been executed. Retry with the same idempotency key: it will be executed only once.")
             : Problem.of(
                 ProblemCode.UNAVAILABLE,
-                "No data node answers this gateway now. Nothing was executed: ask again shortly.");
+                "This gateway cannot reach any data node. Nothing was executed: retry shortly.");
     ending.answered(problem.status());
     requestHandler.refuse(request, problem);
     end();

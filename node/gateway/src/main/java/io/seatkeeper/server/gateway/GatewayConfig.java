@@ -12,7 +12,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a gateway runs.
+ * The configuration of a gateway.
  *
  * @param host the address it listens on
  * @param port the port; 0 for any free one
@@ -53,7 +53,7 @@ public record GatewayConfig(
   public GatewayConfig {
     nodes = List.copyOf(nodes);
     if (nodes.isEmpty() || nodes.size() > MAX_NODES || answerMillis < 1 || watchers < 1) {
-      throw new IllegalArgumentException("a gateway that cannot work");
+      throw new IllegalArgumentException("invalid gateway configuration");
     }
   }
 

@@ -42,8 +42,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles a gateway's requests: its own health and meters are answered here, and what is too much
- * is refused here; everything else is forwarded.
+ * Handles a gateway's requests: serves its own health checks and metrics, rejects requests over
+ * its limits, and forwards everything else.
  */
 final class GatewayRequestHandler implements RequestListener {
   private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
@@ -213,7 +213,7 @@ final class GatewayRequestHandler implements RequestListener {
           request,
           Problem.of(
               ProblemCode.PATH_UNKNOWN,
-              "A gateway shows its meters on its plain port only. Ask there."));
+              "A gateway serves metrics only on its plain HTTP port. Use that port."));
       return;
     }
     vertx
@@ -232,8 +232,7 @@ final class GatewayRequestHandler implements RequestListener {
     if (draining) {
       throw Problem.of(
               ProblemCode.UNAVAILABLE,
-              "The gateway is shutting down. Nothing was executed: ask another one, or ask again"
-                  + " shortly.")
+              "The gateway is shutting down. Nothing was executed: use another gateway, or retry shortly.")
           .thrown();
     }
     if (!METHODS.contains(request.method())) {
@@ -281,7 +280,7 @@ final class GatewayRequestHandler implements RequestListener {
     String methods = METHODS.stream().map(HttpMethod::name).collect(Collectors.joining(", "));
     return Problem.of(
             ProblemCode.METHOD_NOT_ALLOWED,
-            "Nothing here takes this method. Use one of: " + methods + ".")
+            "This method is not supported. Use one of: " + methods + ".")
         .allowing(methods);
   }
 

@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A process without data: it takes requests, and data nodes answer them. Nothing of it must
- * survive, and there may be any number.
+ * A stateless process that accepts requests and forwards them to data nodes. It persists nothing,
+ * and any number can run.
  */
 public final class GatewayServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(GatewayServer.class);
@@ -108,7 +108,7 @@ public final class GatewayServer implements AutoCloseable {
       throw new IOException(String.valueOf(e.getMessage()), e);
     }
     if (certificates == null) {
-      LOG.warn("The gateway speaks PLAIN TEXT to the data nodes (gateway.plain-text)");
+      LOG.warn("The gateway connects to the data nodes in PLAIN TEXT (gateway.plain-text)");
     }
     PeerCertificates shown = null;
     try {

@@ -4,7 +4,9 @@ import io.seatkeeper.server.exchange.RequestAborter;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 
-/** A client that watches an event through this gateway. There are thousands: it keeps little. */
+/**
+ * A client watching an event through this gateway. There are thousands, so it keeps little state.
+ */
 final class GatewayWatcher {
   private final HttpServerRequest request;
   private final Runnable left;

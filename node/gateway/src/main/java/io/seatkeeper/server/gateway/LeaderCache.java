@@ -11,9 +11,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches which data node leads an event's shard, from recent responses. A change that goes there
- * saves the way between two nodes. Any other node takes it as well, so nothing depends on this
- * being right. Safe for concurrent use.
+ * Caches which data node leads an event's shard, from recent responses. Sending a write there
+ * saves a hop between nodes. Any other node accepts it too, so a stale entry is harmless. Safe for
+ * concurrent use.
  */
 final class LeaderCache {
   /** With so many requests under way a node is busy. It is less than a node lets in at first. */

@@ -5,7 +5,9 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
 
-/** The last messages of a feed, numbered as they came, with the event's version after each. */
+/**
+ * The latest messages of a feed, numbered in arrival order, with the event's version after each.
+ */
 final class RecentMessages {
   private static final int MOST = 512;
   private static final int MAX_BYTES = 1024 * 1024;

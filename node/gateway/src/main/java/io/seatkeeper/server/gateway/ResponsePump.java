@@ -6,8 +6,8 @@ import io.vertx.core.http.HttpServerResponse;
 import java.util.function.Consumer;
 
 /**
- * Passes an answer's body on as it comes, no faster than the caller reads. What still comes for a
- * caller who has left is dropped without a word: thousands leave at once.
+ * Streams a response body to the client with backpressure. Data for a disconnected client is
+ * dropped silently, because thousands disconnect at once.
  */
 final class ResponsePump {
   private final HttpClientResponse from;

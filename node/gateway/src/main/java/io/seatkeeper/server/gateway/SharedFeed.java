@@ -11,11 +11,12 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One event's feed, which a data node sends once for all who watch the event at one event loop.
+ * One event's feed, sent once by a data node for all its watchers on one event loop.
  *
- * <p>Its last messages are kept: for who joins, and for who reads slowly. Who is further behind
- * than that has to come back, and is never waited for. The more watch, the longer it pauses, so
- * that what is written each second stays bounded.
+ *
+ * <p>Recent messages are kept for new watchers and slow readers. A watcher that falls further
+ * behind must reconnect and is never waited for. The pause between writes grows with the number of
+ * watchers, which bounds the output per second.
  */
 final class SharedFeed {
   private static final long PAUSE_NANOS_AN_ONLOOKER = 50_000;

@@ -5,8 +5,8 @@ import io.vertx.core.http.HttpServerRequest;
 import java.util.regex.Pattern;
 
 /**
- * The classes of forwarded requests. They are counted apart and have connections of their own:
- * thousands watch where tens buy, and whoever holds seats does not wait behind those who want some.
+ * The classes of forwarded requests, each with its own count and connections: watchers far
+ * outnumber buyers, and buyers who hold seats must not wait behind those who do not yet.
  */
 enum TrafficClass {
   /** What is answered and over. */

@@ -1,4 +1,6 @@
-/** A process that keeps nothing: takes requests at the edge and has data nodes answer them. */
+/**
+ * The stateless gateway, which accepts requests at the edge and forwards them to data nodes.
+ */
 @NullMarked
 package io.seatkeeper.server.gateway;
 

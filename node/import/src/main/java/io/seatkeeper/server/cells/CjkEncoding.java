@@ -8,9 +8,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The encodings of two bytes a character in which spreadsheets save CSV in Japan, Korea and China.
- * Nearly any bytes can be read in them: a list makes sense in one if it has mostly common
- * characters, which each keeps in a range of its own.
+ * The double-byte encodings in which spreadsheets save CSV in Japan, Korea and China. Almost any
+ * bytes decode in them, so an encoding is plausible only if the result is mostly common
+ * characters, which each encoding keeps in its own range.
  */
 enum CjkEncoding {
   JAPANESE("windows-31j", 0x81, 0x98, 0x40),

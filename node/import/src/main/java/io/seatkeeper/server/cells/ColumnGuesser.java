@@ -9,7 +9,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** Proposes what the columns of a list without headers are, by what stands in them. */
+/**
+ * Infers the columns of a list without headers from their contents.
+ */
 public final class ColumnGuesser {
   private static final int TELLING_LINES = 400;
 

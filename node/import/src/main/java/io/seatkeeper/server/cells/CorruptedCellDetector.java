@@ -3,7 +3,9 @@ package io.seatkeeper.server.cells;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Finds what a spreadsheet has put in place of what somebody typed. */
+/**
+ * Detects cells in which a spreadsheet replaced the typed value with a date or an error.
+ */
 public final class CorruptedCellDetector {
   /** As in {@code #REF!}, {@code #N/A} or {@code #NAME?}. */
   private static final Pattern FAILED = Pattern.compile("#[\\p{Lu}/0]{2,12}[!?]?");
@@ -18,14 +20,14 @@ public final class CorruptedCellDetector {
    */
   public static @Nullable String told(String cell, String what, boolean hasRanges) {
     if (DateCorruptedRange.isOfWorkbook(cell) || (hasRanges && DateCorruptedRange.isOne(cell))) {
-      return "The spreadsheet has made a date of this line's "
+      return "The spreadsheet has turned this line's "
           + what
-          + ", such as 1-2. Format the column as text, and write it again.";
+          + " into a date, as it does with values such as 1-2. Format the column as text and enter the value again.";
     }
     return cell.startsWith("#") && FAILED.matcher(cell).matches()
         ? "The "
             + what
-            + " of this line is a formula that has failed. Correct it, or write its result."
+            + " in this line is a formula that has failed. Correct it, or enter its result."
         : null;
   }
 }

@@ -2,7 +2,10 @@ package io.seatkeeper.server.cells;
 
 import java.util.regex.Pattern;
 
-/** Finds the dates that a spreadsheet has made of ranges such as 1-12, as it saves them in CSV. */
+/**
+ * Detects ranges such as 1-12 that a spreadsheet converted to dates, in the form it saves them in
+ * CSV.
+ */
 public final class DateCorruptedRange {
   private static final String MONTH =
       "(?:jan|janv|jän|ene|gen|feb|fév|févr|fev|mar|mär|mrz|mars|mrt|apr|avr|abr|may|mai|mag|mei"

@@ -22,8 +22,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Finds the encodings besides UTF-8 in which a list makes sense: those whose words have the letters
- * of one language.
+ * Finds the plausible encodings of a list other than UTF-8: those in which its words use the
+ * letters of a single language.
  */
 public final class EncodingDetector {
   /** What Excel saves CSV as, where it does not save UTF-8. */

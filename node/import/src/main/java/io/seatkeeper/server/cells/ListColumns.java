@@ -11,7 +11,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Which column of a seat list has what, by its headers in English, German, French and so on. */
+/**
+ * Maps the columns of a seat list to their meanings, using headers in English, German, French and
+ * other languages.
+ */
 public final class ListColumns {
   /**
    * What headers mean that may mean something else, as far as no other column has that: a running

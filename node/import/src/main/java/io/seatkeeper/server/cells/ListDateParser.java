@@ -18,8 +18,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads the dates of a list as people and spreadsheets write them. Whether 1/2/2027 is in January
- * is told by the other dates of the list, or not at all.
+ * Parses the dates of a list as people and spreadsheets write them. Whether 1/2/2027 is in January
+ * is inferred from the list's other dates, and never guessed.
  */
 public final class ListDateParser {
   private static final Pattern TIME =
@@ -104,7 +104,7 @@ public final class ListDateParser {
       boolean isDay = isEnd && hour == 0 && number(time, 2) == 0 && time.group(4) == null;
       return day.plusDays(isDay ? 1 : 0).atTime(hour, number(time, 2)).atZone(its).toInstant();
     } catch (DateTimeException _) {
-      throw new NoDateException(cell, "is no date");
+      throw new NoDateException(cell, "is not a date");
     }
   }
 
@@ -125,7 +125,7 @@ public final class ListDateParser {
     boolean isClear =
         numbers.group(2).equals(".") || first == second || Math.max(first, second) > 12;
     if (!isClear && hasDayFirst == hasMonthFirst) {
-      throw new NoDateException(cell, "can have the day or the month first");
+      throw new NoDateException(cell, "could have either the day or the month first");
     }
     boolean isMonthFirst = isClear ? second > 12 : hasMonthFirst;
     return LocalDate.of(
@@ -144,7 +144,7 @@ public final class ListDateParser {
       }
     }
     if (month == 0 || numbers.size() != 2) {
-      throw new NoDateException(cell, "is no date with a day, a month and a year");
+      throw new NoDateException(cell, "is not a date with a day, a month and a year");
     }
     List<Integer> dayFirst = numbers.getFirst() > 31 ? numbers.reversed() : numbers;
     return LocalDate.of(year(dayFirst.getLast()), month, dayFirst.getFirst());

@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The meaning of the colours in a seating plan. Its key says so: a coloured cell with a text in it,
- * or an empty one with a text beside it. Other colours are called by their names.
+ * The meaning of the colours in a seating plan, taken from its legend: a coloured cell containing
+ * text, or an empty one with text beside it. Other colours are labelled with the colour's name.
  */
 public final class PlanColourLegend {
   /** The names of hues, each up to so many degrees of the colour wheel. */

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * A line of a plan in cells, with what each of its cells is.
+ * One row of a spreadsheet seating plan, with the kind of each cell.
  *
  * @param filled its cells with a text, from the left
  */

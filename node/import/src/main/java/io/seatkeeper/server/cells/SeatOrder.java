@@ -4,7 +4,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** The numbers of a row's seats as a list has them, and what their order tells. */
+/**
+ * The seat numbers of a row as listed, and the layout that their order implies.
+ */
 public final class SeatOrder {
   private static final int NO_NUMBER = -1;
   private static final int LONGEST_NUMBER = 6;

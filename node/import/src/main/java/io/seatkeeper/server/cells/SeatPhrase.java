@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cell that says where its seats are, as in "Stalls Row A Seat 1" or "Row A, 1-24".
+ * A cell that describes the location of its seats, such as "Stalls Row A Seat 1" or "Row A, 1-24".
  *
  * @param section empty where the cell has none
  * @param seats the rest, without the word for a seat

@@ -5,14 +5,16 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Names files that people bring instead of a list or a drawing, and says what to do with them. */
+/**
+ * Recognises uploaded files that are neither a seat list nor a drawing, and suggests what to do
+ * with them.
+ */
 public final class WrongFileDetector {
   /** So many bytes tell the kind. */
   public static final int TELLING_BYTES = 2_048;
 
   private static final String TRACE =
-      " Trace it on the drawing table of the box office, or bring the seats as a list in .xlsx or"
-          + " CSV.";
+      " Trace it on the drawing table of the box office, or upload the seats as a list in .xlsx or CSV.";
   private static final String SAVE = " Open it in a spreadsheet, and save it as .xlsx or CSV.";
 
   private record Kind(Pattern beginning, String told) {
@@ -34,7 +36,7 @@ public final class WrongFileDetector {
               "This is a picture, whose seats cannot be read. Save it as PNG or JPEG." + TRACE),
           new Kind(
               MARKUP + "<(?:html|table|!doctype html)",
-              "This is a web page (HTML), as some programs export it in place of a workbook."
+              "This is a web page (HTML), which some programs export instead of a workbook."
                   + SAVE),
           new Kind(
               MARKUP + "<(?:svg|!doctype svg)",
@@ -48,8 +50,7 @@ public final class WrongFileDetector {
   private static final Kind JSON =
       new Kind(
           "(?:\\xEF\\xBB\\xBF)?[\\s\\[]*\\{\\s*\"",
-          "This is JSON, and no table. Send a drawing with Content-Type: application/json, or bring"
-              + " the seats as a list in .xlsx or CSV.");
+          "This is JSON, not a table. Send a drawing with Content-Type: application/json, or upload the seats as a list in .xlsx or CSV.");
 
   private WrongFileDetector() {}
 

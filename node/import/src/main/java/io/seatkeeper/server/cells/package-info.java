@@ -1,4 +1,6 @@
-/** Understands what people write into the cells of a table: headers, seats, prices, plans. */
+/**
+ * Interprets the contents of spreadsheet cells: headers, seats, prices and seating plans.
+ */
 @NullMarked
 package io.seatkeeper.server.cells;
 

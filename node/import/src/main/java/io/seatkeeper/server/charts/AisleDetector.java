@@ -5,7 +5,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Finds where a row of seats is broken by aisles. */
+/**
+ * Finds the aisles that split a row of seats.
+ */
 final class AisleDetector {
   /** A gap this many times the row's usual one is an aisle. */
   private static final double AISLE_FACTOR = 1.75;

@@ -7,9 +7,8 @@ import com.fasterxml.jackson.core.util.JsonParserDelegate;
 import java.io.IOException;
 
 /**
- * A parser that ends in an exception when it would have to remember too many names of fields. It
- * keeps those of each object, to notice one that comes twice, until another object begins at the
- * same depth.
+ * A parser that throws when it would have to keep too many field names. To detect duplicates, it
+ * keeps each object's names until the next object starts at the same depth.
  */
 final class BoundedParser extends JsonParserDelegate {
   /** How much the names may take together, in characters: room for 100,000 short ones. */
@@ -38,7 +37,7 @@ final class BoundedParser extends JsonParserDelegate {
       names[depth] += more;
       all += more;
       if (all > MAX_NAMES) {
-        throw new StreamConstraintsException("too many names of fields", currentLocation());
+        throw new StreamConstraintsException("too many field names", currentLocation());
       }
     } else if (token != null && token.isStructStart()) {
       depth++;

@@ -8,10 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The bundled arena of 20,000 places, drawn by computation: a stage, standing and seated floor,
- * terraces with tables, two tiers with a ring of boxes between them, and places for wheelchairs.
+ * Generates the bundled arena with a capacity of 20,000: a stage, a standing and seated floor,
+ * terraces with tables, two tiers with a ring of boxes between them, and wheelchair spaces.
  *
- * <p>A drawing unit is five centimetres.
+ *
+ * <p>One drawing unit is five centimetres.
  */
 public final class DemoArena {
   private static final double SEAT_PITCH = 10;
@@ -48,7 +49,7 @@ public final class DemoArena {
     return switch (DrawingImporter.read(drawing())) {
       case Imported imported -> imported.venue();
       case Refused(List<ImportError> faults, _) ->
-          throw new IllegalStateException("the bundled arena has faults: " + faults);
+          throw new IllegalStateException("the bundled arena has import errors: " + faults);
     };
   }
 

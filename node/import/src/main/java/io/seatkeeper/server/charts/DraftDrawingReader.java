@@ -9,8 +9,7 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Reads what there is to say of a drawing that somebody is still at work on: what would keep it
- * from being sold from is no fault yet.
+ * Reads a draft drawing, tolerating problems that would only prevent selling from it.
  */
 public final class DraftDrawingReader {
   /** How many bytes a draft may have, unpacked. */
@@ -51,9 +50,9 @@ public final class DraftDrawingReader {
               "",
               "",
               ImportError.Code.TOO_LARGE,
-              "The drawing has more than the "
+              "The drawing is larger than the maximum of "
                   + (MAX_BYTES >> 20)
-                  + " MiB that a draft may have: leave out pictures, or split the venue."));
+                  + " MiB for a draft: remove pictures, or split the venue."));
     } catch (IOException e) {
       return refused(DrawingImporter.faultOf(e));
     }
@@ -69,8 +68,7 @@ public final class DraftDrawingReader {
             SeatkeeperReader.VERSION_FIELD,
             "",
             ImportError.Code.UNKNOWN_FORMAT,
-            "A draft is a drawing in Seatkeeper's own format, with \"seatkeeperDrawing\": 1. Import"
-                + " others with POST /v1/charts/{chart}, and read them back as such."));
+            "A draft must be a drawing in Seatkeeper's own format, with \"seatkeeperDrawing\": 1. Import other formats with POST /v1/charts/{chart}, then read them back in this format."));
   }
 
   private static long places(Drawing drawing) {

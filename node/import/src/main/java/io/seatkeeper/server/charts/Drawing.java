@@ -4,8 +4,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What all formats of drawings have in common, as read: nothing is checked yet, absent texts are
- * empty, absent numbers are {@code NaN}, lengths are drawing units.
+ * The format-independent model of a parsed drawing, not yet validated. Missing strings are empty,
+ * missing numbers are {@code NaN}, and lengths are in drawing units.
  */
 record Drawing(
     String name, List<DrawnCategory> categories, List<DrawnZone> zones, List<Floor> floors) {

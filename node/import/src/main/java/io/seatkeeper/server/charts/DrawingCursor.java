@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Walks through a drawing's JSON from value to value, skips what nobody asks for, and counts what
- * is kept, so that a drawing cannot fill the memory.
+ * Walks a drawing's JSON value by value, skips unused values and counts what is kept, so that a
+ * drawing cannot exhaust memory.
  *
- * <p>Callbacks stand on a value and read it or leave it: what they leave is skipped.
+ *
+ * <p>A callback is positioned on a value and may read it; a value that it does not read is
+ * skipped.
  */
 final class DrawingCursor {
   /** A callback that may read. */
@@ -32,7 +34,7 @@ final class DrawingCursor {
   /** Thrown when a drawing holds more than is read; the message is for who has sent it. */
   static final class TooManyException extends IOException {
     TooManyException(String limit) {
-      super("The drawing may have " + limit + " and has more: split the venue.");
+      super("The drawing exceeds the maximum of " + limit + ": split the venue.");
     }
   }
 
@@ -106,9 +108,9 @@ final class DrawingCursor {
       if (++elements > DrawingImporter.MAX_ELEMENTS) {
         throw new TooManyException(
             DrawingImporter.MAX_ELEMENTS
-                + " things in it, "
+                + " elements, "
                 + DrawingImporter.MAX_OBJECTS
-                + " of them objects,");
+                + " of them objects");
       }
       reader.read();
       parser.skipChildren();
@@ -165,7 +167,7 @@ final class DrawingCursor {
       case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> parser.getText();
       case VALUE_NULL -> "";
       default -> {
-        wrongType("a text");
+        wrongType("a string");
         yield "";
       }
     };
@@ -176,8 +178,7 @@ final class DrawingCursor {
     if (hasHalf(text)) {
       fault(
           ImportError.Code.BAD_JSON,
-          "The text here has half a character in it, an escape between \\ud800 and \\udfff without"
-              + " its other half: correct it.");
+          "The text here has an incomplete character, an escape between \\ud800 and \\udfff without its other half: correct it.");
     }
     return text;
   }

@@ -16,8 +16,8 @@ import java.nio.charset.Charset;
 import java.util.Arrays;
 
 /**
- * Makes text of a drawing's bytes, in the encoding that they show. Encodings of one byte a
- * character show none: what reads as French in one is Czech in another, so they are refused.
+ * Decodes a drawing's bytes in the encoding that they indicate. Single-byte encodings cannot be
+ * told apart (French in one reads as Czech in another), so they are rejected.
  */
 final class DrawingDecoder extends FilterReader {
   private static final int MARK = 0xFEFF;
@@ -58,7 +58,7 @@ final class DrawingDecoder extends FilterReader {
               charset.equals(UTF_8)
                   ? "The drawing is not in UTF-8 but most likely in Windows-1252, which Notepad"
                       + " calls ANSI. Save or export it again as UTF-8."
-                  : "The drawing is in UTF-16, and damaged. Save or export it again as UTF-8.");
+                  : "The drawing is in UTF-16 and is damaged. Save or export it again as UTF-8.");
       refused.initCause(e);
       throw refused;
     }

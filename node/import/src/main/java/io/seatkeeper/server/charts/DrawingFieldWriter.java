@@ -4,7 +4,9 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.seatkeeper.server.charts.Drawing.Position;
 import java.io.IOException;
 
-/** Writes the fields of Seatkeeper's own format, and leaves out those that say nothing. */
+/**
+ * Writes the fields of Seatkeeper's own format, omitting those that carry no information.
+ */
 final class DrawingFieldWriter {
   /** A callback that writes what stands inside. */
   @FunctionalInterface

@@ -27,11 +27,11 @@ import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a venue's drawing, Seatkeeper's own, a Seats.io drawing or a pretix seating plan, into a
- * {@link Venue}.
+ * Imports a drawing (Seatkeeper's own, a Seats.io drawing or a pretix seating plan) into a {@link
+ * Venue}.
  *
- * <p>What is wrong with a drawing is collected, not thrown. Time and memory are bounded by the
- * limits below, whatever the bytes are.
+ *
+ * <p>Errors are collected, not thrown. The limits below bound time and memory for any input.
  */
 public final class DrawingImporter {
   /** How many bytes a drawing may have: what 200,000 seats need with all that editors write. */
@@ -159,10 +159,7 @@ public final class DrawingImporter {
           "",
           "",
           ImportError.Code.UNKNOWN_FORMAT,
-          "The JSON is neither a drawing of Seatkeeper (an object with seatkeeperDrawing) nor of"
-              + " Seats.io (with subChart or subChartFloors), nor a pretix seating plan (with a"
-              + " list of zones): export it again from one of the three, or bring the seats as a"
-              + " list in .xlsx or CSV.");
+          "The JSON is not a Seatkeeper drawing (an object with seatkeeperDrawing), a Seats.io drawing (with subChart or subChartFloors) or a pretix seating plan (with a list of zones): export it again from one of the three, or upload the seats as a list in .xlsx or CSV.");
       return null;
     }
     try (JsonParser parser = parser(json.open())) {
@@ -186,7 +183,7 @@ public final class DrawingImporter {
     try (JsonParser parser = parser(json.open())) {
       JsonToken first = parser.nextToken();
       if (first == null) {
-        throw new JsonProcessingExceptionAt("There is nothing", parser.currentLocation());
+        throw new JsonProcessingExceptionAt("The file is empty", parser.currentLocation());
       }
       Format format = Format.UNKNOWN;
       if (first == JsonToken.START_OBJECT) {
@@ -203,7 +200,7 @@ public final class DrawingImporter {
 
   static void checkEnd(JsonParser parser) throws IOException {
     if (parser.nextToken() != null) {
-      throw new JsonProcessingExceptionAt("There is more after the end", parser.currentLocation());
+      throw new JsonProcessingExceptionAt("There is extra content after the end", parser.currentLocation());
     }
   }
 
@@ -237,9 +234,9 @@ public final class DrawingImporter {
               "",
               "",
               ImportError.Code.TOO_LARGE,
-              "The drawing has more than the "
+              "The drawing is larger than the maximum of "
                   + (MAX_BYTES >> 20)
-                  + " MiB that it may have: leave out embedded images, or split the venue.");
+                  + " MiB: remove embedded images, or split the venue.");
       case DrawingCursor.TooManyException tooMany ->
           new ImportError(
               "", "", ImportError.Code.TOO_MANY_OBJECTS, String.valueOf(tooMany.getMessage()));
@@ -256,14 +253,13 @@ public final class DrawingImporter {
                   + LONGEST_NUMBER
                   + " or a text of more than "
                   + LONGEST_TEXT
-                  + ", or tens of thousands of fields in an object: no drawing needs that, export"
-                  + " it again.");
+                  + ", or tens of thousands of fields in an object. No drawing needs that: export it again.");
       case JsonProcessingException syntax ->
           new ImportError(
               position(syntax.getLocation()),
               "",
               ImportError.Code.BAD_JSON,
-              "The drawing is not JSON at "
+              "The drawing is not valid JSON at "
                   + position(syntax.getLocation())
                   + ": "
                   + (syntax instanceof JsonProcessingExceptionAt
@@ -275,15 +271,14 @@ public final class DrawingImporter {
               "",
               "",
               ImportError.Code.BAD_JSON,
-              "The drawing is said to be compressed with gzip, and is not, or not whole. Send it"
-                  + " again, or uncompressed.");
+              "The drawing is declared as compressed with gzip, but is either not gzip or incomplete. Send it again, or send it uncompressed.");
       default -> new ImportError("", "", ImportError.Code.BAD_JSON, String.valueOf(e.getMessage()));
     };
   }
 
   private static String position(JsonLocation location) {
     return location == null
-        ? "an unknown place"
+        ? "an unknown position"
         : "line " + location.getLineNr() + ", column " + location.getColumnNr();
   }
 

@@ -15,8 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads one object of a drawing in Seatkeeper's own format. Its type may come after its other
- * fields, so all are kept until its end.
+ * Reads one object of a drawing in Seatkeeper's own format. The type may follow the other fields,
+ * so all fields are buffered until the object ends.
  */
 final class DrawingObjectReader {
   /** How many characters of JSON the drawing table may keep with a thing. */
@@ -62,7 +62,7 @@ final class DrawingObjectReader {
           place,
           names.name(),
           ImportError.Code.BAD_POSITION,
-          "This thing has no usable position: give it an x and a y, no farther than "
+          "This element has no usable position: give it an x and a y, no farther than "
               + (long) DrawingImporter.FARTHEST_COORDINATE
               + " from the origin.");
       return;
@@ -87,7 +87,7 @@ final class DrawingObjectReader {
               place,
               names.name(),
               type.isEmpty() ? ImportError.Code.MISSING_FIELD : ImportError.Code.WRONG_TYPE,
-              "This thing has no known type: make it a block, table, booth, area, shape or text.");
+              "This element has no known type: make it a block, table, booth, area, shape or text.");
     }
   }
 
@@ -133,9 +133,9 @@ final class DrawingObjectReader {
           at,
           "",
           ImportError.Code.BEYOND_LIMITS,
-          "The plan has more than the "
+          "The plan is longer than the maximum of "
               + LONGEST_PLAN
-              + " characters that it may have: leave it out, the seats are what counts.");
+              + " characters: remove it, since only the seats are needed.");
     }
   }
 

@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 
-/** Writes a drawing in Seats.io's format, in the order of the calls; lengths to a tenth. */
+/**
+ * Writes a drawing in Seats.io's format, in call order, with lengths to one decimal place.
+ */
 final class DrawingWriter {
   /** A callback that writes what stands inside. */
   @FunctionalInterface

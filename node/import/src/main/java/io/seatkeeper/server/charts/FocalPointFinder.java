@@ -6,8 +6,8 @@ import io.seatkeeper.server.charts.Drawing.Position;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the point that objects were measured from. A venue keeps only how far away each stands, in
- * whole tenths.
+ * Recovers the focal point from which objects were measured. A venue stores only each object's
+ * distance, in whole tenths.
  */
 final class FocalPointFinder {
   /** How exactly people set a point, in drawing units; the first that explains all is taken. */

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The fields that say where a thing of Seatkeeper's own format stands, how it is turned, and how
- * far it reaches. The corners of its outline are measured from where it stands.
+ * The position, rotation and extent of an element in Seatkeeper's own format. The corners of its
+ * outline are relative to its position.
  */
 final class GeometryFields {
   static final int ROUND_CORNERS = 32;

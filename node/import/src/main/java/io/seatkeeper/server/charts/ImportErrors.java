@@ -5,7 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Collects a bounded number of errors, and the notes, of one drawing's import. */
+/**
+ * Collects the notes and a limited number of errors from one drawing's import.
+ */
 final class ImportErrors {
   private final List<ImportError> faults = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
@@ -52,7 +54,7 @@ final class ImportErrors {
               "",
               "",
               ImportError.Code.MORE_FAULTS,
-              "There are " + more + " more faults: correct these first, then import again."));
+              "There are " + more + " more errors: correct these first, then import again."));
     }
     return all;
   }

@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What came of reading a drawing: a venue, or all that is wrong with the drawing. */
+/**
+ * The result of importing a drawing: a venue, or all of the drawing's errors.
+ */
 public sealed interface ImportResult {
   /**
    * The drawing is without fault.

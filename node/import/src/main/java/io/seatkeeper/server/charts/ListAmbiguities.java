@@ -15,7 +15,9 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds what the headers of a list leave open, by what stands below them. */
+/**
+ * Detects ambiguous headers in a list by examining the values below them.
+ */
 final class ListAmbiguities {
   private static final int TELLING_LINES = 1_000;
 
@@ -104,7 +106,7 @@ final class ListAmbiguities {
         List.of("row", "section"),
         isShort ? columns : columns.with(Column.SECTION, List.of(row)),
         "It is not clear whether " + named(row) + " has the row or the section.",
-        "It was taken for the row.");
+        "It was read as the row.");
   }
 
   /** Two columns that are called the same, and have not the same. */
@@ -121,8 +123,8 @@ final class ListAmbiguities {
             List.of(first, column),
             List.of(word, isSection ? "category" : "section", ""),
             isSection ? columns.with(called, List.of(column)) : columns,
-            "Both " + named(first) + " and " + named(column) + " may have the " + word + ".",
-            "The first was taken.");
+            "Both " + named(first) + " and " + named(column) + " could contain the " + word + ".",
+            "The first was used.");
       }
     }
     return null;
@@ -173,7 +175,7 @@ final class ListAmbiguities {
                     List.of(column),
                     List.of("section", ""),
                     columns.with(Column.SECTION, List.of(column)),
-                    "Seats are there twice, unless " + named(column) + " has their section.",
+                    "Some seats appear twice, unless " + named(column) + " has their section.",
                     "It was left out."))
         .findFirst()
         .orElse(null);
@@ -235,7 +237,7 @@ final class ListAmbiguities {
             "It is not clear whether "
                 + named(seat)
                 + " has the number of one seat or how many seats there are.",
-            "It was taken for one seat.");
+            "It was read as one seat.");
   }
 
   /** Prices that count from 1 are categories; categories that are called 45 and 30 are prices. */
@@ -269,6 +271,6 @@ final class ListAmbiguities {
         List.of("price", "category"),
         columns.with(isPrice ? Column.CATEGORY : Column.PRICE, List.of(at)),
         "It is not clear whether " + named(at) + " has prices or categories.",
-        "They were taken for " + (isPrice ? "prices." : "categories."));
+        "They were read as " + (isPrice ? "prices." : "categories."));
   }
 }

@@ -17,7 +17,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** The categories of a list or a plan, with their colours and what it says they cost. */
+/**
+ * The categories of a list or plan, with their colours and stated prices.
+ */
 final class ListCategories {
   private static final String ONLY_CATEGORY = "Seats";
   private static final Pattern BARE = Pattern.compile("\\d+([.,]\\d+)?");
@@ -107,7 +109,7 @@ final class ListCategories {
       errors.note(
           "The list has no categories: each "
               + (columns.has(Column.PRICE) ? "price" : "section")
-              + " is one.");
+              + " became a category.");
     }
     ExampleCollector mixed = new ExampleCollector();
     prices.forEach(
@@ -116,6 +118,6 @@ final class ListCategories {
             mixed.add(() -> ExampleCollector.cut(key));
           }
         });
-    mixed.note(errors::note, "These categories have several prices in the list, and get only one");
+    mixed.note(errors::note, "These categories have several prices in the list, but only one was used");
   }
 }

@@ -46,7 +46,7 @@ record ListHeaderRow(int header, ListColumns columns, boolean isChosen) {
     if (!options.columns().isEmpty()) {
       ListColumns chosen = ListColumns.chosen(options.columns());
       if (!chosen.hasSeats() && !chosen.has(Column.CAPACITY)) {
-        errors.add("", "", ImportError.Code.MISSING_FIELD, "Say which column has the seats.");
+        errors.add("", "", ImportError.Code.MISSING_FIELD, "Specify which column has the seats.");
         return null;
       }
       return new ListHeaderRow(header, chosen, true);
@@ -67,7 +67,7 @@ record ListHeaderRow(int header, ListColumns columns, boolean isChosen) {
             "",
             ImportError.Code.UNCLEAR,
             doubt.message()
-                + " Say what the columns have, as in columns="
+                + " Specify what the columns contain, as in columns="
                 + question.proposal()
                 + ", or write a clearer header.");
         return null;
@@ -95,18 +95,16 @@ record ListHeaderRow(int header, ListColumns columns, boolean isChosen) {
           "",
           "",
           ImportError.Code.MISSING_FIELD,
-          "This is a plan whose cells say only "
+          "This is a plan whose cells contain only "
               + String.join(" or ", marks)
-              + ", and not what that means. Write each seat's number into its cell, and leave the"
-              + " other cells empty.");
+              + ", with no explanation. Write each seat's number in its cell, and leave the other cells empty.");
       return null;
     }
     errors.add(
         lines.isEmpty() ? "" : "line " + lines.getFirst().number(),
         "",
         ImportError.Code.MISSING_FIELD,
-        "No line says what the columns are. Write headers such as Section, Row and Seat above the"
-            + " seats.");
+        "No header line was found for the columns. Write headers such as Section, Row and Seat above the seats.");
     if (!lines.isEmpty()) {
       errors.ask(withoutHeaders(lines, header));
     }

@@ -13,7 +13,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** Says what of a seat list was left out or guessed, and what became of its marks. */
+/**
+ * Reports which parts of a seat list were skipped or guessed, and how its seat markings were
+ * handled.
+ */
 final class ListImportNotes {
   private static final int COLUMNS_TOLD = 30;
 
@@ -105,9 +108,9 @@ final class ListImportNotes {
   }
 
   void tell(ImportErrors errors) {
-    leftOut.note(errors::note, "Left out, because no seat is in them");
-    guessed.note(errors::note, "Seats in words were read");
-    strange.note(errors::note, "Each of these was taken for the name of one seat");
+    leftOut.note(errors::note, "Left out because they contain no seat");
+    guessed.note(errors::note, "Seats described in words were read");
+    strange.note(errors::note, "Each of these was read as the name of one seat");
     unread.entrySet().stream()
         .limit(COLUMNS_TOLD)
         .forEach(
@@ -119,8 +122,8 @@ final class ListImportNotes {
     if (unread.size() > COLUMNS_TOLD) {
       errors.note("Further columns that were not read: " + (unread.size() - COLUMNS_TOLD) + ".");
     }
-    marked(errors, "Places for wheelchairs", accessible);
-    marked(errors, "Seats for companions", companions);
+    marked(errors, "Wheelchair spaces", accessible);
+    marked(errors, "Companion seats", companions);
     marked(errors, "Seats with a restricted view", restricted);
   }
 
@@ -146,12 +149,12 @@ final class ListImportNotes {
             .append("\" in ")
             .append(text.getValue())
             .append(text.getValue() == 1 ? " line" : " lines")
-            .append(isMark ? ": to mark these seats, give that a column of its own." : ".");
+            .append(isMark ? ": to mark these seats, use a separate column." : ".");
       }
     }
     return hasTaken
         ? said
-            + " Such seats are for sale like all others, until you block or book them for a show."
+            + " Such seats are for sale like all others, until you block or book them for an event."
         : said.toString();
   }
 }

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Finds places on the map for a house of which only the names are known: rows behind each other,
- * sections too, or side by side where they are called left, middle and right.
+ * Computes map positions for a venue of which only the names are known. Rows and sections go one
+ * behind another; sections named left, middle and right go side by side.
  */
 final class ListLayout {
   /** Between neighbours, and between rows, on the grid of the layout. */

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a seat list is to be read, as far as somebody has said it.
+ * The caller's options for reading a seat list.
  *
  * @param encoding the code page of its text; empty for what it shows
  * @param sheet the name of the workbook's sheet, or {@link #ALL_SHEETS}; empty for the one with

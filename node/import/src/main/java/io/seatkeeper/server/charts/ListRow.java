@@ -9,7 +9,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** The seats of a row as a list has them, and where they stand in it. */
+/**
+ * The seats of one row as listed, and their positions in it.
+ */
 final class ListRow {
   final List<Seat> seats = new ArrayList<>();
 

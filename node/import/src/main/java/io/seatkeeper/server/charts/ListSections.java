@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Which section a seat of a list belongs to. Where no column has that, each section may stand alone
- * in a line above its seats.
+ * Assigns the seats of a list to sections. Without a section column, each section's name may be on
+ * its own line above its seats.
  */
 final class ListSections {
   /** Sections called by a letter or two may be called A and a. */
@@ -95,7 +95,7 @@ final class ListSections {
   void note(ImportErrors errors) {
     if (!sections.isEmpty()) {
       errors.note(
-          "These lines stand alone above seats, and were taken for sections: "
+          "These lines appear alone above seats and were read as sections: "
               + String.join(", ", sections)
               + ".");
     }

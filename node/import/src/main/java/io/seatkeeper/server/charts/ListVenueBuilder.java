@@ -18,7 +18,10 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the drawing of a seat list: where the list says, else as {@link ListLayout} does. */
+/**
+ * Builds the drawing of a seat list, using the list's positions or else those of {@link
+ * ListLayout}.
+ */
 final class ListVenueBuilder {
   /** From seat to seat and from row to row, as theatres have them. */
   static final double SEAT_CENTIMETRES = 50;

@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the objects of a drawing one by one, names them, and brings them to their places. What is
- * wrong is reported, and the object left out.
+ * Validates, labels and positions the objects of a drawing one by one. An invalid object is
+ * reported and skipped.
  */
 final class ObjectPlacer {
   /** What Seats.io calls a thing that nobody has labelled. */
@@ -51,7 +51,7 @@ final class ObjectPlacer {
   void noteRepeated() {
     if (!repeated.isEmpty()) {
       errors.note(
-          "Seats that have the name of another one: "
+          "Seats with the same name as another: "
               + repeated.values().stream().mapToInt(count -> count - 1).sum()
               + ". They are told apart by a number, such as "
               + repeated.keySet().iterator().next()
@@ -148,7 +148,7 @@ final class ObjectPlacer {
           ImportError.Code.MIXED_CATEGORIES,
           "Table "
               + label
-              + " is sold whole and its chairs are of the categories "
+              + " is sold whole but its chairs are in the categories "
               + keys.stream()
                   .limit(CATEGORIES_TOLD)
                   .map(key -> key.isEmpty() ? "(none)" : key)
@@ -332,7 +332,7 @@ final class ObjectPlacer {
             + label
             + " is already used at "
             + first.place()
-            + ": give one of them another.");
+            + ": give one of them a different label.");
     return "";
   }
 
@@ -359,7 +359,7 @@ final class ObjectPlacer {
         place,
         "",
         ImportError.Code.MISSING_LABEL,
-        "This " + what + " has no label: give it one, it is what tickets will say.");
+        "This " + what + " has no label: give it one to print on tickets.");
   }
 
   private int category(Part part, Supplier<String> place, String label, String key) {
@@ -379,7 +379,7 @@ final class ObjectPlacer {
           label,
           ImportError.Code.UNKNOWN_CATEGORY,
           nameOf(label)
-              + " is of the category "
+              + " is in the category "
               + effective
               + ", which the drawing does not list: add the category, or choose another.");
       return -1;

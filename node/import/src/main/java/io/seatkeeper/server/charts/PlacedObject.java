@@ -5,8 +5,8 @@ import io.seatkeeper.core.chart.Outline;
 import java.util.List;
 
 /**
- * An object that has been checked and stands where it stands on its floor; only its distance to the
- * focal point is not known yet.
+ * A validated object with its final position on its floor. Only its distance to the focal point is
+ * still unknown.
  *
  * @param x across, in tenths of a drawing unit
  * @param y down, in tenths of a drawing unit

@@ -17,7 +17,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 
-/** Makes a drawing of a plan in cells: every seat stands where its cell is. */
+/**
+ * Converts a spreadsheet seating plan to a drawing, positioning each seat at its cell.
+ */
 final class PlanReader {
   private PlanReader() {}
 
@@ -45,7 +47,7 @@ final class PlanReader {
     List<SheetRow> numbered = SymbolSeatPlan.numbered(lines);
     if (numbered != null) {
       errors.note(
-          "The plan has a sign for each seat, and no numbers: seats were counted from the left.");
+          "The plan has a symbol for each seat, and no numbers: seats were numbered from the left.");
     }
     PlanColourLegend legend = new PlanColourLegend(numbered == null ? lines : numbered, fills);
     legend.meanings().forEach(categories::addColour);
@@ -123,26 +125,26 @@ final class PlanReader {
                     .add(() -> ExampleCollector.cut(colour.name())));
     explained.note(
         errors::note, "The colours in the plan's key are categories, all of them for sale");
-    others.note(errors::note, "No key explains these colours, and each is a category");
+    others.note(errors::note, "These colours are not in a key, so each became a category");
     if (legend.meanings().isEmpty()) {
       errors.note(
           (fills.isFull()
                   ? "Too many cells have a colour, so none was read"
-                  : "No colours tell its seats apart")
-              + ": give them their categories on the drawing table.");
+                  : "The seats are not distinguished by colour")
+              + ": assign the seats' categories on the drawing table.");
     }
   }
 
   private static void tell(SpreadsheetSeatPlan plan, ImportErrors errors) {
     errors.note("The sheet was read as a plan: each number is a seat, and empty cells are aisles.");
     if (plan.hasCountedRows()) {
-      errors.note("Rows without a name at their side were counted from the top.");
+      errors.note("Rows without a name beside them were counted from the top.");
     }
     if (plan.stageLine() < 0) {
-      errors.note("No cell says Stage: it was taken to be above the first row.");
+      errors.note("No cell says Stage: it was assumed to be above the first row.");
     }
     ExampleCollector unread = new ExampleCollector();
     plan.unread().forEach(text -> unread.add(() -> ExampleCollector.cut(text)));
-    unread.note(errors::note, "These texts of the plan were not read");
+    unread.note(errors::note, "This text in the plan was not read");
   }
 }

@@ -9,8 +9,8 @@ import java.io.Reader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The response of pretix's API for a seating plan: the plan stands in the field {@code layout}, as
- * an object or as a text that holds its JSON.
+ * The response of pretix's API for a seating plan. The plan is in the field {@code layout}, as an
+ * object or as a string of JSON.
  */
 final class PretixApiResponse {
   private PretixApiResponse() {}

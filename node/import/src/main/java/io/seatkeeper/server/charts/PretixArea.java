@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.util.function.Consumer;
 
 /**
- * An area of a pretix plan. pretix only draws it; houses add a capacity for people who stand.
+ * An area of a pretix plan. pretix only draws it; organisers add a capacity for standing places.
  *
  * @param capacity {@code NaN} for none
  * @param category empty for none

@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Reads a pretix seating plan. Its zones are sections here; its seats are called by zone, row and
- * number, as pretix tells them to people; its areas are decoration, unless they have a capacity.
+ * Reads a pretix seating plan. Zones become sections; seats are labelled by zone, row and number,
+ * as pretix displays them; areas are decoration unless they have a capacity.
  */
 final class PretixReader {
   /** What pretix and its editor write for themselves. */

@@ -10,7 +10,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Tells which part of a seat's label is the name of its row: both row and seat may have dashes. */
+/**
+ * Determines which part of a seat's label is the row name, given that both row and seat may
+ * contain dashes.
+ */
 public final class RowNames {
   private final Venue venue;
 

@@ -5,7 +5,8 @@ import io.seatkeeper.core.chart.VenueObject;
 import java.util.List;
 
 /**
- * The names of a place in Seatkeeper's own format, out of its labels in a venue.
+ * The names of a seat or standing place in Seatkeeper's own format, derived from its labels in a
+ * venue.
  *
  * @param name what it is called in its row, at its table, or in its section
  * @param shown what buyers read instead of the name, empty for the same

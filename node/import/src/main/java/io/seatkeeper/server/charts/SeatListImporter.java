@@ -22,8 +22,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a house from a seat list: a workbook, CSV, or cells that were copied from a spreadsheet.
- * What is not in the list, such as where a seat stands, is worked out; what is unclear is a fault.
+ * Imports a venue from a seat list: a workbook, CSV, or cells copied from a spreadsheet. Missing
+ * information, such as seat positions, is derived; an ambiguity is an error.
  */
 public final class SeatListImporter {
   private SeatListImporter() {}
@@ -125,8 +125,7 @@ public final class SeatListImporter {
           "",
           "",
           ImportError.Code.UNCLEAR,
-          "The list is not in UTF-8, and its letters with accents can be read in several ways. Say"
-              + " which encoding it has, or save it as \"CSV UTF-8\".");
+          "The list is not in UTF-8, and its letters with accents can be read in several ways. Specify its encoding, or save it as \"CSV UTF-8\".");
       List<ListQuestion.Choice> choices = new ArrayList<>();
       file.guessed()
           .forEach(

@@ -24,7 +24,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Makes a drawing of the lines of a seat list. */
+/**
+ * Converts the rows of a seat list to a drawing.
+ */
 final class SeatListReader {
   private static final Set<String> NO =
       Set.of("", "0", "no", "nein", "non", "false", "falsch", "faux", "falso", "n", "-");
@@ -221,7 +223,7 @@ final class SeatListReader {
               + DrawingImporter.MAX_OBJECTS
               + " places up to line "
               + sheetRow.number()
-              + ". A house has no more: split the list.");
+              + ". That is the maximum for a venue: split the list.");
     }
   }
 

@@ -18,7 +18,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Decides in which order the seats of a list stand in their rows, and says or asks it. */
+/**
+ * Determines the order of a list's seats within their rows, and either reports it or asks the
+ * user.
+ */
 final class SeatOrderResolver {
   private static final int SHOWN_SEATS = 12;
 
@@ -114,24 +117,23 @@ final class SeatOrderResolver {
     Known unclear = rows.values().stream().filter(this::isUnclear).findFirst().orElse(null);
     if (unclear != null) {
       String doubt =
-          "It is not clear in which order the seats of "
+          "The order of the seats in "
               + named(unclear)
-              + " stand. Say order=listed,"
-              + " order=counted, or order=sides for odd and even numbers on two sides.";
+              + " is not clear. Specify order=listed, order=counted, or order=sides for odd and even numbers on two sides.";
       if (asks) {
         errors.add(unclear.row().seats.getFirst().place(), "", ImportError.Code.UNCLEAR, doubt);
         errors.ask(question(unclear, list));
       } else {
-        errors.note(doubt + " They were taken as " + shown(of(unclear.row())) + ".");
+        errors.note(doubt + " They were read as " + shown(of(unclear.row())) + ".");
       }
     }
     note(
         errors,
-        "Odd and even numbers stand on two sides",
+        "Odd and even numbers are on two sides",
         each -> isSided(each, order(each)) && !each.numbers().isOneSide());
     note(
         errors,
-        "Missing numbers became gaps, at which neighbours end,",
+        "Missing numbers became gaps, across which seats are not adjacent,",
         each -> of(each.row()).lacksNumbers());
   }
 

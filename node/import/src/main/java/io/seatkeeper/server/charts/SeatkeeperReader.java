@@ -64,9 +64,9 @@ final class SeatkeeperReader {
     if (!knowsVersion) {
       cursor.fault(
           ImportError.Code.UNKNOWN_FORMAT,
-          "The drawing is of version "
+          "The drawing uses version "
               + cursor.text()
-              + " of the format, and this Seatkeeper reads version "
+              + " of the format, but this Seatkeeper reads version "
               + VERSION
               + ": upgrade Seatkeeper, or save the drawing with this one.");
     }

@@ -17,10 +17,11 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Writes a venue that was imported in Seatkeeper's own format, so that people can correct it. What
- * is read of that is the same venue again.
+ * Writes an imported venue in Seatkeeper's own format, so that people can correct it. Reading the
+ * result gives the same venue.
  *
- * <p>All floors keep their places on the venue's one map, and its own measures.
+ *
+ * <p>All floors keep their positions on the venue's single map, and the venue's units.
  */
 public final class SeatkeeperWriter {
   /** What the map knows a stage by. */

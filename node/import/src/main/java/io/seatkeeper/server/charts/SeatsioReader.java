@@ -22,8 +22,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a drawing in Seats.io's format. The fields of an object may come in any order; what is not
- * needed to sell or to draw is skipped.
+ * Reads a drawing in Seats.io's format. An object's fields may come in any order; those not needed
+ * for selling or drawing are skipped.
  */
 final class SeatsioReader {
   private final DrawingCursor cursor;
@@ -189,7 +189,7 @@ final class SeatsioReader {
                       } else {
                         cursor.fault(
                             ImportError.Code.NESTED_SECTION,
-                            "A section stands in another one: draw it beside it.");
+                            "A section is nested in another one: draw them side by side.");
                       }
                     });
             default -> features.ofChart(field);

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Gathers the fields that say where one thing stands and how far it reaches: a polygon, an ellipse,
- * a rectangle or only a point.
+ * Collects the fields that give one element's position and extent: a polygon, an ellipse, a
+ * rectangle or just a point.
  */
 final class ShapeReader {
   private static final int ELLIPSE_CORNERS = 32;

@@ -40,7 +40,7 @@ final class SheetSelector {
                     "",
                     "",
                     ImportError.Code.MISSING_FIELD,
-                    "The workbook has no sheet with this name, or nothing is in it.");
+                    "The workbook has no sheet with this name, or the sheet is empty.");
                 return List.of();
               });
     }
@@ -50,8 +50,7 @@ final class SheetSelector {
           "",
           ImportError.Code.TOO_MANY_OBJECTS,
           lists.size()
-              + " sheets of the workbook have seats. Put all seats into one, or save one sheet a"
-              + " house.");
+              + " sheets of the workbook have seats. Put all seats into one sheet, or save one sheet per venue.");
       errors.ask(headed.isEmpty() ? whichPlan(lists) : question(lists));
     }
     return lists.stream()

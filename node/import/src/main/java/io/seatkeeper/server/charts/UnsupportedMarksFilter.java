@@ -5,9 +5,10 @@ import io.seatkeeper.core.command.VersionedFeature;
 import java.util.List;
 
 /**
- * Leaves out what a cluster cannot store before its upgrade is finished, and says so.
+ * Removes and reports the features that a cluster cannot store until its upgrade is finished.
  *
- * <p>A chart with any of it would be refused as a whole.
+ *
+ * <p>A chart with any of them would be rejected entirely.
  */
 final class UnsupportedMarksFilter {
   private final boolean keepsDisplayed;
@@ -51,23 +52,19 @@ final class UnsupportedMarksFilter {
   void note(ImportErrors errors) {
     if (lostDisplayed) {
       errors.note(
-          "Displayed labels were left out, as they are until the cluster's upgrade is finished:"
-              + " tickets and pages show the labels that the API uses.");
+          "Displayed labels were left out because the cluster's upgrade is not finished: tickets and pages show the labels that the API uses.");
     }
     if (lostCompanions) {
       errors.note(
-          "Companions' seats became ordinary seats, as they do until the cluster's upgrade is"
-              + " finished: import the drawing again then.");
+          "Companion seats became ordinary seats because the cluster's upgrade is not finished: import the drawing again afterwards.");
     }
     if (lostViews) {
       errors.note(
-          "Buyers are not told of restricted views until the cluster's upgrade is finished: import"
-              + " the drawing again then.");
+          "Restricted views are not shown to buyers because the cluster's upgrade is not finished: import the drawing again afterwards.");
     }
     if (lostCorners) {
       errors.note(
-          "Shapes became rectangles, as they do until the cluster's upgrade is finished: import the"
-              + " drawing again then.");
+          "Shapes became rectangles because the cluster's upgrade is not finished: import the drawing again afterwards.");
     }
   }
 }

@@ -7,7 +7,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Says what a drawing of Seats.io has that a chart cannot keep. */
+/**
+ * Reports the features of a Seats.io drawing that a chart cannot store.
+ */
 final class UnsupportedSeatsioFeatures {
   /** Fields that may be true and say nothing to buyers. */
   private static final Set<String> OF_THE_EDITOR =
@@ -68,8 +70,8 @@ final class UnsupportedSeatsioFeatures {
     if (hasPictures) {
       errors.note("Pictures were left out: the map shows what is for sale, shapes and texts.");
     }
-    tell(errors, "Buyers do not see these marks of places", marks);
-    tell(errors, "These things of the drawing were left out", things);
+    tell(errors, "Buyers do not see these seat markings", marks);
+    tell(errors, "These elements of the drawing were left out", things);
   }
 
   private static void tell(ImportErrors errors, String what, Map<String, Integer> counts) {

@@ -26,11 +26,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a venue of a drawing that has been read.
+ * Builds a venue from a parsed drawing.
  *
- * <p>The distance of an object is measured on its own floor, to the focal point of its zone, else
- * of its floor, else to the middle of what the floor sells. Several floors share the map: each is
- * drawn below the one before it.
+ *
+ * <p>An object's distance is measured on its own floor: to the focal point of its zone, else of
+ * its floor, else to the centre of the floor's sellable objects. Floors share one map, each drawn
+ * below the previous one.
  */
 final class VenueAssembler {
   private static final Pattern COLOR =
@@ -126,7 +127,7 @@ final class VenueAssembler {
         "",
         "",
         ImportError.Code.TOO_MANY_OBJECTS,
-        "The drawing may have " + limit + " and has more: split the venue.");
+        "The drawing exceeds the maximum of " + limit + ": split the venue.");
   }
 
   private void checkCategories() {
@@ -174,7 +175,7 @@ final class VenueAssembler {
         place,
         key,
         ImportError.Code.DUPLICATE_KEY,
-        "Two of the drawing are the " + what + " " + key + ": give one of them another key.");
+        "The drawing defines the " + what + " " + key + " twice: give one of them another key.");
   }
 
   private void checkFocalPoint(@Nullable Position focalPoint, String place) {
@@ -204,7 +205,7 @@ final class VenueAssembler {
           ImportError.Code.UNKNOWN_ZONE,
           "Section "
               + part.section()
-              + " lies in the zone "
+              + " is in the zone "
               + part.zone()
               + ", which the drawing does not list: add the zone, or choose another.");
       return false;

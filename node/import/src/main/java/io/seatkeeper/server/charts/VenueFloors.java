@@ -13,8 +13,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recovers the floors of a venue and their focal points. A venue has one map, on which each floor
- * stands below the one before it; only the distances of its objects tell where a floor begins.
+ * Recovers a venue's floors and their focal points. A venue has a single map with each floor below
+ * the previous one; only the objects' distances reveal where a floor begins.
  */
 final class VenueFloors {
   private static final int MAX_BORDERS = 200;

@@ -18,21 +18,21 @@ import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 
 /**
- * Writes a venue as the map wants it: one JSON document of columns, in the order of the drawing.
- * What it calls an object's index is the {@link Venue#spotOf spot}: objects that are gone have
- * none.
+ * Writes a venue for the seat map: one columnar JSON document, in drawing order. An object's index
+ * in it is its {@link Venue#spotOf spot}; removed objects have none.
+ *
  *
  * <p>{@code name}, {@code categories}, {@code zones}, {@code sections} and {@code decorations} are
  * lists of objects with the fields of the records. {@code labels}, {@code x}, {@code y}, {@code
- * category}, {@code section} and {@code distance} have one entry an object: texts, tenths of a
+ * category}, {@code section} and {@code distance} have one entry per object: strings, tenths of a
  * drawing unit, indexes, and tenths of a drawing unit to the focal point. {@code displayedLabels}
- * maps the index of an object that buyers know by another label to that one. {@code flags} is
- * base64 with one byte an object: the kind's number in the low two bits, 0x04 when it is
- * accessible, 0x08 when it is a companion's seat, 0x10 when its view is restricted. {@code
- * capacities} maps the index of an object that takes more than one person to its capacity. {@code
- * runs} is a flat list of first index and one more than the last. A decoration that is no rectangle
- * has its {@code outline}, too. {@code rowEnds} says for each run where in its labels the dash
- * after the row is. {@code outlines} maps an object's index to its polygon, a flat list of x and y.
+ * maps an object's index to the label that buyers see, where that differs. {@code flags} is base64
+ * with one byte per object: the kind's number in the low two bits, 0x04 for accessible, 0x08 for a
+ * companion seat, 0x10 for a restricted view. {@code capacities} maps the index of an object for
+ * more than one person to its capacity. {@code runs} is a flat list of start index and exclusive
+ * end index. A decoration that is not a rectangle also has an {@code outline}. {@code rowEnds}
+ * gives, for each run, the position of the dash after the row in its labels. {@code outlines} maps
+ * an object's index to its polygon, a flat list of x and y.
  */
 public final class VenueJson {
   private static final int ACCESSIBLE = 0x04;

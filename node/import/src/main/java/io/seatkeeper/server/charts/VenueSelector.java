@@ -17,7 +17,9 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Finds the lines of one venue in a list that has several. */
+/**
+ * Selects the rows of one venue from a list that contains several.
+ */
 final class VenueSelector {
   private static final Set<String> HEADERS =
       Set.of(
@@ -98,7 +100,7 @@ final class VenueSelector {
             + ".";
     boolean areTwice = shareSeats(venues.values(), columns);
     if (!asks && !areTwice) {
-      errors.note(several + " They were taken for one.");
+      errors.note(several + " They were read as one.");
       return;
     }
     List<Choice> choices = new ArrayList<>();

@@ -1,4 +1,6 @@
-/** Reads people's drawings of venues, says what is wrong with them, and draws the bundled arena. */
+/**
+ * Imports and validates venue drawings, and generates the bundled arena.
+ */
 @NullMarked
 package io.seatkeeper.server.charts;
 

@@ -4,14 +4,16 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** A stream that ends in an exception when there is more than it may have. */
+/**
+ * A stream that throws when its size limit is exceeded.
+ */
 public class BoundedStream extends FilterInputStream {
   private long left;
 
   /** Thrown when there is more. */
   public static final class TooLongException extends IOException {
     TooLongException() {
-      super("more than a stream may have");
+      super("the stream exceeds its size limit");
     }
   }
 

@@ -45,14 +45,13 @@ final class DelimitedTextReader {
     Charset charset = encoding.isEmpty() ? shown(bytes) : EncodingDetector.named(encoding);
     if (charset == null && hasZero(bytes)) {
       throw new TableFile.UnreadableException(
-          0, "This is neither a text nor a workbook. Save the list as .xlsx or CSV.");
+          0, "This is neither a text file nor a workbook. Save the list as .xlsx or CSV.");
     }
     int stray = charset == null ? EncodingDetector.strayByte(bytes) : -1;
     if (stray >= 0) {
       throw new TableFile.UnreadableException(
           stray,
-          "A letter in this line is in another encoding than the rest of the list, which is in"
-              + " UTF-8. Write it again.");
+          "A letter in this line is in a different encoding from the rest of the list, which is in UTF-8. Type it again.");
     }
     Map<Charset, String> guessed = charset == null ? EncodingDetector.likely(bytes) : Map.of();
     Charset best = charset == null ? guessed.keySet().iterator().next() : charset;
@@ -96,10 +95,9 @@ final class DelimitedTextReader {
       throw new RowCollector.TooMuchException(
           "Line "
               + number
-              + " has a text of more than "
+              + " has a cell of more than "
               + CellText.LONGEST_CELL
-              + " characters, and no spreadsheet has such a cell. Is this a list of seats? Save it"
-              + " as .xlsx or CSV.");
+              + " characters, which is too long for a spreadsheet. Is this a list of seats? Save it as .xlsx or CSV.");
     }
     if (isOpen) {
       // All lines behind the mark are in one cell.

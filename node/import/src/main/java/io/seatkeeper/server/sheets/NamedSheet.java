@@ -4,7 +4,7 @@ import io.seatkeeper.server.cells.SheetRow;
 import java.util.List;
 
 /**
- * A sheet that people see.
+ * A visible sheet of a workbook.
  *
  * @param name empty for the only one of a text
  */

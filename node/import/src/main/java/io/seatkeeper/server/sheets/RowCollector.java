@@ -5,8 +5,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Collects a list's rows while it is read, and no more than the largest venue needs: a few packed
- * bytes can be millions of lines, and one cell far to the right makes a line very wide.
+ * Collects a list's rows as it is read, up to what the largest venue needs: a few compressed bytes
+ * can expand to millions of rows, and one cell far to the right makes a row very wide.
  */
 public final class RowCollector {
   /** Of the largest house. */
@@ -66,9 +66,9 @@ public final class RowCollector {
       throw new TooMuchException(
           "The list has more than "
               + MAX_LINES
-              + " lines, and a house at most "
+              + " lines, but a venue has at most "
               + MAX_PLACES
-              + " places. Keep only the lines of this house.");
+              + " places. Keep only the lines for this venue.");
     }
     if (cells > MAX_CELLS) {
       throw new TooMuchException(
@@ -76,7 +76,7 @@ public final class RowCollector {
               + MAX_CELLS
               + " cells up to line "
               + number
-              + ". Keep only the columns that tell about places.");
+              + ". Keep only the columns that describe the seats.");
     }
   }
 
@@ -97,9 +97,9 @@ public final class RowCollector {
     looks += width;
     if (looks > MAX_LOOKS) {
       throw new TooMuchException(
-          "The list has formats far to the right of its places, up to line "
+          "The list has formatting far to the right of its seats, up to line "
               + number
-              + ". Copy the places into a new sheet, and send that.");
+              + ". Copy the seats into a new sheet, and send that.");
     }
   }
 
@@ -116,9 +116,9 @@ public final class RowCollector {
     textBytes += TEXT_ITSELF + text.length();
     if (textBytes > MAX_TEXT_BYTES) {
       throw new TooMuchException(
-          "The list has too many different texts"
-              + (lines == 0 ? "" : " up to its line " + lines)
-              + ". Keep only the columns that tell about places.");
+          "The list has too many different text values"
+              + (lines == 0 ? "" : " up to line " + lines)
+              + ". Keep only the columns that describe the seats.");
     }
     if (texts.size() < MAX_TEXTS) {
       texts.put(text, text);

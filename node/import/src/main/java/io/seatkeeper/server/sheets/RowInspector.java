@@ -2,7 +2,9 @@ package io.seatkeeper.server.sheets;
 
 import io.seatkeeper.server.cells.SheetRow;
 
-/** Looks at lines while they come in, so that a list with too many is not read to its end. */
+/**
+ * Inspects rows as they are read, so that an oversized list is not read to the end.
+ */
 @FunctionalInterface
 public interface RowInspector {
   /** Lets everything in. */

@@ -9,7 +9,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A table as people bring it: a workbook, CSV, or cells that were copied from a spreadsheet.
+ * An uploaded table: a workbook, CSV, or cells copied from a spreadsheet.
  *
  * @param sheets those of a workbook that people see and that have lines; one for a text
  * @param guessed the encodings that a text may be in, the one that was taken first, each with a
@@ -58,8 +58,7 @@ public record TableFile(List<NamedSheet> sheets, boolean isBook, Map<Charset, St
     if (WorkbookReader.isOld(bytes)) {
       throw new UnreadableException(
           0,
-          "This is a workbook of an old kind (.xls), or one with a password. Save it as .xlsx,"
-              + " without a password.");
+          "This workbook is in an old format (.xls), or has a password. Save it as .xlsx, without a password.");
     }
     try {
       return WorkbookReader.isOne(bytes)
@@ -72,18 +71,17 @@ public record TableFile(List<NamedSheet> sheets, boolean isBook, Map<Charset, St
     } catch (IOException _) {
       throw new UnreadableException(
           0,
-          "This file is damaged, has a password, or is no workbook. Open it in a spreadsheet, and"
-              + " save it again as .xlsx or CSV.");
+          "This file is damaged, has a password, or is not a workbook. Open it in a spreadsheet, and save it again as .xlsx or CSV.");
     }
   }
 
   private static RowCollector.TooMuchException tooLong() {
     return new RowCollector.TooMuchException(
-        "The list has more than the "
+        "The list is larger than the maximum of "
             + (MAX_BYTES >> 20)
-            + " MiB that it may have, or "
+            + " MiB, or "
             + (MAX_UNPACKED_BYTES >> 20)
-            + " MiB unpacked with its pictures: keep only the seats in it.");
+            + " MiB uncompressed including pictures: keep only the seats in it.");
   }
 
   /** What to tell of an encoding that was guessed; null where none was. */

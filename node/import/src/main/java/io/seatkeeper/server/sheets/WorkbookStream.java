@@ -4,11 +4,12 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /**
- * The XML of a workbook. It ends in an exception when it is too long, or when one text of it is:
- * who reads XML has all of a text in memory, many times over.
+ * The XML stream of a workbook. Throws when the stream or a single string in it is too long,
+ * because an XML parser holds several copies of a whole string in memory.
  *
- * <p>It also counts the lines and cells of an Excel sheet by their tags, which takes a tenth of the
- * time that it takes to read them.
+ *
+ * <p>It also counts the rows and cells of an Excel sheet by their tags, which takes a tenth of the
+ * time needed to parse them.
  */
 final class WorkbookStream extends BoundedStream {
   private static final int LONGEST_TEXT = 1 << 20;
@@ -51,7 +52,7 @@ final class WorkbookStream extends BoundedStream {
         throw new RowCollector.TooMuchException(
             "The workbook has a text of more than "
                 + LONGEST_TEXT
-                + " characters. Keep only the columns that tell about places.");
+                + " characters. Keep only the columns that describe the seats.");
       }
     }
     return read;

@@ -1,4 +1,6 @@
-/** Reads the files that spreadsheets save: their lines, and the colours of their cells. */
+/**
+ * Reads spreadsheet files: their rows and cell colours.
+ */
 @NullMarked
 package io.seatkeeper.server.sheets;
 

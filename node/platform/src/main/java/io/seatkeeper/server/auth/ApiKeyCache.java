@@ -25,10 +25,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Every workspace's keys, by the hash of the key, as last read from the state.
+ * Caches every workspace's API keys by hash, as last read from the state.
  *
- * <p>What was not found is looked up again once the state has moved on. What was found may have
- * been revoked since: whoever has the ring refreshes it several times a second.
+ *
+ * <p>A miss is looked up again once the state has advanced. A hit may have been revoked since, so
+ * the cache's owner refreshes it several times a second.
  */
 public final class ApiKeyCache {
   /** How long a session lasts. */
@@ -111,7 +112,7 @@ public final class ApiKeyCache {
   /** A session of who has shown a secret key, from now on. */
   public Session begin(Credential credential, SecureRandom random, long wallMillis) {
     if (!credential.secret()) {
-      throw new IllegalArgumentException("only a secret key begins a session");
+      throw new IllegalArgumentException("only a secret key can start a session");
     }
     byte[] nonce = new byte[NONCE_BYTES];
     random.nextBytes(nonce);
@@ -238,7 +239,7 @@ public final class ApiKeyCache {
     if (credential.mode() == Mode.TEST && hasMode(Mode.LIVE)) {
       throw Problem.of(
               ProblemCode.REAL_WORKSPACE_NEEDED,
-              "This holds for the real sale, too. Use a key of the real workspace.")
+              "This also affects live sales. Use a key of the live workspace.")
           .thrown();
     }
   }

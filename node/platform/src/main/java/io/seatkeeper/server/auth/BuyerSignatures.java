@@ -11,11 +11,13 @@ import java.util.Locale;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Tells which buyers' pseudonyms a workspace's shop has signed, so that a browser can name its
- * buyer and cannot invent one.
+ * Verifies that a workspace's shop has signed a buyer's pseudonym, so that a browser can identify
+ * its buyer but cannot invent one.
  *
- * <p>A signature is HMAC-SHA-256, hexadecimal, of the pseudonym's UTF-8 bytes. Its key are the 64
- * ASCII characters of the SHA-256 of the secret key, in lower case: the node keeps no more of it.
+ *
+ * <p>A signature is the hexadecimal HMAC-SHA-256 of the pseudonym's UTF-8 bytes. The HMAC key is
+ * the SHA-256 of the secret key as 64 lower-case ASCII characters, which is all that the node
+ * stores of it.
  */
 public final class BuyerSignatures {
   /** The characters of a signature. */

@@ -4,7 +4,7 @@ import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.command.KeyRole;
 
 /**
- * A key that somebody has shown.
+ * An API key that a caller has presented.
  *
  * @param secret whether it is a secret key, for an organiser's people and programs
  * @param role what a secret key may do

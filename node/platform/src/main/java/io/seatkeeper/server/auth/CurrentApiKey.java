@@ -5,8 +5,8 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The secret key for which a thread works: the audit trail tells of its name, and its role decides
- * which {@link Secret secrets} an answer has. Buyers' public keys are not told.
+ * The secret key on whose behalf a thread is working. The audit log records its name, and its role
+ * decides which {@link Secret secrets} a response contains. Buyers' public keys are not recorded.
  */
 public final class CurrentApiKey {
   private static final ScopedValue<String> CURRENT = ScopedValue.newInstance();

@@ -7,8 +7,8 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Random bytes for the signature of one message, which nobody can guess without the secret: the
- * same ones each time, so that a ticket shows the same picture whenever it is opened.
+ * Deterministic random bytes for signing one message, unpredictable without the secret. They are
+ * the same each time, so a ticket shows the same QR code whenever it is opened.
  */
 final class DeterministicNonces extends SecureRandom {
   private static final long serialVersionUID = 1;
@@ -43,7 +43,7 @@ final class DeterministicNonces extends SecureRandom {
       mac.update((byte) blocks++);
       return mac.doFinal(message);
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has " + ALGORITHM, e);
+      throw new IllegalStateException("every JVM must support " + ALGORITHM, e);
     }
   }
 }

@@ -4,7 +4,9 @@ import java.security.GeneralSecurityException;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** HMAC-SHA-256, by which nodes know what one of them has made. */
+/**
+ * HMAC-SHA-256, with which nodes verify what any of them has issued.
+ */
 public final class Hmac {
   private static final String ALGORITHM = "HmacSHA256";
 
@@ -24,7 +26,7 @@ public final class Hmac {
       }
       return mac.doFinal();
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has " + ALGORITHM, e);
+      throw new IllegalStateException("every JVM must support " + ALGORITHM, e);
     }
   }
 }

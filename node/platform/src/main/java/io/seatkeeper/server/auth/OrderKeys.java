@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Makes one workspace's order references, and the keys by which buyers see their orders, with the
- * workspace's secret: no node has to keep them.
+ * Derives one workspace's order references, and the keys with which buyers access their orders,
+ * from the workspace's secret, so no node has to store them.
  */
 public final class OrderKeys {
   private static final int KEY_BYTES = 16;

@@ -9,7 +9,9 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Objects;
 
-/** Files with keys in them. */
+/**
+ * Files that contain keys.
+ */
 public final class PrivateFile {
   private PrivateFile() {}
 

@@ -10,8 +10,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stored list of a workspace's sessions that were logged out: whoever has copied the cookie
- * cannot use it any more.
+ * The stored list of a workspace's logged-out sessions, so that a copied cookie stops working.
  */
 @Json
 public record RevokedSessions(List<Ended> sessions) {

@@ -4,8 +4,8 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * The token that opens an entrance's check-in page: the staff's phones show it, and it opens
- * nothing else.
+ * The token that staff phones present to open an entrance's check-in page. It grants no other
+ * access.
  *
  * @param text as it stands in the page's link
  * @param maker the {@link ScannerTokenSigner#maker mark} of the key with which it was made

@@ -17,13 +17,14 @@ import java.util.List;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Makes and verifies one workspace's {@link ScannerToken door passes}, signed with the workspace's
- * secret, so that no node has to keep them.
+ * Issues and verifies one workspace's {@link ScannerToken scanner tokens}. They are signed with
+ * the workspace's secret, so no node has to store them.
  *
- * <p>The signed bytes, then 16 bytes of signature, in base64url: version 2, end in Unix seconds (4
- * bytes), the mark of the key that made it (8), then workspace, entrance and each event's key, each
- * with its length in one byte before it, and after each event's key its series (4). Version 1, of
- * earlier builds, has neither mark nor series.
+ *
+ * <p>Format, in base64url: the signed bytes, then a 16-byte signature. The signed bytes are
+ * version 2, expiry in Unix seconds (4 bytes), the fingerprint of the issuing key (8), then
+ * workspace, entrance and each event's key, each prefixed with a one-byte length, and after each
+ * event's key its series (4). Version 1, from earlier builds, has neither fingerprint nor series.
  */
 public final class ScannerTokenSigner {
   /** The longest text of a pass. */
@@ -127,7 +128,7 @@ public final class ScannerTokenSigner {
   public static RuntimeException over() {
     return Problem.of(
             ProblemCode.DOOR_PASS_OVER,
-            "The door pass has ended. The box office makes another one, under Door.")
+            "The scanner token (door pass) is no longer valid. Create a new one in the box office, under Door.")
         .about("pass")
         .thrown();
   }
@@ -136,8 +137,7 @@ public final class ScannerTokenSigner {
   public static RuntimeException invalid() {
     return Problem.of(
             ProblemCode.DOOR_PASS_INVALID,
-            "The door pass was not made here, or is not complete. Scan the code that the box office"
-                + " shows under Door.")
+            "The scanner token (door pass) was not issued here, or is incomplete. Scan the code that the box office shows under Door.")
         .about("pass")
         .thrown();
   }

@@ -3,8 +3,8 @@ package io.seatkeeper.server.auth;
 import io.seatkeeper.core.command.KeyRole;
 
 /**
- * What opens something to whoever has it. An answer contains it only if its reader may do what it
- * opens: whoever writes one into an answer asks here.
+ * The kinds of value that grant access to whoever holds them. A response includes one only if the
+ * caller already has that access; code that writes one into a response checks here first.
  */
 public enum Secret {
   /** Shows an order with its buyer, and changes it. */

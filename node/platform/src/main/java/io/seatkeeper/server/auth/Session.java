@@ -1,7 +1,7 @@
 package io.seatkeeper.server.auth;
 
 /**
- * Somebody who has shown the secret key in a browser, and need not show it again for a while.
+ * A browser session, which stands in for the secret key for a limited time after log-in.
  *
  * @param credential the secret key's
  * @param id tells it from all others

@@ -12,13 +12,15 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Seals one workspace's sessions with HMAC-SHA-256, so that every node of the cluster knows them
- * and none has to remember them.
+ * Signs one workspace's sessions with HMAC-SHA-256, so that every node of the cluster can verify
+ * them and none has to store them.
  *
- * <p>The sealed bytes, then the seal, in base64url: version 2, a mark of the secret key (32 bytes),
- * end by the wall clock in milliseconds (8), nonce (16). The sealing key is made of the workspace's
- * token secret and is of no use for anything else. Version 1, of earlier builds, has the key's own
- * hash where the mark is; that hash also signs buyers, so it has no business in a browser.
+ *
+ * <p>Format, in base64url: the signed bytes, then the signature. The signed bytes are version 2, a
+ * fingerprint of the secret key (32 bytes), wall-clock expiry in milliseconds (8), nonce (16). The
+ * signing key is derived from the workspace's token secret and has no other use. Version 1, from
+ * earlier builds, has the key's own hash instead of the fingerprint; that hash also signs buyers,
+ * so it must not reach a browser.
  */
 final class SessionSigner {
   /** The longest text of a session. */

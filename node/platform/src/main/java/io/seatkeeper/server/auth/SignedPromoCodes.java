@@ -9,8 +9,8 @@ import java.util.Base64;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The codes of one list: {@code NNNN-SSSS-SSSS}, a number and its signature. A node knows them by
- * the list's key, so that none of them has to be kept.
+ * The promo codes of one list: {@code NNNN-SSSS-SSSS}, a number and its signature. A node verifies
+ * them with the list's key, so none has to be stored.
  */
 public final class SignedPromoCodes {
   /** So many numbers there are for all lists of an event: 26 to the power of 4. */

@@ -17,10 +17,11 @@ import org.bouncycastle.crypto.ec.CustomNamedCurves;
 import org.bouncycastle.math.ec.FixedPointCombMultiplier;
 
 /**
- * A key pair with which a workspace signs for everybody to check: ECDSA on the curve P-256.
+ * A workspace's key pair for publicly verifiable signatures: ECDSA on the curve P-256.
  *
- * <p>It follows from the workspace's token secret. So every node has it, nothing is stored, and API
- * keys that come and go do not change it.
+ *
+ * <p>It is derived from the workspace's token secret, so every node has it, nothing is stored, and
+ * adding or revoking API keys does not change it.
  */
 public final class SigningKey {
   private static final String ALGORITHM = "SHA256withECDSAinP1363Format";
@@ -101,7 +102,7 @@ public final class SigningKey {
   }
 
   private static IllegalStateException missing(GeneralSecurityException e) {
-    return new IllegalStateException("every Java has ECDSA on P-256", e);
+    return new IllegalStateException("every JVM must support ECDSA on P-256", e);
   }
 
   /** The JDK cannot derive a public key from a private one. */

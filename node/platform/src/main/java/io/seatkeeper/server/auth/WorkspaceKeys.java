@@ -13,7 +13,7 @@ import java.util.HexFormat;
 import java.util.regex.Pattern;
 
 /**
- * A workspace's two keys in the clear: shown once, when they are made.
+ * A workspace's two keys in plain text, shown only once, when they are created.
  *
  * @param secretKey {@code sk_test_…} or {@code sk_live_…}
  * @param publicKey {@code pk_test_…} or {@code pk_live_…}
@@ -73,7 +73,7 @@ public record WorkspaceKeys(String workspace, Mode mode, String secretKey, Strin
     try {
       return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
+      throw new IllegalStateException("every JVM must support SHA-256", e);
     }
   }
 

@@ -1,4 +1,6 @@
-/** Who asks: workspace keys, and hold tokens as the signed leases they are. */
+/**
+ * Authentication: workspace keys, and hold tokens as signed leases.
+ */
 @NullMarked
 package io.seatkeeper.server.auth;
 

@@ -64,7 +64,7 @@ record AcmeOrder(AcmeSettings settings, String accountKey, String name) {
       keys.initialize(new ECGenParameterSpec("secp256r1"));
       return keys.generateKeyPair();
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has P-256", e);
+      throw new IllegalStateException("every JVM must support P-256", e);
     }
   }
 

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How nodes get a certificate by themselves.
+ * Settings for obtaining a certificate automatically.
  *
  * @param allowed false where the configuration forbids it
  * @param name for which the configuration wants one; empty leaves that to the owner

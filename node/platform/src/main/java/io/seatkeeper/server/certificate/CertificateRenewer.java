@@ -12,8 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Obtains a certificate by ACME, and renews it in time. The node that leads the catalogue talks to
- * the authority; all nodes answer its proof and show the certificate, which are in the log.
+ * Obtains a certificate by ACME and renews it before it expires. The catalogue's leader talks to
+ * the certificate authority; the challenge and the certificate are in the log, so all nodes serve
+ * them.
  */
 public final class CertificateRenewer {
   private static final Logger LOG = LoggerFactory.getLogger(CertificateRenewer.class);
@@ -111,12 +112,12 @@ public final class CertificateRenewer {
       Issued issued = place(new AcmeOrder(settings, account, wish.name()), before);
       store.keep(new StoredCertificate(account, issued, null, null));
       LOG.info(
-          "There is a certificate for {} until {}",
+          "Obtained a certificate for {}, valid until {}",
           wish.name(),
           Instant.ofEpochMilli(issued.untilMillis()));
     } catch (CertificateRequestException fault) {
       LOG.warn(
-          "No new certificate for {}. {} The next try is in 15 minutes",
+          "Could not obtain a certificate for {}. {} Will retry in 15 minutes",
           wish.name(),
           fault.advice());
       Failure failure =

@@ -4,7 +4,7 @@ import io.avaje.jsonb.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The certificate as all nodes store it. Texts are empty for what there is not.
+ * The certificate as all nodes store it. Missing values are empty strings.
  *
  * @param accountKey by which the authority knows the nodes
  * @param issued the certificate in use

@@ -1,4 +1,6 @@
-/** Certificates for browsers that the nodes get and renew by themselves (ACME, RFC 8555). */
+/**
+ * HTTPS certificates that the nodes obtain and renew automatically (ACME, RFC 8555).
+ */
 @NullMarked
 package io.seatkeeper.server.certificate;
 

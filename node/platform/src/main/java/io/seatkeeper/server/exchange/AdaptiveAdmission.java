@@ -7,15 +7,19 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets so many begin a purchase at once as are answered quickly, by what it measures: nobody has to
- * know what a node can do. Whoever is turned away is told at once when to come back.
+ * Admits as many concurrent new purchases as the node can serve quickly, based on measured
+ * latency, so nobody has to configure its capacity. Rejected callers are told immediately when to
+ * retry.
  *
- * <p>More at once would not sell more: whoever is let in would wait until the hold token is over,
- * and begin again.
  *
- * <p>It looks at one group after another: those who are let in for a while, and how many of them
- * have an answer in time. Only then is it decided whether more or fewer are let in, and the next
- * group shows what came of it.
+ * <p>Admitting more would not sell more: admitted buyers would wait until their hold token
+ * expired, and start again.
+ *
+ *
+ * <p>It measures one cohort at a time: the buyers admitted during an interval, and how many of
+ * them get a response in time. Only then is the limit raised or lowered, and the next cohort shows
+ * the effect.
+ *
  *
  * <p>A queue in front of the node, such as a busy load balancer, does not show in response times.
  * It shows in the age of hold tokens: see {@link #sawToken}. Safe for concurrent use.

@@ -9,8 +9,8 @@ import io.seatkeeper.server.problem.ProblemException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Admits new purchases: as many as somebody has set, or else as many as are answered quickly.
- * Whoever is turned away is counted for the event that the path names.
+ * Admits new purchases, at a configured rate or else as many as can be served quickly. Rejections
+ * are counted against the event in the path.
  */
 final class AdmissionController {
   private static final int UNAVAILABLE = 503;

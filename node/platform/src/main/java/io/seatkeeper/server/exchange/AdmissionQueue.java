@@ -19,13 +19,14 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Queues new purchases on one event loop while more arrive than are admitted. Everything else
- * passes them.
+ * Queues new purchases on one event loop while more arrive than are admitted. Other requests
+ * bypass the queue.
  *
- * <p>They are let in in the order in which they came. When that takes long, the last ones are told
- * to come back later. Telling one of them costs about a tenth of what a sale does, so it only gets
- * a share of the loop's time: ten times as many people would otherwise leave none to sell. On the
- * loop only.
+ *
+ * <p>Purchases are admitted in arrival order. When the wait grows long, the newest are told to
+ * retry later. A rejection costs about a tenth as much as a sale, so rejections get only a share
+ * of the loop's time; otherwise a tenfold crowd would leave no time for selling. Confined to the
+ * event loop.
  */
 public final class AdmissionQueue {
   public static final String HOLD_TOKENS = "/v1/hold-tokens";

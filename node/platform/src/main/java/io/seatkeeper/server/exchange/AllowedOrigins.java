@@ -8,9 +8,10 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which other sites' pages browsers let read answers: every site's, or those of some origins.
+ * The origins whose pages may read responses in a browser (CORS): all, or a list.
  *
- * <p>A node's own page needs no permission, and neither does a program that is no browser.
+ *
+ * <p>A node's own pages need no permission, and neither do clients other than browsers.
  *
  * @param listed the origins, as browsers write them; empty when every one is allowed
  */
@@ -49,9 +50,7 @@ public record AllowedOrigins(Set<String> listed) {
         throw new IllegalArgumentException(
             "has '"
                 + origin
-                + "', which is no origin. Write the scheme, the host in small letters and the port"
-                + " unless it is the usual one, such as https://shop.example, or \"*\" alone for"
-                + " every one");
+                + "', which is not an origin. Give the scheme, the host in lower case and the port unless it is the default, such as https://shop.example, or \"*\" alone for all origins");
       }
     }
     return new AllowedOrigins(Set.copyOf(origins));

@@ -1,8 +1,8 @@
 package io.seatkeeper.server.exchange;
 
 /**
- * What all bodies that are arriving may take together. Half of it is for how each begins, which is
- * all that purchases send: large bodies, however slow, leave them that.
+ * The memory budget for all incoming request bodies. Half is reserved for the start of each body,
+ * which is all that purchases send, so large bodies cannot starve them however slowly they arrive.
  */
 public final class BodyBudget {
   /** What of each body counts as its beginning. */

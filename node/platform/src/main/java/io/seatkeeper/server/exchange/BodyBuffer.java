@@ -11,9 +11,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Buffers a request's body as it arrives, within its own limit and the limit for all bodies.
+ * Buffers a request body as it arrives, within its own limit and the limit for all bodies.
  *
- * <p>A body that may be long is kept packed, in gzip: as it came, or packed chunk by chunk here.
+ *
+ * <p>A potentially large body is kept in gzip: as received, or compressed here chunk by chunk.
  */
 public final class BodyBuffer {
   /** What a packed body may take. */
@@ -113,8 +114,8 @@ public final class BodyBuffer {
   static Problem tooLarge(int mostBytes) {
     return Problem.of(
         ProblemCode.BODY_TOO_LARGE,
-        "The body has more than the "
+        "The body is larger than the maximum of "
             + (mostBytes >> 20)
-            + " MiB that go here. Send less at once.");
+            + " MiB for this request. Send less at once.");
   }
 }

@@ -7,10 +7,11 @@ import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * Makes gzip of a body while it arrives, on the event loop: fast rather than well.
+ * Compresses a body with gzip as it arrives, on the event loop, favouring speed over ratio.
  *
- * <p>Text that repeats itself is packed at once. Pictures take ten times as long and do not become
- * smaller: so it looks what has come of the last piece, and takes less trouble with the next ones.
+ *
+ * <p>Repetitive text compresses quickly. Images take ten times as long and do not shrink, so it
+ * checks the result of the last chunk and spends less effort on the following ones.
  */
 final class BodyCompressor {
   /** After so many bytes it looks what has come of them. */

@@ -7,7 +7,9 @@ import io.vertx.core.http.HttpServerRequest;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Reads a request's body, or answers why not. */
+/**
+ * Reads a request body, or responds with an error.
+ */
 final class BodyReader {
   private final Exchange exchange;
   private final BodyBuffer bodyBuffer;

@@ -4,12 +4,14 @@ import io.seatkeeper.core.command.TokenLease;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rate limits for the buyers of live workspaces: each of them little, and one address as much as
- * thousands of them, because mobile networks, offices and schools put so many behind one.
+ * Rate limits for the buyers of live workspaces: a low one per buyer, and one per address that is
+ * thousands of times higher, because mobile networks, offices and schools put that many people
+ * behind one address.
  *
- * <p>A buyer is whoever shows a hold token or, before there is one, has a connection. Both are free
- * to get, so what is asked and how many tokens are made is counted for the address, too. Where that
- * is nearly too much, those pass who have asked little. Knows no clock; safe for concurrent use.
+ *
+ * <p>A buyer is identified by hold token or, before there is one, by connection. Both are free to
+ * obtain, so requests and issued tokens also count against the address. When an address nears its
+ * limit, buyers who have sent few requests still pass. Reads no clock; safe for concurrent use.
  */
 final class BuyerRateLimiter {
   private static final int MAX_BUYERS = 65_536;

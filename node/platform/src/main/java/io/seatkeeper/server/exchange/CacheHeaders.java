@@ -1,9 +1,9 @@
 package io.seatkeeper.server.exchange;
 
 /**
- * The caching headers of responses, in the forms that large CDNs honour. Not all of them know
- * {@code no-store}; all know {@code private}. And some keep an error for seconds, whatever it says,
- * unless they may show the last good answer in its place.
+ * The caching headers of responses, in the forms that large CDNs honour. Not all CDNs support
+ * {@code no-store}, but all support {@code private}. Some cache an error for seconds regardless of
+ * its headers, unless they may serve the last good response instead.
  */
 public final class CacheHeaders {
   /** Nobody keeps it, or hands it to somebody else. */

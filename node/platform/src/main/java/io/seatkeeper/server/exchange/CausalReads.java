@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Reads that wait until the node has what their caller has seen, or everything there is. */
+/**
+ * Reads that wait until the node has caught up with what the caller has seen, or with the latest
+ * state.
+ */
 public final class CausalReads {
   private static final String LINEARIZABLE = "linearizable";
 
@@ -71,8 +74,7 @@ public final class CausalReads {
     if (!consistency.equals(LINEARIZABLE)) {
       throw Problem.of(
               ProblemCode.QUERY_INVALID,
-              "consistency takes nothing but linearizable. Leave it out to read what this node"
-                  + " has.")
+              "The only valid value for consistency is linearizable. Omit it to read this node's local state.")
           .about(Route.CONSISTENCY)
           .thrown();
     }
@@ -118,7 +120,7 @@ public final class CausalReads {
     return cause instanceof ShardUnavailableException
         ? Problem.of(
             ProblemCode.NOT_CAUGHT_UP,
-            "The node has not caught up with what you have seen. Ask again shortly.")
+            "The node has not caught up with what you have seen. Retry shortly.")
         : Problems.of(failure);
   }
 }

@@ -4,8 +4,8 @@ import java.net.InetAddress;
 import java.nio.ByteBuffer;
 
 /**
- * The connection that a caller has to us, or to the first proxy in front of us. Thousands may be
- * behind one address, but each has a port of its own there.
+ * A client's connection to this node, or to the first proxy in front of it. Thousands of clients
+ * may share an address, but each has its own port.
  *
  * @param address its address
  * @param port its port; 0 where nobody has said it, or several callers may share the connection

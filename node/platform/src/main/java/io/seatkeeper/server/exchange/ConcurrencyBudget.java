@@ -3,7 +3,9 @@ package io.seatkeeper.server.exchange;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 
-/** A bound on something that many threads use up and give back. */
+/**
+ * A limit on a resource that many threads acquire and release.
+ */
 public final class ConcurrencyBudget {
   private final long most;
   private final AtomicLong used = new AtomicLong();

@@ -1,6 +1,8 @@
 package io.seatkeeper.server.exchange;
 
-/** Answers the requests of a route. */
+/**
+ * Handles the requests of a route.
+ */
 @FunctionalInterface
 public interface Endpoint {
   /**

@@ -15,9 +15,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * An event loop with a mailbox: what other threads post is run there, one hop for all that waits.
+ * An event loop with a mailbox: tasks posted by other threads run on the loop, with one hop for
+ * all pending tasks.
  *
- * <p>Whoever posts is an exchange in progress or an offloaded read, both of which are bounded.
+ *
+ * <p>Only in-progress exchanges and offloaded reads post tasks, and both are bounded.
  */
 public final class EventLoopMailbox implements Executor {
   private static final Logger LOG = LoggerFactory.getLogger(EventLoopMailbox.class);
@@ -84,7 +86,7 @@ public final class EventLoopMailbox implements Executor {
         try {
           task.run();
         } catch (RuntimeException | Error e) {
-          LOG.error("A task of the event loop failed", e);
+          LOG.error("An event loop task failed", e);
         }
       }
     } finally {

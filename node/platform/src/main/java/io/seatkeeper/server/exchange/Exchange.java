@@ -27,10 +27,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
 
 /**
- * One request and its one answer.
+ * One request and its single response.
  *
- * <p>Belongs to its event loop: whoever answers from elsewhere posts to {@link #loop()}. What has
- * been read of the request (parameters, key, body) may be looked at from any thread.
+ *
+ * <p>Confined to its event loop: to respond from another thread, post to {@link #loop()}. The
+ * parsed parts of the request (parameters, key, body) may be read from any thread.
  */
 public final class Exchange {
   private final RequestPipeline pipeline;
@@ -173,7 +174,7 @@ public final class Exchange {
   /** The key that was shown, on a route that needs one. */
   public Credential credential() {
     if (credential == null) {
-      throw new IllegalStateException(route().template() + " asks for no key");
+      throw new IllegalStateException(route().template() + " requires no key");
     }
     return credential;
   }
@@ -371,7 +372,7 @@ public final class Exchange {
    */
   public HttpServerResponse stream() {
     if (!claim()) {
-      throw new IllegalStateException("answered already");
+      throw new IllegalStateException("response already sent");
     }
     pipeline.opened(this);
     return request.response();

@@ -8,12 +8,13 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a node begin only so many purchases a second, whoever they are of: what was begun is
- * finished, and whoever comes beyond that is told at once when to come back, so that a storm costs
- * a node little more than the refusals.
+ * Limits a node to a fixed number of new purchases per second, across all callers. Started
+ * purchases finish, and excess callers are told immediately when to retry, so a surge costs little
+ * more than the rejections.
  *
- * <p>Those who are refused within a second are sent back over as many seconds as they would fill:
- * all at once they would only be refused again.
+ *
+ * <p>The retries of callers rejected within one second are spread over as many seconds as they
+ * would fill; arriving together, they would only be rejected again.
  */
 public final class FixedRateAdmission {
   private static final String EVERYBODY = "everybody";
@@ -53,7 +54,7 @@ public final class FixedRateAdmission {
   static ProblemException comeBack(int seconds) {
     return Problem.of(
             ProblemCode.OVERLOADED,
-            "More people come than this node lets in. Nothing was executed: ask again in "
+            "More buyers are arriving than this node admits. Nothing was executed: retry in "
                 + seconds
                 + " s, with the same idempotency key.")
         .retryAfter(seconds)

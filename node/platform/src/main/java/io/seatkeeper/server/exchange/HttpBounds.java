@@ -1,7 +1,7 @@
 package io.seatkeeper.server.exchange;
 
 /**
- * What bounds a node's HTTP side.
+ * The limits of a node's HTTP server.
  *
  * @param requestsInProgress requests begun and not answered at once; more are refused
  * @param bodyBytes what all bodies that are arriving may take together
@@ -46,7 +46,7 @@ public record HttpBounds(
         || drainMillis < 0
         || idleMillis < 1
         || proxyIdleMillis < 1) {
-      throw new IllegalArgumentException("bounds that let nothing through");
+      throw new IllegalArgumentException("these limits would reject every request");
     }
   }
 

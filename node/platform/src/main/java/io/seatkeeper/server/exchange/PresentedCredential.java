@@ -75,8 +75,7 @@ sealed interface PresentedCredential {
       if (!mayAsk(session, request)) {
         throw Problem.of(
                 ProblemCode.CSRF_TOKEN_WRONG,
-                "A change by a session's cookie needs the header Seatkeeper-Csrf with what GET"
-                    + " /admin/session says. Load the page again.")
+                "A write authenticated by a session cookie needs the Seatkeeper-Csrf header with the token from GET /admin/session. Reload the page.")
             .about("Seatkeeper-Csrf")
             .thrown();
       }
@@ -97,7 +96,7 @@ sealed interface PresentedCredential {
     public RuntimeException unknown(ApiKeyCache keys) {
       return Problem.of(
               ProblemCode.SESSION_UNKNOWN,
-              "The session is over, or was begun elsewhere. Log in again at /admin.")
+              "The session has ended, or was started elsewhere. Log in again at /admin.")
           .about("Cookie")
           .thrown();
     }
@@ -120,7 +119,7 @@ sealed interface PresentedCredential {
 
     @Override
     public RuntimeException unknown(ApiKeyCache keys) {
-      throw new IllegalStateException("whoever shows no key here is a stranger");
+      throw new IllegalStateException("an invalid session is anonymous on this route");
     }
   }
 }

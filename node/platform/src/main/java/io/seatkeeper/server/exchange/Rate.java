@@ -1,7 +1,7 @@
 package io.seatkeeper.server.exchange;
 
 /**
- * How often somebody may ask.
+ * A permitted request rate.
  *
  * @param perSecond requests a second, in the long run; 0 for no limit
  * @param burst requests at once, after a while without any
@@ -15,7 +15,7 @@ public record Rate(int perSecond, int burst) {
 
   public Rate {
     if (perSecond < 0 || perSecond > MOST || burst < 1 || burst > MOST) {
-      throw new IllegalArgumentException("a rate that lets nothing through");
+      throw new IllegalArgumentException("this rate would reject every request");
     }
   }
 

@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Counts what each of many callers asks against a rate. Of each is kept when it would have asked
- * all it did at an even pace; whoever has not asked for longest makes room. Safe for concurrent
- * use.
+ * Tracks the requests of many callers against a rate. For each caller it stores the time by which
+ * their requests would have been sent at an even pace; the least recently seen caller is evicted
+ * first. Safe for concurrent use.
  */
 final class RateBuckets<K> {
   private final long intervalNanos;

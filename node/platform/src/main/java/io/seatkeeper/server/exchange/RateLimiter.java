@@ -15,8 +15,7 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies the rate limits per buyer, address and public key; who shows the secret key is not
- * counted.
+ * Applies the rate limits per buyer, address and public key. Secret keys are exempt.
  */
 final class RateLimiter {
   private static final int MAX_KEYS = 1024;
@@ -111,7 +110,7 @@ final class RateLimiter {
             ProblemCode.TOO_MANY_REQUESTS,
             "Too many requests came from "
                 + excess.whose()
-                + ". Nothing was executed: ask again in "
+                + ". Nothing was executed: retry in "
                 + seconds
                 + " s, with the same idempotency key.")
         .retryAfter(seconds)

@@ -1,8 +1,7 @@
 package io.seatkeeper.server.exchange;
 
 /**
- * How often callers may ask the API, and by what they are told apart; the secret key may as often
- * as it likes.
+ * The API's rate limits, and how callers are identified for them. Secret keys are exempt.
  *
  * @param liveBuyer for one buyer, where a live workspace is asked: whoever shows one hold token or,
  *     without any, has one connection

@@ -8,7 +8,9 @@ import java.security.MessageDigest;
 import java.util.List;
 import java.util.zip.GZIPInputStream;
 
-/** A request's body, all of which has arrived; one that may be long is kept packed. */
+/**
+ * A fully received request body. A potentially large one is kept compressed.
+ */
 public final class ReceivedBody {
   static final ReceivedBody NONE = new ReceivedBody(List.of(), false);
 
@@ -56,7 +58,7 @@ public final class ReceivedBody {
    */
   public byte[] packed() {
     if (!packed) {
-      throw new IllegalStateException("the body was not packed");
+      throw new IllegalStateException("the body was not compressed");
     }
     return BodyBuffer.joined(pieces);
   }

@@ -10,9 +10,9 @@ import io.vertx.core.net.impl.ConnectionBase;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Ends one request before its caller does. In HTTP/1.1 its connection ends, too. In HTTP/2 the
- * connection has other people's requests: only this one ends, and no header speaks of connections.
- * Whoever wants to close a connection for a request's sake does it here.
+ * Aborts one request from the server side. In HTTP/1.1 this also closes the connection. In HTTP/2
+ * the connection carries other people's requests, so only this one ends and no connection header
+ * is sent. All code that closes a connection because of a request goes through here.
  */
 public final class RequestAborter {
   /** The caller has its whole answer, and need not send more (RFC 9113, 8.1). */

@@ -8,11 +8,12 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a request is called in its answer, in the log and in traces.
+ * The ID of a request in its response, in logs and in traces.
  *
- * <p>A caller's own name is taken when it looks like one. It goes into logs, so that nothing is
- * taken that could be something else: no dots, colons or at signs, which addresses have; not the
- * length of a hold token; no key.
+ *
+ * <p>A caller's own ID is accepted if it looks like one. Because it is logged, anything that could
+ * be something else is ignored: values with dots, colons or at signs (addresses), values as long
+ * as a hold token, and keys.
  */
 final class RequestId {
   /** The header that carries it, in requests and in answers. */

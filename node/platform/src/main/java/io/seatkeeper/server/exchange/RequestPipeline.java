@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
 
 /**
- * The pipeline of all requests: each goes through admission, routing, keys, headers, body and
- * causal token, in that order, and then to its endpoint. The first that refuses answers.
+ * The pipeline for all requests: admission, routing, keys, headers, body and causal token, in that
+ * order, then the endpoint. The first stage that rejects a request sends the response.
  */
 public final class RequestPipeline implements RequestListener {
   /** How many scrapes may be made at once. */
@@ -169,8 +169,7 @@ public final class RequestPipeline implements RequestListener {
     if (draining) {
       throw Problem.of(
               ProblemCode.UNAVAILABLE,
-              "The node is shutting down. Nothing was executed: ask another node, or ask again"
-                  + " shortly.")
+              "The node is shutting down. Nothing was executed: use another node, or retry shortly.")
           .thrown();
     }
     if (request.method().equals(HttpMethod.OPTIONS) && !match.routes().isEmpty()) {

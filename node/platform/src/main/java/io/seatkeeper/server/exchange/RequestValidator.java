@@ -17,7 +17,9 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The checks of a request's line and headers, before any of its body is read. */
+/**
+ * Validates the request line and headers before any of the body is read.
+ */
 final class RequestValidator {
   /** The header with a request's idempotency key. */
   static final CharSequence IDEMPOTENCY_KEY = HttpHeaders.createOptimized("idempotency-key");
@@ -45,14 +47,14 @@ final class RequestValidator {
     if (match.routes().isEmpty()) {
       throw Problem.of(
               ProblemCode.PATH_UNKNOWN,
-              "There is nothing at this path. The paths there are, are listed at /docs.")
+              "This path does not exist. The available paths are listed at /docs.")
           .thrown();
     }
     Route route = match.routes().get(method.equals(HttpMethod.HEAD) ? HttpMethod.GET : method);
     if (route == null) {
       throw Problem.of(
               ProblemCode.METHOD_NOT_ALLOWED,
-              "This path does not take "
+              "This path does not support "
                   + shorten(method.name())
                   + ". Use one of: "
                   + match.allowed()
@@ -76,7 +78,7 @@ final class RequestValidator {
       if (!route.takes(name)) {
         throw Problem.of(
                 ProblemCode.QUERY_UNKNOWN,
-                "This path takes no parameter " + shorten(name) + ". Leave it out.")
+                "This path does not accept the parameter " + shorten(name) + ". Remove it.")
             .about(shorten(name))
             .thrown();
       }
@@ -110,8 +112,7 @@ final class RequestValidator {
         || !WorkspaceKeys.isKey(header.substring(BEARER.length()).strip())) {
       throw Problem.of(
               ProblemCode.KEY_MALFORMED,
-              "Send one header Authorization: Bearer followed by a key as it was printed, such as"
-                  + " sk_test_… or pk_test_….")
+              "Send a single Authorization header: Bearer followed by a key exactly as it was printed, such as sk_test_… or pk_test_….")
           .about("Authorization")
           .thrown();
     }
@@ -131,8 +132,7 @@ final class RequestValidator {
   static RuntimeException keyMissing() {
     return Problem.of(
             ProblemCode.KEY_MISSING,
-            "Send a key in the header Authorization: Bearer …. The first start of the node printed"
-                + " two.")
+            "Send a key in the header Authorization: Bearer …. The node printed two keys when it first started.")
         .about("Authorization")
         .thrown();
   }
@@ -153,7 +153,7 @@ final class RequestValidator {
           .thrown();
     }
     return Problem.of(
-            ProblemCode.KEY_UNKNOWN, "Nobody here has this key. Check it, or ask the operator.")
+            ProblemCode.KEY_UNKNOWN, "This key is not recognised. Check it, or ask the operator.")
         .about("Authorization")
         .thrown();
   }
@@ -172,8 +172,7 @@ final class RequestValidator {
     if (isSimulatedInLive(request, credential)) {
       throw Problem.of(
               ProblemCode.TEST_MODE_ONLY,
-              "Simulated fans buy in test workspaces only: real buyers would stand before what they"
-                  + " took. Use a node with a test workspace.")
+              "Simulated fans can only buy in test workspaces, because they would take seats from real buyers. Use a node with a test workspace.")
           .about("Authorization")
           .thrown();
     }
@@ -201,9 +200,9 @@ final class RequestValidator {
       throw Problem.of(
               ProblemCode.ROLE_TOO_SMALL,
               switch (credential.role()) {
-                case BOX_OFFICE -> "This key sells and looks after orders. Use an owner's key.";
-                case DOOR -> "This key lets people in, and does nothing else. Use an owner's key.";
-                case OWNER, READER -> "This key looks and changes nothing. Use an owner's key.";
+                case BOX_OFFICE -> "This key can only sell tickets and manage orders. Use an owner's key.";
+                case DOOR -> "This key can only check in tickets. Use an owner's key.";
+                case OWNER, READER -> "This key is read-only. Use an owner's key.";
               })
           .about("Authorization")
           .thrown();
@@ -224,8 +223,7 @@ final class RequestValidator {
     if (headers.isEmpty()) {
       throw Problem.of(
               ProblemCode.IDEMPOTENCY_KEY_MISSING,
-              "Send a header Idempotency-Key with a text of your own, new for each thing you want"
-                  + " and the same when you ask again.")
+              "Send an Idempotency-Key header with a value of your choice: new for each operation, and the same when you retry.")
           .about("Idempotency-Key")
           .thrown();
     }
@@ -236,7 +234,7 @@ final class RequestValidator {
         || !key.chars().allMatch(c -> c > 0x20 && c < 0x7F)) {
       throw Problem.of(
               ProblemCode.IDEMPOTENCY_KEY_INVALID,
-              "Send one header Idempotency-Key of 1 to 64 visible ASCII characters.")
+              "Send a single Idempotency-Key header of 1 to 64 visible ASCII characters.")
           .about("Idempotency-Key")
           .thrown();
     }
@@ -256,7 +254,7 @@ final class RequestValidator {
     long bytes = length == null ? 0 : contentLength(length);
     if (route.bodyBytes() == 0) {
       if (bytes > 0 || chunked) {
-        throw Problem.of(ProblemCode.BODY_UNEXPECTED, "This request takes no body. Leave it out.")
+        throw Problem.of(ProblemCode.BODY_UNEXPECTED, "This request does not accept a body. Remove it.")
             .thrown();
       }
       return;
@@ -270,8 +268,8 @@ final class RequestValidator {
       throw Problem.of(
               ProblemCode.CONTENT_ENCODING_UNSUPPORTED,
               route.packed()
-                  ? "Send the body as it is, or with Content-Encoding: gzip."
-                  : "Send the body as it is, without Content-Encoding.")
+                  ? "Send the body uncompressed, or with Content-Encoding: gzip."
+                  : "Send the body uncompressed, without Content-Encoding.")
           .about("Content-Encoding")
           .thrown();
     }
@@ -309,7 +307,7 @@ final class RequestValidator {
     } catch (NumberFormatException e) {
       throw Problem.of(
               ProblemCode.REQUEST_MALFORMED,
-              "The header Content-Length must be the number of the body's bytes.")
+              "The Content-Length header must be the size of the body in bytes.")
           .about("Content-Length")
           .thrown();
     }

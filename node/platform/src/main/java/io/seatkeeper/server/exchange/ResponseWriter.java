@@ -89,7 +89,7 @@ public final class ResponseWriter {
     if (!expectation.equalsIgnoreCase("100-continue")) {
       throw Problem.of(
               ProblemCode.EXPECTATION_UNKNOWN,
-              "Expect takes nothing but 100-continue. Leave it out.")
+              "The only supported value for Expect is 100-continue. Remove the header.")
           .about("Expect")
           .thrown();
     }
@@ -237,11 +237,11 @@ public final class ResponseWriter {
       case "TooLongHttpLineException" ->
           Problem.of(
               ProblemCode.REQUEST_LINE_TOO_LONG,
-              "The request's first line is too long. Shorten the path and the query.");
+              "The request line is too long. Shorten the path and the query.");
       case "TooLongHttpHeaderException" ->
           Problem.of(
               ProblemCode.HEADERS_TOO_LARGE, "The headers are too large. Send fewer of them.");
-      default -> Problem.of(ProblemCode.REQUEST_MALFORMED, "This is no proper HTTP request.");
+      default -> Problem.of(ProblemCode.REQUEST_MALFORMED, "This is not a valid HTTP request.");
     };
   }
 
@@ -313,7 +313,7 @@ public final class ResponseWriter {
   private static void after(long millis, Runnable what) {
     Context context = Vertx.currentContext();
     if (context == null) {
-      throw new IllegalStateException("answers are written on an event loop");
+      throw new IllegalStateException("responses must be written on an event loop");
     }
     context.owner().setTimer(millis, _ -> what.run());
   }

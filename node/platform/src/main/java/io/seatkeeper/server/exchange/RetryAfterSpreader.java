@@ -1,8 +1,8 @@
 package io.seatkeeper.server.exchange;
 
 /**
- * Chooses the Retry-After of rejected requests: each second gets only so many of them, so that they
- * do not come back together. Not safe for concurrent use.
+ * Chooses the Retry-After of rejected requests, with a limited number per second, so that they do
+ * not all retry at once. Not safe for concurrent use.
  */
 final class RetryAfterSpreader {
   /** Nobody is sent away for longer; whoever comes then may be told the same again. */

@@ -8,7 +8,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A method on a path, and who answers it.
+ * An HTTP method and path, and the endpoint that handles them.
  *
  * @param template the path, with parameters in braces: {@code /v1/events/{event}}
  * @param access the key it asks for

@@ -15,7 +15,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Every route of the API, found segment by segment; a literal goes before a parameter. */
+/**
+ * All routes of the API, matched segment by segment; a literal takes precedence over a parameter.
+ */
 public final class RouteTable {
   private static final int MAX_SEGMENTS = 8;
 

@@ -11,9 +11,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cookie that keeps a session in a browser. Scripts cannot read it, and browsers send it with
- * requests of the node's own pages only; where a browser says that a request is another page's, it
- * is refused in any case.
+ * The browser's session cookie. Scripts cannot read it, and browsers send it only with requests
+ * from the node's own pages; a request that the browser marks as coming from another page is
+ * always rejected.
  */
 public final class SessionCookie {
   /** The cookie's name. */
@@ -80,8 +80,7 @@ public final class SessionCookie {
     if (isForeign(request)) {
       throw Problem.of(
               ProblemCode.ORIGIN_FOREIGN,
-              "A session works on the node's own pages only, and this request comes from another"
-                  + " one. Open /admin on the node, or send a key.")
+              "A session only works on the node's own pages, and this request comes from another page. Open /admin on the node, or send a key.")
           .about("Origin")
           .thrown();
     }

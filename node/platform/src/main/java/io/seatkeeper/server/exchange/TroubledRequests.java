@@ -9,9 +9,9 @@ import org.slf4j.MDC;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /**
- * Tells of requests that failed by the node's fault or took long, a line each; of the others
- * nothing. Of more than so many a second only the number is told: a node that refuses a storm has
- * better to do than to write about it.
+ * Logs one line for each request that was slow or failed with a server error, and nothing for the
+ * others. Above a limit per second only the count is logged, so that a node rejecting a surge does
+ * not spend its time logging.
  */
 public final class TroubledRequests {
   private static final Logger LOG = LoggerFactory.getLogger(TroubledRequests.class);
@@ -48,7 +48,7 @@ public final class TroubledRequests {
     }
     long more = untold.sumThenReset();
     if (more > 0) {
-      LOG.warn("{} more requests that failed or were slow are not told of", more);
+      LOG.warn("{} more failed or slow requests were not logged", more);
     }
     try (var _ = MDC.putCloseable(RequestId.FIELD, exchange.requestId())) {
       tell(exchange, status, code, TimeUnit.NANOSECONDS.toMillis(nanos));

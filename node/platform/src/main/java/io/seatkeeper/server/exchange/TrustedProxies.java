@@ -10,7 +10,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The proxies in front of a node whose {@code X-Forwarded-For} is believed: anybody can send one.
+ * The proxies in front of a node whose {@code X-Forwarded-For} header is trusted, since anyone can
+ * send one.
  */
 public final class TrustedProxies {
   /** None: the address is whoever is connected. */

@@ -1,4 +1,6 @@
-/** One HTTP request at a time: routing, keys, bodies, bounds, and its one answer. */
+/**
+ * The handling of a single HTTP request: routing, keys, bodies, limits and the response.
+ */
 @NullMarked
 package io.seatkeeper.server.exchange;
 

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * How a node speaks HTTPS by itself.
+ * Settings for a node that serves HTTPS itself.
  *
  * @param port where, on the address of the plain port
  * @param certificate a PEM file: the node's certificate, then those between it and a CA

@@ -10,9 +10,9 @@ import io.vertx.core.net.impl.ConnectionBase;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The limits of a connection, by the kind of its peer. A trusted proxy brings the requests of many
- * people over one connection: nothing that one of them does closes it, and it stays open for longer
- * than the proxy keeps it, so that no request meets a connection that is being closed.
+ * The limits of a connection, by type of peer. A trusted proxy carries many people's requests over
+ * one connection, so no single request can close it. It also stays open longer than the proxy
+ * keeps it, so that no request arrives on a closing connection.
  */
 public final class ConnectionLimits {
   /** What Vert.x calls its own handler that closes idle connections. */

@@ -11,10 +11,10 @@ import io.seatkeeper.server.exchange.EventLoopMailbox;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Closes an HTTP/2 connection whose requests end again and again before they are answered. Each
- * costs the node work that nobody waits for, and none counts as one of the requests that a
- * connection may have at once. Who leaves during an answer, as people who watch maps do, costs no
- * more than others and is not counted.
+ * Closes an HTTP/2 connection that repeatedly resets requests before they get a response. Each one
+ * wastes work on the node without counting towards the connection's limit of concurrent requests.
+ * Resets during a response, as when people stop watching a map, cost nothing extra and are not
+ * counted.
  */
 final class Http2ResetLimit extends Http2ConnectionAdapter {
   /** More than a person who changes their mind, less than an attack needs. */

@@ -5,7 +5,8 @@ import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.net.KeyCertOptions;
 
 /**
- * Where browsers reach a node over HTTPS. Phones give pages their camera only there.
+ * The port on which browsers reach a node over HTTPS. Phones only give pages camera access over
+ * HTTPS.
  *
  * @param certificates what it shows them; it asks nobody for a certificate
  */

@@ -68,7 +68,7 @@ public final class Listeners implements AutoCloseable {
     Transport ring = Transport.IO_URING;
     boolean allowed = ring != null && ring.available();
     LOG.info(
-        "HTTP connections use {}", allowed ? "io_uring" : "no io_uring: it cannot be used here");
+        "HTTP connections use {}", allowed ? "io_uring" : "the default transport: io_uring is not available");
     return allowed
         ? Vertx.builder().with(options).withTransport(ring).build()
         : Vertx.vertx(options);

@@ -2,7 +2,9 @@ package io.seatkeeper.server.listener;
 
 import io.vertx.core.http.HttpServerOptions;
 
-/** A further port that the same requests may come to, over TLS. */
+/**
+ * An additional port that accepts the same requests over TLS.
+ */
 public interface TlsPort {
   /** The address it listens on. */
   String host();

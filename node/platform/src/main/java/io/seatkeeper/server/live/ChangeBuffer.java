@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Hands changes from the apply thread to the feed, bounded: when too many wait, all of them are
- * dropped and the taker is told. Never blocks who gives.
+ * A bounded buffer of changes from the apply thread to the feed. On overflow all changes are
+ * dropped and the consumer is notified. Never blocks the producer.
  */
 final class ChangeBuffer {
   private final TimeSource time;

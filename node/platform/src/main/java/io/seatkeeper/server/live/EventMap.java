@@ -10,10 +10,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An event's whole map as one JSON document, encoded once and sent to everyone.
+ * An event's full map as one JSON document, encoded once and sent to everyone.
  *
- * <p>Only {@code ageMillis}, its last field, differs from answer to answer. Safe for concurrent
- * use.
+ *
+ * <p>Only {@code ageMillis}, its last field, differs between responses. Safe for concurrent use.
  */
 public final class EventMap {
   private final int event;

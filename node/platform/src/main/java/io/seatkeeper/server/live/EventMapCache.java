@@ -18,10 +18,11 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The whole maps of events, encoded once for everyone who asks.
+ * Caches the full maps of events, encoded once for all callers.
  *
- * <p>A map is taken anew at most every {@value #PAUSE_MILLIS} ms an event, by one thread whoever
- * asks meanwhile, and under the shard's lock only bytes are copied. An event that has not changed
+ *
+ * <p>Each event's map is refreshed at most every {@value #PAUSE_MILLIS} ms, by one thread however
+ * many callers are waiting, and only bytes are copied under the shard's lock. An unchanged event
  * is not copied at all. Safe for concurrent use.
  */
 public final class EventMapCache {

@@ -1,6 +1,8 @@
 package io.seatkeeper.server.live;
 
-/** There is no event with the key. Carries no stack trace: it is an answer. */
+/**
+ * No event has the given key. Has no stack trace: it becomes a response.
+ */
 public final class EventUnknownException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -8,7 +8,7 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /**
- * Something about an event besides its map that those who watch it are told, always all of it.
+ * Information about an event other than its map, always sent to watchers in full.
  *
  * @param name what its messages are called
  * @param facts after which it is told

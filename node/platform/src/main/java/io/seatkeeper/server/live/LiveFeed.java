@@ -23,13 +23,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows events as they change, as server-sent events: first {@code snapshot}, then {@code changes};
- * {@code resync} and another {@code snapshot} to whom messages had to be dropped; {@code heartbeat}
- * when nothing happens; announcements, such as where the sale stands, after each snapshot and
+ * Streams an event's changes as server-sent events: first {@code snapshot}, then {@code changes};
+ * {@code resync} and another {@code snapshot} if a watcher's messages had to be dropped; {@code
+ * heartbeat} when idle; and announcements, such as the sale's status, after each snapshot and
  * whenever they change.
  *
- * <p>Each message's id is a causal token. Who comes back with the last one gets what it missed, out
- * of the audit trail. A slow reader is never waited for. Safe for concurrent use.
+ *
+ * <p>Each message's id is a causal token. A watcher that reconnects with its last one gets the
+ * missed changes from the audit log. A slow reader is never waited for. Safe for concurrent use.
  */
 public final class LiveFeed implements AutoCloseable {
   /** The header of a gateway's request for a feed that it may send to many. */
@@ -163,7 +164,7 @@ public final class LiveFeed implements AutoCloseable {
         return feed;
       }
     }
-    throw new IllegalStateException("a shard that is not one of the router's");
+    throw new IllegalStateException("the shard does not belong to the router");
   }
 
   /** What is known of a watcher before its answer begins. */

@@ -35,7 +35,7 @@ public record LiveFeedLimits(
         || heartbeatMillis < 1
         || lagMillis < 1
         || resumeChanges < 1) {
-      throw new IllegalArgumentException("live bounds that cannot work");
+      throw new IllegalArgumentException("invalid live feed limits");
     }
   }
 }

@@ -15,11 +15,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection that watches an event. Belongs to its event loop.
+ * One connection that watches an event. Confined to its event loop.
  *
- * <p>It has seen the event up to a version. A message that follows that version is written; one
- * that leaves a gap, or that meets a full write queue, is not: then the watcher gets a whole map
- * once its queue has drained. Nobody waits for it.
+ *
+ * <p>It has seen the event up to some version. A message that directly follows that version is
+ * written. One that leaves a gap or finds the write queue full is dropped, and the watcher gets a
+ * full map once its queue has drained. Nothing waits for it.
  */
 final class LiveFeedWatcher {
   /** Messages kept while a whole map is on its way. */

@@ -21,7 +21,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds in the audit trail what a returning watcher has missed. */
+/**
+ * Reads the changes that a reconnecting watcher missed from the audit log.
+ */
 final class MissedChangesReader {
   private static final Logger LOG = LoggerFactory.getLogger(MissedChangesReader.class);
 
@@ -79,7 +81,7 @@ final class MissedChangesReader {
       }
       return null;
     } catch (AuditDamagedException e) {
-      LOG.error("A watcher gets the whole map instead of what it missed", e);
+      LOG.error("Could not read a watcher's missed changes; sending the full map instead", e);
       return null;
     }
   }

@@ -7,8 +7,8 @@ import java.util.zip.CRC32;
 import java.util.zip.Deflater;
 
 /**
- * A long beginning, compressed once, to which a short end is added uncompressed for each answer
- * (RFC 1952 and 1951: any number of blocks make one stream).
+ * A long prefix, compressed once, to which a short uncompressed suffix is appended for each
+ * response (RFC 1952 and 1951: a stream can have any number of blocks).
  */
 final class PrecompressedGzip {
   private static final byte[] HEADER = {0x1f, (byte) 0x8b, 8, 0, 0, 0, 0, 0, 0, (byte) 0xff};

@@ -27,11 +27,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries one shard's changes to those who watch its events.
+ * Delivers one shard's changes to the watchers of its events.
  *
- * <p>The apply thread only puts down what somebody watches. A thread of the feed takes it all from
- * time to time, encodes it once for each event, and hands it to the watchers' event loops. The more
- * watch, the longer it pauses, so that what is written each second stays bounded.
+ *
+ * <p>The apply thread only buffers changes to watched events. A feed thread periodically drains
+ * the buffer, encodes the changes once per event, and hands them to the watchers' event loops. Its
+ * pause grows with the number of watchers, which bounds the output per second.
  */
 final class ShardFeed implements ChangeListener, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ShardFeed.class);
@@ -246,7 +247,7 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
         carry(taken.entries());
       }
     } catch (RuntimeException e) {
-      LOG.error("Changes could not be sent; everyone who watches gets a whole map", e);
+      LOG.error("Could not send changes; all watchers will get the full map", e);
       post(LiveFeedWatcher::lose);
     }
   }

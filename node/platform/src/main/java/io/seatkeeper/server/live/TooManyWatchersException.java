@@ -1,12 +1,14 @@
 package io.seatkeeper.server.live;
 
-/** As many watch as this node serves. Carries no stack trace: it is an answer. */
+/**
+ * The node has reached its limit of watchers. Has no stack trace: it becomes a response.
+ */
 public final class TooManyWatchersException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   TooManyWatchersException(int watchers) {
     super(
-        "Already " + watchers + " watch. Try again later, or read the map from time to time.",
+        "The limit of " + watchers + " watchers has been reached. Try again later, or poll the map.",
         null,
         false,
         false);

@@ -1,4 +1,6 @@
-/** What an event looks like now, for everyone who looks: whole maps, and changes as they happen. */
+/**
+ * The live state of events for all watchers: full maps, and changes as they happen.
+ */
 @NullMarked
 package io.seatkeeper.server.live;
 

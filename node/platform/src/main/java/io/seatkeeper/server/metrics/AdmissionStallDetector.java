@@ -10,10 +10,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Measures how long waiting rooms have admitted nobody although they should, as far as this node
- * was asked: the state says where a door is, not since when.
+ * Measures how long waiting rooms have admitted nobody although they should. It relies on this
+ * node's own checks, because the state records how far admission has got but not since when.
  *
- * <p>Belongs to one thread at a time.
+ *
+ * <p>Confined to one thread at a time.
  */
 final class AdmissionStallDetector {
   private final Map<Integer, Still> doors = new HashMap<>();

@@ -9,8 +9,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What became of the commands that this node was asked for, second by second over the last ten
- * minutes. Safe for concurrent use; counting allocates once a second.
+ * The outcomes of the commands submitted to this node, per second over the last ten minutes. Safe
+ * for concurrent use; counting allocates once a second.
  */
 public final class CommandRates {
   /** How many whole seconds are remembered. */

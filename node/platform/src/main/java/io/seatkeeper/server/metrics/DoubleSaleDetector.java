@@ -13,12 +13,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Watches every sale without asking the engine: keeps by itself, from what the log has told, which
- * order has each seat, and counts the seats that were sold to an order while another one had them.
+ * Detects double sales independently of the engine: tracks from the log which order owns each
+ * seat, and counts seats sold to one order while another owned them.
  *
- * <p>It has seen what this node applied since it was started, of a bounded number of events: the
- * one that was sold from for longest ago is forgotten first. Areas are counters and not watched.
- * Safe for concurrent use.
+ *
+ * <p>It covers what this node has applied since it started, for a bounded number of events; the
+ * event with the least recent sale is evicted first. Areas are counters and are not checked. Safe
+ * for concurrent use.
  */
 public final class DoubleSaleDetector implements ChangeListener {
   static final int MAX_EVENTS = 128;

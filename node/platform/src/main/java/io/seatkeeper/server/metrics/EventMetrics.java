@@ -18,13 +18,14 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counters for each event: the busiest events have their own, all others share those of {@value
+ * Counters per event: the busiest events have their own, and all others share those of {@value
  * #OTHER}.
  *
- * <p>Places held, booked and expired are counted as this node applies them, wherever they were
- * asked for; refusals are those this node answered. Counting costs a look-up and an add. An event
- * that falls from the busiest loses its counters, and begins anew with 0 when it comes back: what
- * is counted stays where it was counted, so that no counter ever falls or jumps.
+ *
+ * <p>Held, booked and expired seats are counted as this node applies them, whichever node received
+ * the request; rejections are those that this node sent. Counting costs a lookup and an addition.
+ * An event that drops out of the busiest loses its counters and restarts at 0 if it returns.
+ * Counts never move between series, so no counter ever falls or jumps.
  */
 final class EventMetrics implements ChangeListener {
   /** Who shares the counters of those that have none of their own. */

@@ -15,11 +15,12 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How much of each event was asked for, held and sold, second by second over the last ten minutes.
- * Requests are those of this node, places those of the whole cluster.
+ * Requests, holds and sales per event, per second over the last ten minutes. Requests are this
+ * node's; seats are the whole cluster's.
  *
- * <p>Remembers a bounded number of events, and forgets the one that nothing has happened to for
- * longest. Safe for concurrent use; counting costs a look-up and an atomic write.
+ *
+ * <p>Tracks a bounded number of events and evicts the least recently active. Safe for concurrent
+ * use; counting costs a lookup and an atomic write.
  */
 public final class EventRates implements ChangeListener {
   static final int MAX_EVENTS = 256;

@@ -29,9 +29,9 @@ import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 
 /**
- * The metrics of a node, each named {@code seatkeeper_…}, besides those of the JVM and the process;
- * {@code docs/operators/monitoring.md} lists them. Where they are off, nothing is counted or looked
- * up, and what is left is the JVM, the process and the build.
+ * A node's metrics, each named {@code seatkeeper_…}, in addition to those of the JVM and the
+ * process; {@code docs/operators/monitoring.md} lists them. When metrics are off, nothing is
+ * counted or looked up, and only the JVM, process and build metrics remain.
  */
 public final class MetricRegistry implements AutoCloseable {
   static final String PREFIX = "seatkeeper.";

@@ -21,8 +21,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The gauges of a node and its shards, read at each scrape. Each shard's lock is taken once, for as
- * long as a look at each of its events takes.
+ * The gauges of a node and its shards, read at each scrape. Each shard's lock is taken once, for
+ * one pass over its events.
  */
 final class NodeMetrics implements MultiCollector {
   private static final String SHARD = "shard";

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * Counts something second by second, and remembers the last {@value #SECONDS} seconds. Counting
- * allocates nothing. Safe for concurrent use.
+ * A per-second counter that keeps the last {@value #SECONDS} seconds. Counting allocates nothing.
+ * Safe for concurrent use.
  */
 final class PerSecondCounter {
   /** How many whole seconds are remembered. */

@@ -4,8 +4,9 @@ import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.state.EventView;
 
 /**
- * What of an event is still to be sold to everybody; nothing while it is not on sale. What a
- * channel keeps does not count: a show whose free seats are all kept is sold out for most.
+ * An event's remaining inventory for the general public; zero while it is not on sale. Seats in a
+ * channel do not count: an event whose available seats are all in channels is sold out for most
+ * buyers.
  *
  * @param free to be had now
  * @param held to be had when a hold ends

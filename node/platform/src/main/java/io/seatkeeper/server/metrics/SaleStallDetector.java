@@ -3,11 +3,11 @@ package io.seatkeeper.server.metrics;
 import io.seatkeeper.server.metrics.EventRates.Series;
 
 /**
- * Finds out whether people ask for places and nobody gets to buy any.
+ * Detects a stalled sale: people request seats but nobody completes a purchase.
  *
- * <p>A sale that goes slowly is no such thing: many must have asked since the last place was sold.
- * When a crowd has just come, or the sale has just been opened, the first buyers need a while to
- * pay.
+ *
+ * <p>A slow sale is not a stall: there must have been many requests since the last seat was sold.
+ * When a crowd has just arrived or the sale has just opened, the first buyers need time to pay.
  */
 final class SaleStallDetector {
   /** So many ask for places, and one of them buys in any sale that works. */

@@ -3,7 +3,9 @@ package io.seatkeeper.server.metrics;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.storage.StopReason;
 
-/** The metrics of a node's shutdown: whether it is live, and how the process before it ended. */
+/**
+ * Metrics about a node's shutdown: whether it is live, and how the previous process ended.
+ */
 public final class ShutdownMetrics {
   private ShutdownMetrics() {}
 

@@ -7,15 +7,17 @@ import io.seatkeeper.core.state.TokenView;
 import io.seatkeeper.core.state.WaitingRoomView;
 import io.seatkeeper.server.json.ApiDoc;
 
-/** The figures of a waiting room, from its replicated state. */
+/**
+ * A waiting room's statistics, from its replicated state.
+ */
 public record WaitingRoomFigures(
-    @ApiDoc("How many have joined.") long people,
-    @ApiDoc("How many places are called.") long called,
-    @ApiDoc("How many of those have come in.") long came,
-    @ApiDoc("How many were let in past the line.") int guests,
-    @ApiDoc("People inside who have time left and have not ordered yet.") int choosing,
-    @ApiDoc("Of these, people who came in during the last minute and hold nothing.") int looking,
-    @ApiDoc("Places that anybody may take.") long free) {
+    @ApiDoc("The number of people who have joined the queue.") long people,
+    @ApiDoc("The number of queue positions that have been called.") long called,
+    @ApiDoc("How many of those have entered.") long came,
+    @ApiDoc("The number of people admitted without queuing.") int guests,
+    @ApiDoc("Admitted people who have time left and have not ordered yet.") int choosing,
+    @ApiDoc("Of these, people who entered during the last minute and have no hold.") int looking,
+    @ApiDoc("Seats and standing places available to everyone.") long free) {
   /** Who holds nothing for longer may be gone, or finds nothing: others get their chance. */
   private static final long LOOKING_MILLIS = 60_000;
 

@@ -1,4 +1,6 @@
-/** What the node measures of itself, for Prometheus. */
+/**
+ * The node's Prometheus metrics.
+ */
 @NullMarked
 package io.seatkeeper.server.metrics;
 

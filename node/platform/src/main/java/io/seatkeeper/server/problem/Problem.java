@@ -10,7 +10,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A refusal as RFC 9457 writes it.
+ * An error response in the format of RFC 9457.
  *
  * @param type where the code is explained, relative to the node
  * @param title what the code means in general

@@ -1,6 +1,8 @@
 package io.seatkeeper.server.problem;
 
-/** A problem on its way to the caller. Carries no stack trace: it is an answer. */
+/**
+ * Carries a problem to the caller. Has no stack trace: it becomes a response.
+ */
 public final class ProblemException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

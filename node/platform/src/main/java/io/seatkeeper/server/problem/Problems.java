@@ -16,7 +16,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Words the failures that several endpoints share. */
+/**
+ * Builds the errors that several endpoints share.
+ */
 public final class Problems {
   private static final Logger LOG = LoggerFactory.getLogger(Problems.class);
 
@@ -52,15 +54,14 @@ public final class Problems {
       case ShardUnavailableException unavailable ->
           Problem.of(
               ProblemCode.UNAVAILABLE,
-              unavailable.getMessage() + " Nothing was executed: ask again shortly.");
+              unavailable.getMessage() + " Nothing was executed: retry shortly.");
       case LapsedException _ -> Problem.of(Rejection.TOKEN_EXPIRED, "");
       case CommandTooLargeException large ->
           Problem.of(ProblemCode.REQUEST_TOO_LARGE, String.valueOf(large.getMessage()));
       case OutcomeUnknownException _ ->
           Problem.of(
               ProblemCode.OUTCOME_UNKNOWN,
-              "The request may have been carried out, or not. Ask again with the same idempotency"
-                  + " key: it is carried out once.");
+              "The request may or may not have been executed. Retry with the same idempotency key: it will be executed only once.");
     };
   }
 
@@ -68,8 +69,7 @@ public final class Problems {
   public static Problem overloaded(int seconds) {
     return Problem.of(
             ProblemCode.OVERLOADED,
-            "The node has too much to do. Nothing was executed: ask again later with the same"
-                + " idempotency key.")
+            "The node is overloaded. Nothing was executed: retry later with the same idempotency key.")
         .retryAfter(Math.max(1, seconds));
   }
 
@@ -84,10 +84,9 @@ public final class Problems {
   }
 
   private static Problem unforeseen(@Nullable Throwable cause) {
-    LOG.error("A request failed in a way nobody foresaw", cause);
+    LOG.error("A request failed with an unexpected error", cause);
     return Problem.of(
         ProblemCode.INTERNAL_ERROR,
-        "The node has a fault; it is in its log. Ask again with the same idempotency key, and tell"
-            + " the operator if it stays.");
+        "The node had an internal error; details are in its log. Retry with the same idempotency key, and tell the operator if it persists.");
   }
 }

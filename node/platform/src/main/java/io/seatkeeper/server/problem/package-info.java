@@ -1,4 +1,6 @@
-/** Refusals as the API words them: RFC 9457 problems with stable codes. */
+/**
+ * The API's error responses: RFC 9457 problems with stable codes.
+ */
 @NullMarked
 package io.seatkeeper.server.problem;
 

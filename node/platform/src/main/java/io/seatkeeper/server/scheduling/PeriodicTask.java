@@ -10,7 +10,9 @@ import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Starts periodic and delayed tasks. A shard without a leader is no reason for a warning. */
+/**
+ * Starts periodic and delayed tasks. A shard without a leader is not logged as a warning.
+ */
 public final class PeriodicTask {
   private static final Logger LOG = LoggerFactory.getLogger(PeriodicTask.class);
 
@@ -44,9 +46,9 @@ public final class PeriodicTask {
     try {
       part.run();
     } catch (ShardException | ProblemException e) {
-      LOG.debug("{} is done again shortly: {}", name, e.getMessage());
+      LOG.debug("Task {} failed; will retry: {}", name, e.getMessage());
     } catch (RuntimeException e) {
-      LOG.warn("{} is done again shortly", name, withoutText(e));
+      LOG.warn("Task {} failed; will retry", name, withoutText(e));
     }
   }
 

@@ -1,4 +1,6 @@
-/** What a node does again and again while it runs. */
+/**
+ * A node's periodic tasks.
+ */
 @NullMarked
 package io.seatkeeper.server.scheduling;
 

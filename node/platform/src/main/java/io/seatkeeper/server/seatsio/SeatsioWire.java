@@ -15,8 +15,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the clients of Seats.io speak, where that differs from this API: they show their key by HTTP
- * Basic, name any content type, may send no idempotency key, and read errors of another form.
+ * The protocol differences of Seats.io clients: they send their key with HTTP Basic, declare any
+ * content type, may omit the idempotency key, and expect another error format.
  */
 public final class SeatsioWire {
   /** What their paths begin with here. */

@@ -1,4 +1,6 @@
-/** How callers of Seats.io's API show their key, and how they expect to be refused. */
+/**
+ * Authentication and error formats for clients of Seats.io's API.
+ */
 @NullMarked
 package io.seatkeeper.server.seatsio;
 

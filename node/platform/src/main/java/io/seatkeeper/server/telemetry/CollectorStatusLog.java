@@ -31,12 +31,11 @@ final class CollectorStatusLog implements SpanExporter {
   private void told(CompletableResultCode result) {
     if (!result.isSuccess() && away.compareAndSet(false, true)) {
       LOG.warn(
-          "Traces do not reach {} ({}). They are dropped until they do; nothing else waits for"
-              + " them",
+          "Cannot export traces to {} ({}); dropping them until it is reachable. Nothing else is delayed",
           endpoint,
           reason(result.getFailureThrowable()));
     } else if (result.isSuccess() && away.compareAndSet(true, false)) {
-      LOG.info("Traces reach {} again", endpoint);
+      LOG.info("Exporting traces to {} again", endpoint);
     }
   }
 
@@ -45,7 +44,7 @@ final class CollectorStatusLog implements SpanExporter {
     while (cause != null && cause.getCause() != null) {
       cause = cause.getCause();
     }
-    return cause == null ? "it does not say why" : cause.toString();
+    return cause == null ? "no reason given" : cause.toString();
   }
 
   @Override

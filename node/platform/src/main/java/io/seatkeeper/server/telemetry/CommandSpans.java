@@ -14,7 +14,7 @@ import io.seatkeeper.replication.time.TimeSource;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A command's way as spans, children of one span.
+ * The stages of a command as child spans of one parent span.
  *
  * @param moment ties the monotonic clock, by which the way is measured, to the wall clock
  */

@@ -3,7 +3,10 @@ package io.seatkeeper.server.telemetry;
 import io.seatkeeper.replication.CommandTrace;
 import java.util.concurrent.Callable;
 
-/** The trace of the request that a thread works for, where it waits for its commands itself. */
+/**
+ * The trace of the request that the current thread is serving, for threads that block on their own
+ * commands.
+ */
 public final class CurrentTrace {
   private static final ScopedValue<CommandTrace> CURRENT = ScopedValue.newInstance();
 

@@ -17,10 +17,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.event.KeyValuePair;
 
 /**
- * A line of the log as a flat JSON object, as log stores index it.
+ * A log line as a flat JSON object that log stores can index.
  *
- * <p>Logback's own encoder nests what a line is about in lists of pairs, writes the time as a
- * number and an exception as an array of frames: none of it can be searched for as it is.
+ *
+ * <p>Logback's own encoder nests key-value pairs in lists, and writes the time as a number and an
+ * exception as an array of frames, none of which is directly searchable.
  */
 final class JsonLogLine {
   private static final JsonFactory JSON = new JsonFactory();

@@ -6,7 +6,9 @@ import ch.qos.logback.classic.PatternLayout;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.encoder.EncoderBase;
 
-/** Writes the lines of the log as text or as JSON; {@code logback.xml} names it. */
+/**
+ * Encodes log lines as text or JSON; referenced by {@code logback.xml}.
+ */
 public final class LogEncoder extends EncoderBase<ILoggingEvent> {
   private static final byte[] NOTHING = {};
 
@@ -17,7 +19,7 @@ public final class LogEncoder extends EncoderBase<ILoggingEvent> {
   public void setFormat(String name) {
     LogFormat named = LogFormat.named(name);
     if (named == null) {
-      addError("The log's format is text or json, and not '" + name + "'.");
+      addError("The log format must be text or json, not '" + name + "'.");
     } else {
       use(named);
     }

@@ -7,7 +7,9 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/** How the lines of the log are written. */
+/**
+ * The output format of log lines.
+ */
 public enum LogFormat {
   /** For people. */
   TEXT,

@@ -4,7 +4,7 @@ import java.net.URI;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node tells of itself and its requests, and where it hears of alerts.
+ * A node's settings for reporting on itself and its requests, and its source of alerts.
  *
  * @param node its name, in its traces
  * @param metered whether it counts and times what it does, for metrics

@@ -1,7 +1,7 @@
 package io.seatkeeper.server.telemetry;
 
 /**
- * Which requests are traced, and where the traces go.
+ * Settings for trace sampling and export.
  *
  * @param endpoint the collector's URL for traces, OTLP over HTTP
  * @param ratio the share of requests that are traced, of those whose caller has not decided it
@@ -28,7 +28,7 @@ public record TraceSettings(
         || requestsPerSecond < 1
         || timeoutMillis < 1
         || queueSpans < 1) {
-      throw new IllegalArgumentException("bounds of traces that cannot work");
+      throw new IllegalArgumentException("invalid trace limits");
     }
   }
 

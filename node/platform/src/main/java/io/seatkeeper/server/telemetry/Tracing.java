@@ -20,11 +20,12 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Begins traces: of requests over HTTP, and of commands that another node has begun to trace.
+ * Starts traces for HTTP requests, and for commands that another node is already tracing.
  *
- * <p>A caller that sends a {@code traceparent} decides whether its request is traced; for the
- * others chance does. No more are traced a second than may be, whoever wants it: the header comes
- * from anybody. A request that is not traced costs a look at one header.
+ *
+ * <p>A caller that sends a {@code traceparent} decides whether its request is traced; other
+ * requests are sampled at random. The limit of traces per second always applies, because anyone
+ * can send the header. An untraced request costs one header lookup.
  */
 public final class Tracing implements CommandTrace.Source, AutoCloseable {
   private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);

@@ -1,4 +1,6 @@
-/** What a node tells of its requests: lines of its log, and traces for a collector. */
+/**
+ * Request telemetry: log lines, and traces for a collector.
+ */
 @NullMarked
 package io.seatkeeper.server.telemetry;
 

@@ -5,7 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.seatkeeper.server.auth.Hmac;
 import java.util.Base64;
 
-/** Signs messages as Standard Webhooks says. */
+/**
+ * Signs messages according to Standard Webhooks.
+ */
 public final class WebhookSecret {
   private final byte[] secret;
 

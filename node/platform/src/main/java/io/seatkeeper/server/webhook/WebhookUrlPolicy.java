@@ -15,9 +15,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The addresses that webhooks may lead to: to the internet by HTTPS, and to what the configuration
- * names. Whoever sets an address could else make the node ask its neighbours, or the cloud's
- * metadata service.
+ * Restricts webhook URLs to public HTTPS addresses and those that the configuration allows.
+ * Otherwise whoever sets a URL could make the node call its peers or the cloud's metadata service.
  */
 public record WebhookUrlPolicy(List<String> names, List<CidrRange> networks) {
   /** The internet only. */
@@ -84,8 +83,7 @@ public record WebhookUrlPolicy(List<String> names, List<CidrRange> networks) {
       // Told like any other text that is no address.
     }
     throw new Closed(
-        "Write the address in full and without a password, such as"
-            + " https://shop.example/seatkeeper.");
+        "Give a full URL without a password, such as https://shop.example/seatkeeper.");
   }
 
   /**
@@ -100,7 +98,7 @@ public record WebhookUrlPolicy(List<String> names, List<CidrRange> networks) {
       }
       return all;
     } catch (UnknownHostException | SocketException _) {
-      throw new Closed("The name " + url.getHost() + " is not known. Check how it is written.");
+      throw new Closed("The host name " + url.getHost() + " cannot be resolved. Check its spelling.");
     }
   }
 
@@ -112,12 +110,12 @@ public record WebhookUrlPolicy(List<String> names, List<CidrRange> networks) {
         || isIn(SPECIAL, address)
         || NetworkInterface.getByInetAddress(address) != null) {
       throw new Closed(
-          "The address leads into the node's own network. If that is meant, the operator names "
+          "The URL points into the node's own network. If that is intended, ask the operator to list "
               + url.getHost()
               + " under webhooks.own-network in the configuration.");
     }
     if (!isSecure(url)) {
-      throw new Closed("Use https: over the internet, anybody could read what is sent by http.");
+      throw new Closed("Use https: anyone could read what is sent over the internet by http.");
     }
   }
 

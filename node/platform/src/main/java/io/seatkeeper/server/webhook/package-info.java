@@ -1,6 +1,5 @@
 /**
- * Calls to other people's servers: where they may go, how they are signed, and when they are tried
- * again.
+ * Outgoing webhooks: allowed destinations, signatures and retries.
  */
 @NullMarked
 package io.seatkeeper.server.webhook;

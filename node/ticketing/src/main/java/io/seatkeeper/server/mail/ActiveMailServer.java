@@ -4,7 +4,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The mail server that a node uses now: as its configuration says, else as the owner has chosen.
+ * The mail server that a node currently uses: the configured one, or else the one that the owner
+ * chose.
  */
 public final class ActiveMailServer {
   private final @Nullable MailSettings configured;

@@ -2,7 +2,9 @@ package io.seatkeeper.server.mail;
 
 import io.seatkeeper.server.text.Letterhead;
 
-/** The body of an email, as plain text and as HTML. Everything that it is given stays text. */
+/**
+ * The body of an email, as plain text and as HTML. All input is treated as text, never as markup.
+ */
 public final class EmailBody {
   /** By which the letter names the logo that goes with it. */
   static final String LOGO = "logo@seatkeeper";

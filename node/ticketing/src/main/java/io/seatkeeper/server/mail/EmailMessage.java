@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A mail to one person.
+ * An email to one recipient.
  *
  * @param id its Message-ID without brackets: the same whenever it is sent again
  * @param language of its text, by two letters

@@ -10,9 +10,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The buyer's name in an email's greeting. Strangers type names, and mails go out in the
- * organiser's name: so a name that has a link, an address or a message in it is not repeated. To
- * leave out a name of a real person does no harm: a greeting needs none.
+ * The buyer's name for an email's greeting. Names are untrusted input and emails go out in the
+ * organiser's name, so a name that contains a link, an address or a message is omitted. Omitting a
+ * genuine name does no harm: a greeting works without one.
  */
 public final class GreetingName {
   private static final int MAX_LETTERS = 60;

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a node sends mail.
+ * A node's settings for sending email.
  *
  * @param host the mail server
  * @param security how the connection is kept private

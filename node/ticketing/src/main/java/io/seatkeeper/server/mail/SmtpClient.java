@@ -31,8 +31,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends emails to the organiser's mail server. It has threads of its own: however slow it is, no
- * request waits for it.
+ * Sends emails to the organiser's mail server on dedicated threads, so that no request waits for a
+ * slow server.
  */
 public final class SmtpClient implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SmtpClient.class);
@@ -68,7 +68,7 @@ public final class SmtpClient implements AutoCloseable {
     this.vertx =
         Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1).setInternalBlockingPoolSize(2));
     // The client fails in a callback when a server leaves in the middle; its answer says so, too.
-    vertx.exceptionHandler(e -> LOG.debug("The mail client has failed", e));
+    vertx.exceptionHandler(e -> LOG.debug("The SMTP client failed", e));
     MailClientBuilder builder = MailClient.builder(vertx).with(config(settings));
     Path tokenFile = settings.tokenFile();
     if (tokenFile != null) {

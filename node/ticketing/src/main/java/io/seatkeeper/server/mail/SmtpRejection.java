@@ -5,9 +5,8 @@ import io.vertx.ext.mail.SMTPException;
 import java.util.regex.Pattern;
 
 /**
- * Classifies a mail server's rejection by its SMTP step and its enhanced status (RFC 3463). Only
- * what is wrong with the buyer's address ends a letter: whatever else there is can be mended, or
- * passes.
+ * Classifies a mail server's rejection by its SMTP step and enhanced status code (RFC 3463). Only
+ * a problem with the buyer's address is permanent; anything else is fixable or temporary.
  */
 final class SmtpRejection {
   /** How the client begins its words about each step. */

@@ -1,4 +1,6 @@
-/** Mail to buyers: the letters, and the server that takes them. */
+/**
+ * Email to buyers: the messages and their delivery to the mail server.
+ */
 @NullMarked
 package io.seatkeeper.server.mail;
 

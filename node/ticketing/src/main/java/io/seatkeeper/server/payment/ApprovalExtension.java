@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives an order more time, once, while its buyer approves the payment: nobody is to lose places on
- * the bank's page.
+ * Extends an order once while its buyer approves the payment, so that nobody loses their seats
+ * while on the bank's page.
  */
 final class ApprovalExtension {
   /** What an approval with a phone takes at the most. */
@@ -38,10 +38,10 @@ final class ApprovalExtension {
       Outcome outcome =
           orders.take(name, (event, reference) -> new ProlongOrder(event, reference, payBy));
       if (outcome instanceof Refused refused) {
-        LOG.debug("Order {} gets no more time: {}", name, refused);
+        LOG.debug("Could not extend order {}: {}", name, refused);
       }
     } catch (ProblemException e) {
-      LOG.debug("Order {} gets no more time: {}", name, e.getMessage());
+      LOG.debug("Could not extend order {}: {}", name, e.getMessage());
     }
   }
 

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.payment;
 
-/** What a buyer pays with: its number, which is neither logged nor kept. */
+/** A buyer's card, identified by its number, which is never logged or stored. */
 public record Card(String number) {
   /** Keeps the number out of logs. */
   @Override

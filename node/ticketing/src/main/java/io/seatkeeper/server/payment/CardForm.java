@@ -3,13 +3,13 @@ package io.seatkeeper.server.payment;
 import java.util.List;
 
 /**
- * How the built-in page takes a card that no node may see: with a script of the provider's.
+ * The provider's script with which the built-in page collects card details that no node may see.
  *
  * @param key the provider's public key for the page
- * @param script where the script is
- * @param scripts from where it loads more scripts
- * @param frames whose frames it shows
- * @param calls whom it asks
+ * @param script the script's URL
+ * @param scripts the origins from which it loads more scripts
+ * @param frames the origins whose frames it shows
+ * @param calls the origins to which it sends requests
  */
 public record CardForm(
     String key, String script, List<String> scripts, List<String> frames, List<String> calls) {

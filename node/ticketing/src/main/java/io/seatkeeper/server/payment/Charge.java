@@ -3,15 +3,15 @@ package io.seatkeeper.server.payment;
 import io.seatkeeper.core.command.Command.Mode;
 
 /**
- * What a provider is asked about: one order's money.
+ * The subject of a provider call: one order's payment.
  *
- * @param name the order, for the provider to give back with what it notices later
- * @param idempotencyId the order's own: everything that is asked under it is asked of one payment
+ * @param name the order, which the provider passes back in later notifications
+ * @param idempotencyId unique to the order: all calls with this id refer to one payment
  * @param currency ISO 4217
  * @param amount in minor units
- * @param payment the provider's reference as the order has it; empty when the order has none yet,
- *     or one that the house takes itself: no provider hears of that
- * @param remainingMillis how long the order can still be confirmed; 0 when it is not open any more
+ * @param payment the provider's reference as recorded in the order; empty if the order has no
+ *     payment yet, or has an offline payment, which is never passed to a provider
+ * @param remainingMillis how long the order can still be confirmed; 0 if it is no longer open
  */
 public record Charge(
     OrderName name,
@@ -32,7 +32,7 @@ public record Charge(
         ordered.remainingMillis());
   }
 
-  /** What is asked about one of the order's payments, each under an id of its own. */
+  /** The charge for one of the order's payments, each of which has its own idempotency id. */
   Charge withPayment(String its) {
     return its.equals(payment)
         ? this
@@ -46,7 +46,7 @@ public record Charge(
             remainingMillis);
   }
 
-  /** The same once its payment has a reference. */
+  /** A copy of this charge with the payment's reference. */
   public Charge reserved(String reference) {
     return new Charge(name, mode, idempotencyId, currency, amount, reference, remainingMillis);
   }

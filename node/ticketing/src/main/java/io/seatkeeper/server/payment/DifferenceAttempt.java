@@ -4,8 +4,8 @@ import io.seatkeeper.core.state.OrderView;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An attempt to pay the price difference of a changed order. Its text says all there is to know, so
- * that any node goes on with it.
+ * An attempt to pay the price difference of a changed order. Its string form holds all its state,
+ * so any node can resume it.
  *
  * @param corrections how often the order had been corrected
  * @param payments how many payments it had besides its own

@@ -21,8 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes what a changed order costs more by card. The order has its places already, so nothing is
- * confirmed: the money is reserved, taken while the order still owes it, and recorded.
+ * Charges the price difference of a changed order to a card. The order already has its seats, so
+ * nothing is confirmed: the payment is authorised, captured if the order still owes it, and
+ * recorded.
  */
 final class DifferencePayments {
   private static final Logger LOG = LoggerFactory.getLogger(DifferencePayments.class);
@@ -64,7 +65,7 @@ final class DifferencePayments {
         return follow(charge, attempt, provider, now, key);
       }
     }
-    LOG.warn("No card pays the difference of {}: the buyer has to pay it elsewhere", order);
+    LOG.warn("Could not charge the price difference of {} to a card; the buyer must pay it another way", order);
     return new Declined();
   }
 
@@ -73,7 +74,7 @@ final class DifferencePayments {
       throws InterruptedException {
     DifferenceAttempt attempt = DifferenceAttempt.read(name.difference());
     if (attempt == null) {
-      LOG.warn("The provider speaks of {}, which nobody has begun", name);
+      LOG.warn("The provider reported payment {}, which was never started", name);
       return new Unknown();
     }
     Charge charge = charge(name, ordered, attempt);
@@ -143,7 +144,7 @@ final class DifferencePayments {
       // A concurrent retry may have used the key for another payment. No money stays unrecorded.
       record(name, payment, amount, null);
     } else if (outcome instanceof Refused) {
-      LOG.error("{} of {} was taken and cannot be recorded: {}", payment, name, outcome);
+      LOG.error("Payment {} of {} was captured but cannot be recorded: {}", payment, name, outcome);
     }
   }
 }

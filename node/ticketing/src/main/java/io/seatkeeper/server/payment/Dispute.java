@@ -3,16 +3,16 @@ package io.seatkeeper.server.payment;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A payment that a buyer's bank takes back, or asks about.
+ * A chargeback or inquiry about a payment, from the buyer's bank.
  *
  * @param id the provider's reference
- * @param payment the provider's reference of the payment
- * @param reason in the provider's words
+ * @param payment the provider's reference for the payment
+ * @param reason as worded by the provider
  * @param amount in minor units
  * @param currency ISO 4217
- * @param openedMillis by the wall clock
- * @param answerByMillis until when the organiser can answer, by the wall clock; null when there is
- *     nothing to answer
+ * @param openedMillis wall-clock time
+ * @param answerByMillis the wall-clock deadline for the organiser's response; null if there is
+ *     nothing to respond to
  */
 public record Dispute(
     String id,
@@ -23,18 +23,18 @@ public record Dispute(
     String currency,
     long openedMillis,
     @Nullable Long answerByMillis) {
-  /** How far it is. */
+  /** The status of a dispute. */
   public enum State {
-    /** The organiser has to answer. */
+    /** The organiser needs to respond. */
     OPEN,
-    /** The bank looks at the answer. */
+    /** The bank is reviewing the response. */
     ANSWERED,
-    /** The money is the organiser's. */
+    /** The organiser keeps the money. */
     WON,
-    /** The money is the buyer's. */
+    /** The buyer gets the money back. */
     LOST;
 
-    /** Whether nothing changes any more. */
+    /** Whether this status is final. */
     public boolean isOver() {
       return this == WON || this == LOST;
     }

@@ -13,7 +13,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The payments that buyers wait for: one for each order, each on a thread of its own. */
+/**
+ * The payments that buyers are waiting for: one per order, each on its own thread.
+ */
 final class InFlightPayments {
   private static final Logger LOG = LoggerFactory.getLogger(InFlightPayments.class);
 
@@ -80,7 +82,7 @@ final class InFlightPayments {
         standing = Objects.requireNonNullElse(driver.drive(), standing);
       }
     } catch (Throwable e) {
-      LOG.info("The payment of {} stands still for now: {}", name, e.toString());
+      LOG.info("The payment of {} has stalled for now: {}", name, e.toString());
       failure = e;
     } finally {
       underWay.remove(name, flight);

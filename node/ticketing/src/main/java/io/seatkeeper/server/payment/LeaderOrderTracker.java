@@ -9,8 +9,8 @@ import io.seatkeeper.replication.Shard;
 import java.util.List;
 
 /**
- * Follows the orders of one shard while this node leads it: reads them all when that begins, and
- * hears of each change from then on.
+ * Tracks one shard's orders while this node leads it: reads them all on becoming leader, then
+ * receives each change.
  */
 abstract class LeaderOrderTracker implements ChangeListener, AutoCloseable {
   final Shard shard;

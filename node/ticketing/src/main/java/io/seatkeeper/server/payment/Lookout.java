@@ -1,11 +1,11 @@
 package io.seatkeeper.server.payment;
 
 /**
- * Says whether a node has to ask providers for what nobody has told it: one of a cluster does so,
- * and seldom while there is nothing to find, for providers count how often they are asked.
+ * Decides whether a node should poll providers for missed notifications. Only one node in a cluster
+ * polls, and rarely while there is nothing to find, because providers count requests.
  */
 public interface Lookout {
-  /** Of a node that is alone, and always has something to do. */
+  /** The lookout of a single node that is always busy. */
   Lookout ALWAYS =
       new Lookout() {
         @Override
@@ -19,9 +19,9 @@ public interface Lookout {
         }
       };
 
-  /** Whether this node is the one that asks. */
+  /** Whether this node is the one that polls. */
   boolean isOnDuty();
 
-  /** Whether payments may have been begun lately, on any node. */
+  /** Whether payments may have started recently, on any node. */
   boolean isBusy();
 }

@@ -15,16 +15,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has an order know that a bank has taken its money back for good: it costs that much less, and the
- * money counts as returned. So whatever becomes of the order later, nobody returns it again. Its
- * places stay.
+ * Records a lost dispute on its order: the order's total drops by that amount and the money counts
+ * as refunded, so it is never refunded again. The order keeps its seats.
  */
 public final class LostDisputes {
   private static final Logger LOG = LoggerFactory.getLogger(LostDisputes.class);
 
   private static final String PREFIX = "dispute/";
 
-  /** An order of several events is made cheaper in each. */
+  /** An order that spans several events is reduced in each. */
   private static final int MAX_STEPS = 100;
 
   private final OrderSteps orders;
@@ -33,7 +32,7 @@ public final class LostDisputes {
     this.orders = orders;
   }
 
-  /** What banks have taken back of an order's money, in minor units. */
+  /** The amount of an order that banks have charged back, in minor units. */
   public static long returned(OrderView order) {
     return order.refunds().stream()
         .filter(refund -> refund.refund().startsWith(PREFIX))
@@ -41,7 +40,7 @@ public final class LostDisputes {
         .sum();
   }
 
-  /** Takes the steps that are missing: somebody may have told of the dispute before. */
+  /** Applies only the missing steps, because the dispute may have been reported before. */
   void settle(OrderName name, Dispute dispute) throws InterruptedException {
     for (int steps = 0; steps < MAX_STEPS; steps++) {
       Ordered ordered = orders.findLatest(name);
@@ -51,7 +50,7 @@ public final class LostDisputes {
       }
       if (orders.take(name, step) instanceof Refused refused
           && refused.rejection() != Rejection.ORDER_CORRECTED) {
-        LOG.warn("Order {} does not know that dispute {} is lost: {}", name, dispute.id(), refused);
+        LOG.warn("Could not record on order {} that dispute {} was lost: {}", name, dispute.id(), refused);
         return;
       }
     }

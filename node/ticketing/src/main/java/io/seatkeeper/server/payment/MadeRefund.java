@@ -1,19 +1,19 @@
 package io.seatkeeper.server.payment;
 
 /**
- * A refund as it stands with its provider.
+ * A refund and its status at the provider.
  *
  * @param refund the provider's reference
  * @param amount in minor units
  */
 public record MadeRefund(String refund, long amount, State state) {
-  /** What became of the money. */
+  /** The status of a refund. */
   public enum State {
-    /** It is on its way. */
+    /** The refund is pending. */
     UNDER_WAY,
-    /** The buyer has it, as far as anybody knows. */
+    /** The buyer has received the money, as far as is known. */
     RETURNED,
-    /** It came back. */
+    /** The refund failed, and the money came back. */
     FAILED
   }
 }

@@ -11,8 +11,8 @@ import io.seatkeeper.server.payment.Standing.Taken;
 import io.seatkeeper.server.payment.Standing.Unknown;
 
 /**
- * Decides the next step from an order's state and its payment's status: the one table that a
- * buyer's payment, a provider's late word and the settler of what was left half way all go by.
+ * Decides the next step from an order's state and its payment's status. Buyers' payments, late
+ * provider notifications and the reconciler all use this one table.
  */
 final class NextPaymentStep {
   private NextPaymentStep() {}

@@ -4,7 +4,9 @@ import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
 
-/** A provider did not do what it was asked, and says why: no money moves because of it. */
+/**
+ * A provider declined to perform a request, for a stated reason. The request moved no money.
+ */
 public final class NotDoneException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -17,31 +19,28 @@ public final class NotDoneException extends RuntimeException {
     this.why = why;
   }
 
-  /** So little of an order's time is left that a payment would hardly be finished. */
+  /** The order has too little time left for a payment to be likely to finish. */
   public static NotDoneException tooLate() {
     return new NotDoneException(
         ProblemCode.ORDER_ENDS_SOON,
-        "The order ends in a few seconds, too soon for a payment. The card was not charged: order"
-            + " again.");
+        "The order expires in a few seconds, too soon for a payment. The card was not charged: order again.");
   }
 
-  /** The provider refuses the shop's keys or prices: whoever pays, and whichever card. */
+  /** The provider rejects the shop's keys or prices, regardless of buyer and card. */
   public static NotDoneException refused() {
     return new NotDoneException(
         ProblemCode.PROVIDER_REFUSES,
-        "The payment provider refuses what this shop asks of it. This request moved no money. Tell"
-            + " the shop: its nodes' logs say what is to be corrected.");
+        "The payment provider rejects this shop's requests. This request moved no money. Tell the shop: its nodes' logs say what to correct.");
   }
 
-  /** The buyer's bank takes the money back itself. */
+  /** The buyer's bank is reclaiming the money in a dispute. */
   public static NotDoneException disputed() {
     return new NotDoneException(
         ProblemCode.PAYMENT_DISPUTED,
-        "The buyer's bank is taking this payment back, so that it cannot be refunded. Answer the"
-            + " bank first; the list of disputes says until when.");
+        "The buyer's bank is disputing this payment, so it cannot be refunded. Respond to the dispute first; the list of disputes shows the deadline.");
   }
 
-  /** What whoever asked is told. */
+  /** The error response for the caller. */
   ProblemException refusal() {
     return Problem.of(code, why).thrown();
   }

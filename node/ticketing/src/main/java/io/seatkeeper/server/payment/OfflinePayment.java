@@ -7,40 +7,39 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A payment that the organiser collects without a provider. Its reference in the order says all
- * that there is to know of it: the way, until when it must be paid or at which till it was, and the
- * order.
+ * A payment that the organiser collects without a provider. Its reference in the order holds all
+ * its state: the payment method, the deadline or the till, and the order.
  *
- * @param about for {@link Way#TRANSFER} and {@link Way#COUNTER} the second of the epoch at which
- *     the time to pay is over, otherwise the till
+ * @param about for {@link Way#TRANSFER} and {@link Way#COUNTER} the payment deadline in epoch
+ *     seconds, otherwise the till
  * @param order the order's reference
  */
 public record OfflinePayment(Way way, String about, String order) {
   private static final Pattern FORM = Pattern.compile("([a-z]+)/([a-z0-9]{8,12})/(.+)");
   private static final Pattern SECONDS = Pattern.compile("\\d{9,12}");
 
-  /** How the house gets its money. */
+  /** The offline payment methods. */
   public enum Way {
-    /** To its bank account, until a time. */
+    /** By bank transfer, before a deadline. */
     TRANSFER,
-    /** At its counter, until a time. */
+    /** At the box office, before a deadline. */
     COUNTER,
-    /** In cash, at a till: it is there already. */
+    /** In cash at a till; already paid. */
     CASH,
-    /** With the till's own card terminal: it is there already. */
+    /** By the till's own card terminal; already paid. */
     TERMINAL;
 
-    /** The way as references and the API have it. */
+    /** The method's name in references and in the API. */
     public String word() {
       return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Whether the places are booked before the money is there. */
+    /** Whether the seats are booked before the payment arrives. */
     public boolean isLater() {
       return this == TRANSFER || this == COUNTER;
     }
 
-    /** The way with a name; null for none. */
+    /** The method with the given name; null for none. */
     public static @Nullable Way named(String word) {
       for (Way way : values()) {
         if (way.word().equals(word)) {
@@ -51,26 +50,26 @@ public record OfflinePayment(Way way, String about, String order) {
     }
   }
 
-  /** A payment that must be there until a time. */
+  /** A payment that is due by a deadline. */
   public static OfflinePayment until(Way way, long wallMillis, String order) {
     return new OfflinePayment(way, Long.toString(wallMillis / 1000), order);
   }
 
   /**
-   * The payment of an order, if the house takes it itself. Shops name their own payments as they
-   * like: it is one of ours only if it names the order, too.
+   * An order's payment, if the organiser collects it. Shops name their own payments freely, so a
+   * reference only counts as ours if it also names the order.
    */
   public static @Nullable OfflinePayment of(OrderView order) {
     return of(order.payment(), order.reference());
   }
 
-  /** The payment of an order whose money is to come later, or was; null for any other. */
+  /** An order's payment, if it is or was to be paid later; otherwise null. */
   public static @Nullable OfflinePayment later(OrderView order) {
     OfflinePayment payment = of(order);
     return payment != null && payment.way().isLater() ? payment : null;
   }
 
-  /** The same of any of an order's payments. */
+  /** Parses the reference of any of an order's payments; null unless it is an offline payment. */
   static @Nullable OfflinePayment of(String payment, String order) {
     Matcher parts = FORM.matcher(payment);
     Way way = parts.matches() ? Way.named(parts.group(1)) : null;
@@ -83,7 +82,7 @@ public record OfflinePayment(Way way, String about, String order) {
         : new OfflinePayment(way, about, order);
   }
 
-  /** The end of the time to pay, by the wall clock. */
+  /** The payment deadline, in wall-clock time. */
   public long untilMillis() {
     if (!way.isLater()) {
       throw new IllegalStateException(this + " has been paid");
@@ -91,7 +90,7 @@ public record OfflinePayment(Way way, String about, String order) {
     return Long.parseLong(about) * 1000;
   }
 
-  /** The reference that the order keeps. */
+  /** The reference stored in the order. */
   public String reference() {
     return way.word() + "/" + about + "/" + order;
   }

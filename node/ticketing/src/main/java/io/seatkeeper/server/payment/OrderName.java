@@ -1,20 +1,23 @@
 package io.seatkeeper.server.payment;
 
 /**
- * Which order's payment is meant.
+ * Identifies an order's payment.
  *
- * @param event the key of an event that the order has something of
+ * @param event the key of an event in which the order has items
  * @param reference unique in the event's placement group
- * @param difference empty for the order's own payment; otherwise which payment of what a changed
- *     order costs more. Whoever is given a name gives it back as it is
+ * @param difference empty for the order's main payment; otherwise identifies a payment of a changed
+ *     order's price difference. A name must be passed back exactly as it was received
  */
 public record OrderName(String event, String reference, String difference) {
-  /** An order's own payment. */
+  /** The name of an order's main payment. */
   public OrderName(String event, String reference) {
     this(event, reference, "");
   }
 
-  /** One of the payments of what the order costs more; its own for an empty text. */
+  /**
+   * The name of one of the order's price difference payments; of its main payment for an empty
+   * string.
+   */
   public OrderName withDifference(String which) {
     return new OrderName(event, reference, which);
   }

@@ -7,28 +7,31 @@ import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.state.OrderView;
 import org.jspecify.annotations.Nullable;
 
-/** The log's side of a payment: orders as they are, and their steps, wherever their event is. */
+/**
+ * The log's side of a payment: reads orders and submits their steps, on whichever shard holds
+ * their event.
+ */
 public interface OrderSteps {
   /**
-   * An order as this node sees it, with what its money depends on.
+   * An order as this node sees it, with the data that its payment depends on.
    *
-   * @param remainingMillis until it ends; 0 unless it is open
-   * @param longestHoldMillis how long its event lets places be held, from any moment
+   * @param remainingMillis the time until it expires; 0 unless it is open
+   * @param longestHoldMillis the longest hold that its event allows, from any moment
    */
   record Ordered(OrderView order, Mode mode, long remainingMillis, long longestHoldMillis) {}
 
-  /** Makes a step's command for the order's event. */
+  /** Builds a step's command for the order's event. */
   @FunctionalInterface
   interface Step {
     OrderCommand of(int event, String reference);
 
-    /** The key under which the engine remembers the step; null for none. */
+    /** The step's key in the idempotency cache; null for none. */
     default @Nullable RequestKey key() {
       return null;
     }
   }
 
-  /** A step that tells later retries of a request that the request has had its effect. */
+  /** A step that tells later retries of a request that it has already taken effect. */
   record KeyedStep(Step step, @Nullable RequestKey key) implements Step {
     @Override
     public OrderCommand of(int event, String reference) {
@@ -36,16 +39,19 @@ public interface OrderSteps {
     }
   }
 
-  /** The order; null when there is none (any more). */
+  /** The order; null if it does not exist or was deleted. */
   @Nullable Ordered find(OrderName order);
 
-  /** The same with everything that anybody was told of it before this call. */
+  /**
+   * Like {@link #find}, but reflects every change that was acknowledged to anyone before this call.
+   */
   @Nullable Ordered findLatest(OrderName order);
 
   /**
-   * Takes a step; a refusal is a value. Whoever is answered finds the order as it is then.
+   * Submits a step; a rejection is returned, not thrown. Once this returns, reads of the order
+   * reflect the step.
    *
-   * @throws io.seatkeeper.server.problem.ProblemException when there is no answer
+   * @throws io.seatkeeper.server.problem.ProblemException if the log does not respond
    */
   Outcome take(OrderName order, Step step) throws InterruptedException;
 }

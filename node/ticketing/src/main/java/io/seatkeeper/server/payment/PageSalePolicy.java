@@ -5,11 +5,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides in which workspaces the built-in page sells: in test ones, and in live ones whose
- * provider has a way to take cards there.
+ * Decides in which workspaces the built-in page sells: test workspaces, and live ones whose
+ * provider can take cards on that page.
  *
- * @param signedBuyers whether live workspaces sell to those only whom their shops have signed: the
- *     page cannot
+ * @param signedBuyers whether live workspaces only sell to buyers signed by their shop, which the
+ *     page cannot do
  */
 public record PageSalePolicy(Providers providers, boolean signedBuyers) implements Predicate<Mode> {
   @Override
@@ -17,12 +17,12 @@ public record PageSalePolicy(Providers providers, boolean signedBuyers) implemen
     return mode == Mode.TEST || (!signedBuyers && cardForm(mode) != null);
   }
 
-  /** Whether the page may sell there, if only by the house's own ways: these need no provider. */
+  /** Whether the page may sell in a mode, if only with offline payments, which need no provider. */
   public boolean isPossible(Mode mode) {
     return mode == Mode.TEST || !signedBuyers;
   }
 
-  /** How the page takes cards there; null where it sells nothing, or takes test cards. */
+  /** The page's card form in a mode; null if it sells nothing or takes test cards. */
   public @Nullable CardForm cardForm(Mode mode) {
     PaymentProvider provider = providers.of(mode);
     return provider == null ? null : provider.cardForm();

@@ -1,10 +1,10 @@
 package io.seatkeeper.server.payment;
 
 /**
- * A part of a payment that its provider returns.
+ * A partial refund by a payment's provider.
  *
  * @param refund the provider's reference
  * @param amount in minor units
- * @param finished whether it is returned; otherwise it is under way
+ * @param finished whether the refund is complete; otherwise it is pending
  */
 public record PartRefund(String refund, long amount, boolean finished) {}

@@ -2,7 +2,9 @@ package io.seatkeeper.server.payment;
 
 import io.seatkeeper.replication.time.TimeSource;
 
-/** The time by which payments wait for each other. */
+/**
+ * The clock that paces queued payments.
+ */
 public final class PaymentClock {
   private final TimeSource time;
   private final int speed;
@@ -11,7 +13,7 @@ public final class PaymentClock {
   /**
    * A clock that starts at zero.
    *
-   * @param speed how many of its seconds pass in one of the time source: more than 1 only in tests
+   * @param speed its seconds per second of the time source; above 1 only in tests
    */
   public PaymentClock(TimeSource time, int speed) {
     this.time = time;
@@ -19,12 +21,12 @@ public final class PaymentClock {
     this.startNanos = time.nanos();
   }
 
-  /** Nanoseconds since some moment. */
+  /** Nanoseconds since an arbitrary origin. */
   public long nanos() {
     return (time.nanos() - startNanos) * speed;
   }
 
-  /** Waits for so long; not at all for less than nothing. */
+  /** Waits for the given time; returns immediately if it is negative. */
   public void pause(long nanos) throws InterruptedException {
     long realNanos = realNanos(nanos);
     if (realNanos > 0) {
@@ -32,7 +34,7 @@ public final class PaymentClock {
     }
   }
 
-  /** How long a time of this clock lasts for everybody else. */
+  /** Converts a duration on this clock to real time. */
   long realNanos(long nanos) {
     return nanos / speed;
   }

@@ -1,23 +1,24 @@
 package io.seatkeeper.server.payment;
 
 /**
- * Is told what a provider notices by itself, perhaps weeks after a payment. Each call may come more
- * than once, and may block; what it throws asks the provider to tell the same again later.
+ * Receives a provider's asynchronous notifications, possibly weeks after a payment. Each call may
+ * be repeated and may block; throwing asks the provider to deliver the same notification again
+ * later.
  */
 public interface PaymentNews {
   /**
-   * A payment stood somewhere. That may be over by now: nothing is done before the provider was
-   * asked.
+   * Reports a payment's status. It may be stale by now, so nothing is done until the provider has
+   * been queried.
    */
   void payment(OrderName order, Standing seen);
 
   /**
-   * A refund ended: the money is with the buyer, or it came back.
+   * Reports that a refund has finished: it reached the buyer, or it failed.
    *
-   * @param payment the provider's reference of the payment that was returned
+   * @param payment the provider's reference for the refunded payment
    */
   void refund(OrderName order, String payment) throws InterruptedException;
 
-  /** A buyer's bank takes money back, or has decided about it. */
+  /** Reports that the buyer's bank has opened or decided a dispute. */
   void dispute(OrderName order, Dispute dispute) throws InterruptedException;
 }

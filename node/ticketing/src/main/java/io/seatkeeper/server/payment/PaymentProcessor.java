@@ -31,12 +31,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes orders' payments from one step to the next: authorised, confirmed in the log, captured,
+ * Drives orders' payments through their steps: authorised, confirmed in the log, captured,
  * recorded in the log.
  *
- * <p>Nothing of it has to be remembered. Each step is one that log or provider answers the same way
- * when it comes again, and what is next follows from the order and from what the provider says of
- * it ({@link NextPaymentStep}): a payment that was left half way is gone on with by any node.
+ *
+ * <p>It needs no state of its own. Each step is idempotent in the log or at the provider, and the
+ * next step follows from the order and the provider's status ({@link NextPaymentStep}), so any
+ * node can resume an interrupted payment.
  */
 public final class PaymentProcessor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PaymentProcessor.class);
@@ -44,7 +45,7 @@ public final class PaymentProcessor implements AutoCloseable {
   private static final int TRIES = 5;
   private static final long PAUSE_MILLIS = 200;
 
-  /** Where money that a till has taken is not known to the log yet. */
+  /** The states in which a payment taken at a till is not yet recorded in the log. */
   private static final Set<OrderState> AWAITS_RECORD =
       Set.of(OrderState.CONFIRMED, OrderState.CANCELLED, OrderState.VOIDED);
 
@@ -63,22 +64,22 @@ public final class PaymentProcessor implements AutoCloseable {
   private final AtomicLong twice = new AtomicLong();
   private volatile boolean closed;
 
-  /** What was heard of a payment that somebody looked after. */
+  /** The result of reconciling a payment. */
   public enum Answer {
-    /** There is nobody who could know of it, now or later. */
+    /** No provider could know of the payment, now or later. */
     NOBODY,
-    /** Nothing was heard: its provider has not answered, or somebody is busy with it. */
+    /** No result: the provider did not respond, or the payment is already being processed. */
     SILENCE,
-    /** Its provider has said how it stands, and what followed from that was done. */
+    /** The provider reported the status, and the resulting steps were taken. */
     HEARD
   }
 
-  /** The payments of a node's orders. */
+  /** Creates the processor for a node's orders. */
   public PaymentProcessor(OrderSteps orders, PaymentSettings settings, TimeSource time) {
     this(orders, settings, time, new PaymentClock(time, 1));
   }
 
-  /** The same by another clock. */
+  /** Creates a processor with a different clock. */
   PaymentProcessor(
       OrderSteps orders, PaymentSettings settings, TimeSource time, PaymentClock clock) {
     this.time = time;
@@ -93,62 +94,63 @@ public final class PaymentProcessor implements AutoCloseable {
     listening.addAll(providers.listen(each -> each.listen(this::lookAfter)));
   }
 
-  /** Payments that somebody waits for now. */
+  /** The number of payments that callers are currently waiting for. */
   public int underWay() {
     return payments.count();
   }
 
-  /** Payments that wait for their turn. */
+  /** The number of queued payments. */
   public int waiting() {
     return scheduler.waiting();
   }
 
-  /** About how long whoever pays now waits for a turn. */
+  /** The estimated queueing time for a payment that starts now. */
   public long waitMillis() {
     return scheduler.waitMillis();
   }
 
-  /** Whether an order's payment waits for its turn. */
+  /** Whether an order's payment is queued. */
   public boolean isWaiting(OrderName name) {
     return scheduler.isWaiting(name);
   }
 
-  /** The line before an order's payment; null when there is none worth speaking of. */
+  /** The queue ahead of an order's payment; null if it is negligible. */
   public @Nullable PaymentQueuePosition ahead(OrderName name) {
     return scheduler.ahead(name);
   }
 
-  /** Calls that providers did not answer in time. */
+  /** The number of provider calls that got no response in time. */
   public long unanswered() {
     return unanswered.get();
   }
 
-  /** Calls that providers refused because the shop's keys or prices are wrong. */
+  /** The number of provider calls rejected because the shop's keys or prices are wrong. */
   public long refused() {
     return providers.all().stream().mapToLong(PaymentProvider::refused).sum();
   }
 
-  /** Payments returned at once because their order had another. */
+  /** The number of payments refunded immediately because their order already had one. */
   public long returnedAtOnce() {
     return twice.get();
   }
 
-  /** Pays an order whose buyer has approved nothing yet. */
+  /** Pays an order whose buyer has not approved a payment yet. */
   public CompletableFuture<Standing> pay(OrderName name, @Nullable Card card) {
     return pay(name, card, "", null);
   }
 
   /**
-   * Pays an order, or what it costs more since it was changed, or joins the payment that is under
-   * way.
+   * Pays an order or its price difference after a change, or joins the payment in progress.
    *
-   * @param card null for an order that is free
-   * @param approval with what the buyer has approved the payment, or says so; empty for nothing
-   * @param key the engine remembers it once the order is confirmed, or the difference is recorded
-   * @return completes when this payment has come as far as it comes for now: the order says how
-   *     far, and the provider's last word whether the buyer is to do something
-   * @throws ProblemException when too many payments are under way, or so many wait that the order
-   *     would end before its turn
+   * @param card null for an order that costs nothing
+   * @param approval the secret with which the buyer claims to have approved the payment; empty for
+   *     none
+   * @param key stored in the idempotency cache once the order is confirmed or the difference is
+   *     recorded
+   * @return completes when the payment can make no more progress for now: the order shows how far
+   *     it got, and the provider's last status whether the buyer needs to act
+   * @throws ProblemException if too many payments are in progress, or so many are queued that the
+   *     order would expire before its turn
    */
   public CompletableFuture<Standing> pay(
       OrderName name, @Nullable Card card, String approval, @Nullable RequestKey key) {
@@ -170,9 +172,9 @@ public final class PaymentProcessor implements AutoCloseable {
   }
 
   /**
-   * Looks after a payment that may have been left half way. Not for event loops.
+   * Reconciles a payment that may have been interrupted. Not for event loops.
    *
-   * @throws ProblemException when the log does not answer
+   * @throws ProblemException if the log does not respond
    */
   public Answer settle(OrderName name) throws InterruptedException {
     Ordered ordered = orders.find(name);
@@ -186,7 +188,10 @@ public final class PaymentProcessor implements AutoCloseable {
     return Answer.NOBODY;
   }
 
-  /** The same where only its provider can tell: the buyer may have begun with a card. */
+  /**
+   * Reconciles a payment of which only the provider can know: the buyer may have started paying by
+   * card.
+   */
   Answer askProvider(OrderName name) throws InterruptedException {
     if (payments.of(name) != null && !scheduler.isWaiting(name)) {
       return Answer.SILENCE;
@@ -197,15 +202,16 @@ public final class PaymentProcessor implements AutoCloseable {
       left(name, e);
       return Answer.SILENCE;
     } catch (NotDoneException e) {
-      LOG.info("The payment of {} stands still: {}", name, e.getMessage());
+      LOG.info("The payment of {} has stalled: {}", name, e.getMessage());
       return Answer.SILENCE;
     }
   }
 
   /**
-   * Returns an order's money through its provider. Not for event loops.
+   * Refunds an order through its provider. Not for event loops.
    *
-   * @throws ProblemException when there is nothing to return, or the provider does not do it
+   * @throws ProblemException if there is nothing to refund, or the provider does not make the
+   *     refund
    */
   public void refund(OrderName name) throws InterruptedException {
     try {
@@ -216,16 +222,15 @@ public final class PaymentProcessor implements AutoCloseable {
       left(name, e);
       throw Problem.of(
               ProblemCode.PROVIDER_SILENT,
-              "The provider has not said whether it returned the money. Ask again: it is returned"
-                  + " once.")
+              "The provider has not confirmed the refund. Retry: the payment will be refunded only once.")
           .thrown();
     }
   }
 
   /**
-   * What the provider said last; null when there is nobody who could know of the payment.
+   * Returns the provider's last status; null if no provider could know of the payment.
    *
-   * @param attempt null when no buyer waits
+   * @param attempt null if no buyer is waiting
    */
   private @Nullable Standing drive(OrderName name, @Nullable Attempt attempt)
       throws InterruptedException {
@@ -264,7 +269,7 @@ public final class PaymentProcessor implements AutoCloseable {
     return follow(name, ordered, provider, standing, key);
   }
 
-  /** Goes on while one side lags behind the other. */
+  /** Takes steps until the log and the provider agree. */
   private Standing follow(
       OrderName name,
       Ordered first,
@@ -293,7 +298,7 @@ public final class PaymentProcessor implements AutoCloseable {
       Ordered then = orders.find(name);
       boolean still = then != null && then.order().state() == ordered.order().state();
       if (then == null || (still && outcome instanceof Refused)) {
-        LOG.warn("The payment of {} stands still at {}: {}", name, step, outcome);
+        LOG.warn("The payment of {} has stalled at {}: {}", name, step, outcome);
         return standing;
       }
       ordered = then;
@@ -301,7 +306,7 @@ public final class PaymentProcessor implements AutoCloseable {
     return standing;
   }
 
-  /** The command of a step that the log takes; null when it is the provider's. */
+  /** The command for a step in the log; null for a step at the provider. */
   private static OrderSteps.@Nullable Step logged(
       NextPaymentStep.Step step, Standing standing, @Nullable RequestKey key) {
     return switch (step) {
@@ -320,7 +325,7 @@ public final class PaymentProcessor implements AutoCloseable {
     return switch (standing) {
       case Authorised(String payment) -> payment;
       case Taken(String payment) -> payment;
-      default -> throw new IllegalStateException("there is no money at " + standing);
+      default -> throw new IllegalStateException("no payment reference in status " + standing);
     };
   }
 
@@ -333,15 +338,15 @@ public final class PaymentProcessor implements AutoCloseable {
       }
       case GIVE_UP -> calls.ask(() -> provider.giveUp(charge));
       case REFUND -> {
-        LOG.warn("{} was paid twice: the provider returns the second payment", charge.name());
+        LOG.warn("{} was paid twice; refunding the second payment through the provider", charge.name());
         twice.incrementAndGet();
         yield calls.ask(() -> provider.refund(charge));
       }
-      default -> throw new IllegalStateException(step + " is the log's");
+      default -> throw new IllegalStateException(step + " is a step for the log, not the provider");
     };
   }
 
-  /** Takes a step, and again while the log is away: it has one effect. */
+  /** Submits a step, retrying while the log is unavailable; steps are idempotent. */
   private Outcome take(OrderName name, OrderSteps.Step step) throws InterruptedException {
     for (int tried = 1; true; tried++) {
       try {
@@ -356,8 +361,8 @@ public final class PaymentProcessor implements AutoCloseable {
   }
 
   /**
-   * Looks after a payment by and by, for as long as it takes to hear how it stands. Whatever a
-   * provider says by itself is a hint to do so; whoever is busy with the payment ends first.
+   * Reconciles a payment in the background, retrying until its status is known. Any provider
+   * notification is a hint to do so; processing that is already in progress finishes first.
    */
   public void lookAfter(OrderName name) {
     CompletableFuture<Standing> flight = payments.of(name);
@@ -371,8 +376,7 @@ public final class PaymentProcessor implements AutoCloseable {
   private boolean isKnown(OrderName name) throws InterruptedException {
     if (orders.find(name) == null) {
       LOG.warn(
-          "The provider speaks of order {}, which is not there (any more): look there whether money"
-              + " is to be returned",
+          "The provider reported order {}, which does not exist or was deleted; check with the provider whether a refund is due",
           name);
       return true;
     }
@@ -381,10 +385,10 @@ public final class PaymentProcessor implements AutoCloseable {
 
   private void left(OrderName name, UnansweredException e) {
     unanswered.incrementAndGet();
-    LOG.debug("The payment of {} is unknown for now: {}", name, e.getMessage());
+    LOG.debug("The payment status of {} is unknown for now: {}", name, e.getMessage());
   }
 
-  /** Takes no more payments; those under way are finished by whoever looks after them later. */
+  /** Stops accepting payments; those in progress are finished by later reconciliation. */
   @Override
   public void close() {
     closed = true;

@@ -8,104 +8,111 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who takes the buyers' money.
+ * A payment service that charges buyers.
  *
- * <p>Calls may block; each runs on a virtual thread of its own and is interrupted when its time is
- * over, whereupon it must end. A call that ends late or throws leaves the payment unknown: nobody
- * concludes anything from it, and {@link #find} is asked later.
+ * <p>Calls may block. Each runs on its own virtual thread and is interrupted when it times out; it
+ * must then end. A call that times out or throws leaves the payment's status unknown: nothing is
+ * inferred from it, and {@link #find} is called later.
  *
- * <p>Every call may come again, from this node or from another, also after its effect was undone:
- * under one idempotency id there is one payment, whatever is asked how often. Each answers where
- * the payment stands then, which need not be what was wished for.
+ * <p>Any call may be repeated, by this node or another, even after its effect was undone. There is
+ * one payment per idempotency id, whichever calls are made and however often. Each call returns the
+ * payment's current status, which may not be the requested one.
  */
 public interface PaymentProvider {
-  /** What is wrong with a card, in a sentence that says what to do; null when it can be tried. */
+  /**
+   * Validates a card. Returns a sentence that says what is wrong and what to do, or null if the
+   * card can be tried.
+   */
   @Nullable String fault(Card card);
 
   /**
-   * Reserves an order's money. A second call joins the first, also with another card.
+   * Authorises an order's payment. A second call joins the first, even with a different card.
    *
-   * @throws NotDoneException when too little of the order's time is left to begin with it, or the
-   *     provider refuses the shop's keys or prices
+   * @throws NotDoneException if the order has too little time left to start the payment, or the
+   *     provider rejects the shop's keys or prices
    */
   Standing authorise(Charge charge, Card card) throws InterruptedException;
 
   /**
-   * Takes what is reserved. When that is declined the reservation is over, and {@link #find}
-   * answers {@link Standing.GivenUp} from then on, never {@link Standing.Declined}: the places are
-   * freed by its reference. A declined payment has none, and could be one beside the shop's own.
+   * Captures the authorised amount. If the capture is declined, the authorisation is over, and from
+   * then on {@link #find} returns {@link Standing.GivenUp}, never {@link Standing.Declined}: the
+   * seats are released by the payment's reference. A declined payment has no reference, and could
+   * be an attempt made alongside the shop's own payment.
    */
   Standing capture(Charge charge) throws InterruptedException;
 
-  /** Gives up what is reserved. */
+  /** Voids the authorisation. */
   Standing giveUp(Charge charge) throws InterruptedException;
 
   /**
-   * Returns what was taken; a payment whose refund is under way stays taken until it is returned.
+   * Refunds the captured amount. While the refund is pending, the payment stays {@link
+   * Standing.Taken}.
    *
-   * @throws NotDoneException when the buyer's bank is taking the money back, or the provider
-   *     refuses the shop's keys
+   * @throws NotDoneException if the buyer's bank is disputing the payment, or the provider rejects
+   *     the shop's keys
    */
   Standing refund(Charge charge) throws InterruptedException;
 
   /**
-   * Returns a part of what was taken. When it has made a refund that the order does not know, its
-   * answer was lost: that one is answered, and no other made.
+   * Refunds part of the captured amount. If the provider has already made a refund that the order
+   * does not know of, its response was lost: that refund is returned, and no new one is made.
    *
    * @param amount in minor units
-   * @param known the references of the payment's refunds that the order knows
-   * @return null where it returns whole payments only, or has no such payment
+   * @param known the references of the payment's refunds that the order knows of
+   * @return null if the provider only makes full refunds, or has no such payment
    */
   default @Nullable PartRefund refundPart(Charge charge, long amount, Set<String> known)
       throws InterruptedException {
     return null;
   }
 
-  /** Where the payment stands, without changing it. */
+  /** Returns the payment's status without changing it. */
   Standing find(Charge charge) throws InterruptedException;
 
   /**
-   * Has a listener called whenever a payment may stand elsewhere than its caller was told: the
-   * provider's webhook, for one. It may be called more than once, early, late or not at all, and
-   * returns at once.
+   * Registers a listener that is called whenever a payment's status may differ from the one last
+   * returned, for example after a webhook from the provider. The listener may be called more than
+   * once, early, late or not at all, and returns immediately.
    *
-   * @return ends the calls
+   * @return a handle that unregisters the listener
    */
   Listening listen(Consumer<OrderName> listener);
 
   /**
-   * Has somebody told what becomes of payments and refunds later, and of disputes. A provider that
-   * tells nothing of that kind leaves it to people.
+   * Registers a listener for later changes to payments and refunds, and for disputes. If a provider
+   * does not report these, people have to handle them manually.
    *
-   * @return ends the calls
+   * @return a handle that unregisters the listener
    */
   default Listening listen(PaymentNews news) {
     return () -> {};
   }
 
   /**
-   * Takes a message that the provider's own service sends to a node: {@code POST
-   * /v1/payments/webhook}. Returns at once.
+   * Receives a message that the provider's service sent to a node at {@code POST
+   * /v1/payments/webhook}. Returns immediately.
    *
-   * @param header finds a header of the request
-   * @param body as it came
-   * @return why it is not genuine, in a sentence; null when it is taken
+   * @param header looks up a request header
+   * @param body the raw request body
+   * @return a sentence that says why the message is not authentic; null if it is accepted
    */
   default @Nullable String hear(Function<String, @Nullable String> header, byte[] body) {
     return "This node expects no messages from a payment provider.";
   }
 
   /**
-   * All refunds of a payment as they stand, without changing any; empty where it cannot tell.
+   * Returns all refunds of a payment with their current status, without changing any; empty if the
+   * provider cannot tell.
    *
-   * @param payment the provider's reference of one of the order's payments
+   * @param payment the provider's reference for one of the order's payments
    */
   default List<MadeRefund> refunds(Charge charge, String payment) throws InterruptedException {
     return List.of();
   }
 
   /**
-   * Why it could not take an amount of money, in a sentence for who sets prices; null when it can.
+   * Validates an amount. Returns a sentence for whoever sets prices that says why the provider
+   * could not charge it, or null if it can.
    *
    * @param currency ISO 4217
    * @param amount in minor units
@@ -115,44 +122,49 @@ public interface PaymentProvider {
   }
 
   /**
-   * How long after one payment has begun the next may begin on this node, as things are: until then
-   * buyers stand in line. Zero from the start where as many can be paid at once as come.
+   * The current minimum interval between the starts of two payments on this node; buyers queue in
+   * the meantime. Zero from the outset if the provider accepts any number of payments at once.
    */
   default Duration pace() {
     return Duration.ZERO;
   }
 
   /**
-   * Whether a payment has begun under a charge, as far as this node knows; answered at once. Nobody
-   * stands in line twice.
+   * Whether a payment has started for a charge, as far as this node knows, so that nobody queues
+   * twice. Returns immediately.
    */
   default boolean isBegun(Charge charge) {
     return false;
   }
 
   /**
-   * Hears that a buyer has approved a payment, which another node may have begun; from then on
-   * {@link #isBegun} knows it.
+   * Notifies the provider that a buyer has approved a payment, which another node may have started.
+   * From then on {@link #isBegun} knows of that payment.
    *
-   * @param approval the secret of {@link Standing.AwaitsBuyer} as the buyer gives it back: it may
-   *     be anything
+   * @param approval the secret of {@link Standing.AwaitsBuyer} as the buyer sent it back; this is
+   *     untrusted input and may be anything
    */
   default void hearOfApproval(Charge charge, String approval) throws InterruptedException {}
 
-  /** Hears when it is to ask its service by itself for what nobody has told. */
+  /**
+   * Supplies the lookout that says when to poll the provider's service for missed notifications.
+   */
   default void follow(Lookout lookout) {}
 
-  /** How many calls it has refused because the shop's keys or prices are wrong. */
+  /** The number of calls rejected because the shop's keys or prices are wrong. */
   default long refused() {
     return 0;
   }
 
-  /** How the built-in page takes cards for this provider; null where it does not. */
+  /**
+   * The card form that the built-in page uses for this provider; null if the page takes no cards
+   * for it.
+   */
   default @Nullable CardForm cardForm() {
     return null;
   }
 
-  /** The end of a listener's calls. */
+  /** A listener's registration. Closing it ends the calls. */
   @FunctionalInterface
   interface Listening extends AutoCloseable {
     @Override

@@ -10,8 +10,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Payments that wait until their provider has time for them: first come, first served. An order
- * that has been paid meanwhile, perhaps by way of another node, holds up nobody.
+ * A first-come, first-served queue of payments waiting for provider capacity. An order that has
+ * been paid in the meantime, perhaps through another node, does not block the queue.
  */
 final class PaymentQueue {
   /** From so many that have left the line, one can tell how long each takes. */

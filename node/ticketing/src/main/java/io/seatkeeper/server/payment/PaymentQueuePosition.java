@@ -3,8 +3,8 @@ package io.seatkeeper.server.payment;
 /**
  * The position of an order's payment in the queue.
  *
- * @param payments how many come first
- * @param waitMillis about how long they take
- * @param inTime whether the order lasts until its turn has come
+ * @param payments the number of payments ahead
+ * @param waitMillis their estimated duration
+ * @param inTime whether the order will still be open when its turn comes
  */
 public record PaymentQueuePosition(int payments, long waitMillis, boolean inTime) {}

@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reconciles unfinished payments in the shards that this node leads: whoever drove one may have
- * died, the log may have been away, the provider may have been silent.
+ * Reconciles unfinished payments in the shards that this node leads. The node driving one may have
+ * died, the log may have been unavailable, or the provider may not have responded.
  */
 public final class PaymentReconciler implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PaymentReconciler.class);
@@ -28,7 +28,7 @@ public final class PaymentReconciler implements AutoCloseable {
   private static final String NAME = "payment-settler";
   private static final int MAX_AT_ONCE = 64;
 
-  /** Of so many orders, one is of those that have to wait while others are due. */
+  /** One in this many orders is taken from those that would otherwise wait while others are due. */
   private static final int PATIENT_EVERY = 8;
 
   private static final long MAX_EVERY_MILLIS = 1_000;
@@ -44,13 +44,13 @@ public final class PaymentReconciler implements AutoCloseable {
   private final Semaphore slots = new Semaphore(MAX_AT_ONCE);
   private @Nullable ScheduledTask upkeep;
 
-  /** Orders begun with; the settler's thread alone counts them. */
+  /** The number of orders started; only the reconciler's thread counts them. */
   private long begun;
 
   /**
-   * A settler over the shards that keep events.
+   * Creates a reconciler for the shards that hold events.
    *
-   * @param settleAfter how long a payment may stand still before it is looked after
+   * @param settleAfter how long a payment may stall before it is reconciled
    */
   public PaymentReconciler(
       List<Shard> shards, PaymentProcessor payments, Duration settleAfter, TimeSource time) {
@@ -65,12 +65,15 @@ public final class PaymentReconciler implements AutoCloseable {
     upkeep = PeriodicTask.every(scheduler, 0, NAME, this::look);
   }
 
-  /** Orders whose payment may still need somebody, as far as this node leads. */
+  /**
+   * The number of orders whose payment may still need reconciling, in the shards that this node
+   * leads.
+   */
   public int waiting() {
     return watches.stream().mapToInt(ReconciliationSchedule::waiting).sum();
   }
 
-  /** How often this node has asked a provider about an order by itself. */
+  /** How often this node has queried a provider about an order on its own initiative. */
   public long asked() {
     return asked.get();
   }
@@ -82,7 +85,7 @@ public final class PaymentReconciler implements AutoCloseable {
     fillSlots(time.nanos() + TimeUnit.MILLISECONDS.toNanos(everyMillis));
   }
 
-  /** Begins with another order whenever there is a slot for it, until a moment has come. */
+  /** Starts another order whenever a slot is free, until the deadline. */
   private void fillSlots(long untilNanos) throws InterruptedException {
     long leftNanos = untilNanos - time.nanos();
     while (leftNanos > 0) {
@@ -94,7 +97,7 @@ public final class PaymentReconciler implements AutoCloseable {
     }
   }
 
-  /** Begins with the most urgent order that is due; false when none is. */
+  /** Starts the most urgent order that is due; false if there is none. */
   private boolean beginNext() {
     List<Urgency> order = begun % PATIENT_EVERY == PATIENT_EVERY - 1 ? PATIENT_FIRST : URGENT_FIRST;
     for (Urgency urgency : order) {
@@ -124,9 +127,9 @@ public final class PaymentReconciler implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ProblemException | ShardException e) {
-      LOG.info("A payment waits: {}", e.getMessage());
+      LOG.info("Payment reconciliation postponed: {}", e.getMessage());
     } catch (RuntimeException e) {
-      LOG.warn("A payment is looked after in a moment", e);
+      LOG.warn("Payment reconciliation failed; will retry", e);
     } finally {
       schedule.heard(due, answer);
       slots.release();

@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when payments start. Where a provider takes only so many a second, buyers stand in line,
- * and their orders get more time once if they need it.
+ * Decides when payments start. If a provider limits payments per second, buyers queue, and their
+ * orders are extended once if necessary.
  */
 final class PaymentScheduler implements AutoCloseable {
   /** After a long line, a buyer still has so much time to approve the payment with the bank. */
@@ -160,8 +160,7 @@ final class PaymentScheduler implements AutoCloseable {
     if (!isInTime(ordered, queue.waitMillis(queue.length()))) {
       throw Problem.of(
               ProblemCode.PAYMENT_LINE_TOO_LONG,
-              "So many people are paying that this order would end before its turn. This request"
-                  + " paid nothing. Try again in a moment: the line may have become shorter.")
+              "So many people are paying that this order would expire before its turn. This request charged nothing. Try again in a moment: the queue may be shorter.")
           .thrown();
     }
     turn.place = queue.join(turn.name);

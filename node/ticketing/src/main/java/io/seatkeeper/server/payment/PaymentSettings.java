@@ -4,37 +4,38 @@ import io.seatkeeper.replication.time.TimeSource;
 import java.time.Duration;
 
 /**
- * How a node handles payments.
+ * A node's payment settings.
  *
- * @param providers who takes the money
- * @param mostUnderWay payments that buyers wait for at once; more are refused
- * @param answer how long a provider's call may take; then it is unknown what it did
- * @param settleAfter how long a payment may stand still before somebody looks after it
+ * @param providers the payment providers
+ * @param mostUnderWay the maximum number of payments that buyers wait for at once; more are
+ *     rejected
+ * @param answer the timeout of a provider call, after which its outcome is unknown
+ * @param settleAfter how long a payment may stall before it is reconciled
  */
 public record PaymentSettings(
     Providers providers, int mostUnderWay, Duration answer, Duration settleAfter) {
   public PaymentSettings {
     if (mostUnderWay < 1 || !answer.isPositive() || !settleAfter.isPositive()) {
-      throw new IllegalArgumentException("payments that get neither room nor time");
+      throw new IllegalArgumentException("the payment limit and timeouts must be positive");
     }
   }
 
-  /** The built-in providers and the usual bounds. */
+  /** The built-in providers with the default limits. */
   public static PaymentSettings builtIn() {
     return with(Providers.builtIn());
   }
 
-  /** The same, by a node's time source. */
+  /** The built-in providers with the default limits, using a node's time source. */
   public static PaymentSettings builtIn(TimeSource time) {
     return with(Providers.builtIn(time));
   }
 
-  /** Other providers and the usual bounds. */
+  /** The given providers with the default limits. */
   public static PaymentSettings with(Providers providers) {
     return new PaymentSettings(providers, 512, Duration.ofSeconds(10), Duration.ofSeconds(5));
   }
 
-  /** The same with more or less time for a provider's call. */
+  /** A copy with a different timeout for provider calls. */
   public PaymentSettings answeredWithin(Duration other) {
     return new PaymentSettings(providers, mostUnderWay, other, settleAfter);
   }

@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Orders whose payment must be checked, until their provider has answered: nobody else may ever ask
- * about an order that ended long ago.
+ * Orders whose payment must be checked, kept until their provider responds: nothing else may ever
+ * check an order that ended long ago.
  */
 final class PendingPaymentChecks implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PendingPaymentChecks.class);
@@ -47,8 +47,7 @@ final class PendingPaymentChecks implements AutoCloseable {
   void take(OrderName order) {
     if (!closed && hints.compute(order, this::hinted) == null) {
       LOG.warn(
-          "Too many payments are to be looked after for {} to be one of them: ask the provider"
-              + " whether its money is to be returned",
+          "Too many payment checks are pending to add {}; check with the provider whether a refund is due",
           order);
     }
   }
@@ -83,8 +82,7 @@ final class PendingPaymentChecks implements AutoCloseable {
         }
       }
       LOG.warn(
-          "For a day, nobody could say how the payment of {} stands: ask the provider whether its"
-              + " money is to be returned",
+          "The payment status of {} has been unknown for a day; check with the provider whether a refund is due",
           order);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -102,7 +100,7 @@ final class PendingPaymentChecks implements AutoCloseable {
     try {
       return look.after(order);
     } catch (RuntimeException e) {
-      LOG.debug("The payment of {} is looked after later: {}", order, e.toString());
+      LOG.debug("Could not check the payment of {}; will retry: {}", order, e.toString());
       return false;
     } finally {
       looking.release();

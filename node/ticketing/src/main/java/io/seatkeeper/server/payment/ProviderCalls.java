@@ -9,8 +9,7 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls of providers, each within a bound of time: whatever does not come back by then, or breaks,
- * is unanswered.
+ * Runs provider calls with a timeout. A call that times out or fails counts as unanswered.
  */
 record ProviderCalls(PaymentSettings settings) {
   <T extends @Nullable Object> T ask(Callable<T> call) throws InterruptedException {
@@ -26,7 +25,7 @@ record ProviderCalls(PaymentSettings settings) {
         case UnansweredException unanswered -> unanswered;
         case NotDoneException refused -> refused;
         case null, default ->
-            new UnansweredException("The provider's call broke: " + e.getCause(), e);
+            new UnansweredException("The provider call failed: " + e.getCause(), e);
       };
     } finally {
       task.cancel(true);

@@ -7,8 +7,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The place of a provider that the owner chooses while the node runs. {@link Providers} hands out
- * the one that is chosen; who listens here hears whichever that is.
+ * Holds the provider that the owner chooses at run time. {@link Providers} returns the current
+ * choice; listeners registered here follow whichever provider is chosen.
  */
 public final class ProviderChoice {
   private final List<Listener> listeners = new ArrayList<>();
@@ -16,13 +16,13 @@ public final class ProviderChoice {
   private volatile @Nullable Chosen chosen;
 
   /**
-   * A provider that was chosen.
+   * A chosen provider.
    *
-   * @param answer how long its calls may take
+   * @param answer the timeout of its calls
    */
   public record Chosen(PaymentProvider provider, Duration answer) {}
 
-  /** Somebody who listens to whichever provider is chosen. */
+  /** A listener that follows whichever provider is chosen. */
   private static final class Listener {
     private final Function<PaymentProvider, PaymentProvider.Listening> begin;
     private PaymentProvider.Listening listening = () -> {};
@@ -37,7 +37,9 @@ public final class ProviderChoice {
     }
   }
 
-  /** Payments that are under way go on with the new one, as they do after a restart. */
+  /**
+   * Switches provider. Payments in progress continue with the new one, as they do after a restart.
+   */
   public synchronized void choose(@Nullable Chosen other) {
     if (other != null) {
       other.provider.follow(lookout);

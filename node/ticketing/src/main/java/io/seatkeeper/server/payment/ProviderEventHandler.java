@@ -11,13 +11,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles the notifications of payment providers. They tell of every payment, and nearly always an
- * order agrees by then: only the others are looked after.
+ * Handles the notifications of payment providers. They arrive for every payment, and the order
+ * nearly always matches already; only mismatches are reconciled.
  */
 public final class ProviderEventHandler implements PaymentNews, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ProviderEventHandler.class);
 
-  /** So long a payment that goes well may be behind the provider's word. */
+  /** How long a healthy payment may lag behind the provider's notification. */
   private static final long PATIENCE_MILLIS = 2_000;
 
   private final TimeSource time;
@@ -28,21 +28,21 @@ public final class ProviderEventHandler implements PaymentNews, AutoCloseable {
   private final LostDisputes lost;
   private final List<PaymentProvider.Listening> listening = new ArrayList<>();
 
-  /** Keeps disputes for the organiser. */
+  /** Stores disputes for the organiser. */
   @FunctionalInterface
   public interface DisputeDesk {
     /**
-     * Keeps what is known of a dispute now; what is over stays over.
+     * Stores a dispute's current state; a final status stays final.
      *
-     * @throws ProblemException when that is not possible now
+     * @throws ProblemException if that is not possible at the moment
      */
     void keep(OrderName order, Dispute dispute) throws InterruptedException;
   }
 
   /**
-   * Begins to listen.
+   * Starts listening.
    *
-   * @param lookAfter looks after a payment by and by
+   * @param lookAfter reconciles a payment in the background
    */
   public ProviderEventHandler(
       OrderSteps orders,
@@ -72,7 +72,7 @@ public final class ProviderEventHandler implements PaymentNews, AutoCloseable {
               lookAfter.accept(order);
             }
           } catch (ProblemException e) {
-            LOG.debug("The payment of {} is looked after later: {}", order, e.getMessage());
+            LOG.debug("Could not check the payment of {}; will retry: {}", order, e.getMessage());
             lookAfter.accept(order);
           }
         });

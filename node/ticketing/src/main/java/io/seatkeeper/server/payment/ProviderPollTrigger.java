@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * Has the node that leads the catalogue ask providers, often while orders that cost money change:
- * every node hears of all of them.
+ * Makes the catalogue's leader poll the providers, frequently while orders with a price are
+ * changing. Every node sees all such changes.
  */
 public final class ProviderPollTrigger implements Lookout, AutoCloseable {
-  /** A payment that somebody left half way is found by then. */
+  /** An interrupted payment is found within this time. */
   static final Duration LATELY = Duration.ofMinutes(15);
 
   private final Shard catalogue;
@@ -22,15 +22,15 @@ public final class ProviderPollTrigger implements Lookout, AutoCloseable {
   private volatile long changedNanos;
 
   /**
-   * Begins to listen.
+   * Starts listening.
    *
-   * @param shards those that keep events
+   * @param shards the shards that hold events
    */
   public ProviderPollTrigger(Shard catalogue, List<Shard> shards, TimeSource time) {
     this(catalogue, shards, time::nanos);
   }
 
-  /** The same by another clock. */
+  /** Starts listening, with a different clock. */
   ProviderPollTrigger(Shard catalogue, List<Shard> shards, LongSupplier clockNanos) {
     this.catalogue = catalogue;
     this.clockNanos = clockNanos;

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's payment providers, by the mode of the workspace that asks. Where the node was started
- * with none of its own, the owner can choose one.
+ * A node's payment providers, by workspace mode. If the node was started without a provider of its
+ * own, the owner can choose one.
  */
 public final class Providers {
   private final @Nullable PaymentProvider test;
@@ -24,14 +24,15 @@ public final class Providers {
   private final ProviderChoice liveChoice = new ProviderChoice();
 
   /**
-   * Those that a node is started with.
+   * The providers that a node starts with.
    *
-   * @param test of test workspaces; null for none
-   * @param live of live workspaces; null for none, so that their shops take the money themselves
+   * @param test the provider for test workspaces; null for none
+   * @param live the provider for live workspaces; null for none, in which case their shops collect
+   *     payments themselves
    */
   public Providers(@Nullable PaymentProvider test, @Nullable PaymentProvider live) {
     if (live instanceof TestProvider) {
-      throw new IllegalArgumentException("the test provider takes no money: not for live");
+      throw new IllegalArgumentException("the test provider takes no money and cannot be used in live mode");
     }
     this.test = test;
     this.live = live;
@@ -42,30 +43,29 @@ public final class Providers {
     return new Providers(new TestProvider(), null);
   }
 
-  /** The same, by a node's time source. */
+  /** Like {@link #builtIn()}, using a node's time source. */
   public static Providers builtIn(TimeSource time) {
     return new Providers(new TestProvider(time), null);
   }
 
-  /** What a workspace is told that has no provider. */
+  /** The error for a workspace that has no provider. */
   public static Problem none() {
     return Problem.of(
         ProblemCode.NO_PAYMENT_PROVIDER,
-        "No payment provider is built in for live workspaces. The shop takes the money itself, and"
-            + " says so with its secret key: confirmation, then payments.");
+        "No payment provider is built in for live workspaces. The shop must collect the payment itself and record it with its secret key: confirmation, then payments.");
   }
 
-  /** The one of test workspaces; null for none. */
+  /** The provider for test workspaces; null for none. */
   public @Nullable PaymentProvider test() {
     return of(Mode.TEST);
   }
 
-  /** The one of live workspaces; null for none. */
+  /** The provider for live workspaces; null for none. */
   public @Nullable PaymentProvider live() {
     return of(Mode.LIVE);
   }
 
-  /** Each provider once. */
+  /** All providers, each listed once. */
   public List<PaymentProvider> all() {
     return Stream.of(test(), live()).filter(Objects::nonNull).toList();
   }
@@ -76,24 +76,27 @@ public final class Providers {
     return chosen == null || isFixed(mode) ? given(mode) : chosen.provider();
   }
 
-  /** Whether the node was started with a provider that takes cards: then no other is chosen. */
+  /**
+   * Whether the node was started with a provider that takes cards, in which case no other can be
+   * chosen.
+   */
   public boolean isFixed(Mode mode) {
     return mode == Mode.LIVE ? live != null : test != null && test.cardForm() != null;
   }
 
-  /** Where the owner's provider for a mode stands. */
+  /** The holder of the owner's chosen provider for a mode. */
   public ProviderChoice choice(Mode mode) {
     return mode == Mode.TEST ? testChoice : liveChoice;
   }
 
-  /** Tells all providers, also those to come, when they are to ask their services by themselves. */
+  /** Tells all current and future providers when to poll their services. */
   public void follow(Lookout lookout) {
     given().forEach(provider -> provider.follow(lookout));
     testChoice.follow(lookout);
     liveChoice.follow(lookout);
   }
 
-  /** Listens to all providers, also to those to come. */
+  /** Listens to all current and future providers. */
   List<PaymentProvider.Listening> listen(
       Function<PaymentProvider, PaymentProvider.Listening> begin) {
     return Stream.concat(
@@ -101,7 +104,7 @@ public final class Providers {
         .toList();
   }
 
-  /** How long a call may take: a chosen provider may need longer than the node's own. */
+  /** The timeout of a call: a chosen provider may need longer than the node's own. */
   Duration answer(Duration usual) {
     return Stream.of(testChoice.chosen(), liveChoice.chosen())
         .filter(Objects::nonNull)

@@ -20,11 +20,12 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The orders of one shard whose payment somebody may have to look after, each with the moment when
- * that is; empty while another node leads the shard.
+ * The orders of one shard whose payment may need reconciling, each with its due time; empty while
+ * another node leads the shard.
  *
- * <p>A confirmed order is looked after until its money was taken, an open one until it ends. One
- * that has ended is asked about ever more seldom, for a day: money may still arrive for it.
+ *
+ * <p>A confirmed order is checked until its payment is captured, an open one until it ends. An
+ * ended order is checked with backoff for a day, because a payment may still arrive for it.
  */
 final class ReconciliationSchedule extends LeaderOrderTracker {
   /** Fourteen times the first wait, doubled each time, are a day. */

@@ -13,8 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has an order know what became of its refunds: one may come back weeks after it had succeeded, and
- * its money is due again. Nobody returns it anew by itself, for the same card would fail again.
+ * Records the outcome of an order's refunds. A refund can fail weeks after it succeeded, and the
+ * money is then owed again. It is not retried automatically, because the same card would fail
+ * again.
  */
 final class RefundCheck {
   private static final Logger LOG = LoggerFactory.getLogger(RefundCheck.class);
@@ -34,8 +35,7 @@ final class RefundCheck {
     Ordered ordered = orders.findLatest(name);
     if (ordered == null) {
       LOG.warn(
-          "The provider returned money of payment {}, whose order {} is not there (any more): look"
-              + " there whether it came back",
+          "The provider refunded payment {}, but its order {} does not exist or was deleted; check with the provider whether the refund failed",
           payment,
           name);
       return;
@@ -67,7 +67,7 @@ final class RefundCheck {
 
   private static Step failed(OrderView order, MadeRefund made) {
     LOG.warn(
-        "Refund {} of order {} came back: its money is due again",
+        "Refund {} of order {} failed; the money is owed again",
         made.refund(),
         order.reference());
     return (event, reference) -> new RecordRefundFailure(event, reference, made.refund());

@@ -3,7 +3,8 @@ package io.seatkeeper.server.payment;
 import io.seatkeeper.core.outcome.Outcome;
 
 /**
- * Submits an order's steps to the log, and retries while it is unavailable: each has one effect.
+ * Submits an order's steps to the log and retries while it is unavailable. Each step is
+ * idempotent.
  */
 @FunctionalInterface
 interface RetriedOrderSteps {

@@ -1,19 +1,19 @@
 package io.seatkeeper.server.payment;
 
-/** Where a payment stands with its provider. */
+/** The status of a payment at its provider. */
 public sealed interface Standing {
-  /** The provider knows of no payment under the charge: nobody asked, or it is somebody else's. */
+  /** The provider has no payment for the charge: none was requested, or it was made elsewhere. */
   record Unknown() implements Standing {}
 
-  /** It was asked for, and nothing is decided yet. */
+  /** The payment was requested and is not decided yet. */
   record Pending() implements Standing {}
 
   /**
-   * The buyer has to approve it first, by 3-D Secure for one. When the order ends before, it is
-   * {@linkplain PaymentProvider#giveUp given up}, so that nobody approves it for places that are
-   * gone.
+   * The buyer must approve the payment first, for example with 3-D Secure. If the order ends before
+   * that, the payment is {@linkplain PaymentProvider#giveUp voided}, so that nobody approves it for
+   * seats that are gone.
    *
-   * @param secret with which the buyer's page asks for the approval; shown to nobody else
+   * @param secret used by the buyer's page to request the approval; shown to nobody else
    */
   record AwaitsBuyer(String secret) implements Standing {
     /** Keeps the secret out of logs. */
@@ -23,26 +23,26 @@ public sealed interface Standing {
     }
   }
 
-  /** It was declined before any money was reserved; none was or will be taken. */
+  /** The payment was declined before authorisation; no money was or will be taken. */
   record Declined() implements Standing {}
 
   /**
-   * The money is reserved, and not taken.
+   * The payment is authorised but not captured.
    *
    * @param payment the provider's reference
    */
   record Authorised(String payment) implements Standing {}
 
-  /** The money was taken. */
+  /** The payment was captured. */
   record Taken(String payment) implements Standing {}
 
-  /** The reservation is over, and no money was taken. */
+  /** The authorisation was voided or has otherwise ended, and no money was taken. */
   record GivenUp(String payment) implements Standing {}
 
   /**
-   * The money was taken and returned.
+   * The payment was captured and refunded.
    *
-   * @param refund the provider's reference of the refund
+   * @param refund the provider's reference for the refund
    */
   record Returned(String payment, String refund) implements Standing {}
 }

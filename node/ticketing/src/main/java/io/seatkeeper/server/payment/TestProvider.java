@@ -22,12 +22,12 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The provider of test workspaces, which takes nobody's money: the card's number says how the
- * payment goes.
+ * The provider for test workspaces. It moves no money; the card number determines the outcome.
  *
- * <p>It remembers the last payments while the process lives. Its references carry what they stand
- * for, so that another node captures, gives up and returns what this one authorised; what was
- * authorised and never came into the log is forgotten with the process.
+ *
+ * <p>It keeps recent payments in memory. Its references are self-describing, so another node can
+ * capture, void and refund what this one authorised; an authorisation that never reached the log
+ * is lost when the process ends.
  */
 public final class TestProvider implements PaymentProvider {
   private static final String PAYMENT = "test_";
@@ -42,15 +42,15 @@ public final class TestProvider implements PaymentProvider {
   private final Map<String, Account> accounts = new Accounts();
   private final List<Consumer<OrderName>> listeners = new CopyOnWriteArrayList<>();
 
-  /** How a payment goes. */
+  /** The test cards, each with its own outcome. */
   public enum TestCard {
     SUCCEEDS("4242424242424242"),
     DECLINED("4000000000000002"),
     /** Succeeds after six seconds. */
     SLOW("4000000000000077"),
-    /** Succeeds, and says so twice. */
+    /** Succeeds, and reports it twice. */
     TWICE("4000000000000085"),
-    /** Takes the money when the order's time is over. */
+    /** Takes the money after the order has expired. */
     LATE("4000000000000093");
 
     private final String number;
@@ -63,7 +63,7 @@ public final class TestProvider implements PaymentProvider {
       return number;
     }
 
-    /** The test card with a number, spaces aside; null for any other number. */
+    /** The test card with the given number, ignoring spaces; null for any other number. */
     public static @Nullable TestCard of(Card card) {
       String digits = card.number().replace(" ", "");
       for (TestCard each : values()) {
@@ -85,13 +85,13 @@ public final class TestProvider implements PaymentProvider {
     this(SLOW_MILLIS, time);
   }
 
-  /** The same with another notion of slow, for tests. */
+  /** A provider with a different delay for slow cards, for tests. */
   public TestProvider(long slowMillis, TimeSource time) {
     this.time = time;
     this.slowMillis = slowMillis;
   }
 
-  /** The latest payments, by idempotency id; looked at under the provider's lock. */
+  /** The latest payments, by idempotency id; guarded by the provider's lock. */
   private static final class Accounts extends LinkedHashMap<String, Account> {
     private static final long serialVersionUID = 1L;
 
@@ -116,7 +116,7 @@ public final class TestProvider implements PaymentProvider {
       return changed == null ? decision.getNow(new Pending()) : changed;
     }
 
-    /** Goes on to another standing; false when it stays. */
+    /** Applies a status change; false if the status stays the same. */
     synchronized boolean turn(UnaryOperator<Standing> change) {
       Standing before = standing();
       Standing after = change.apply(before);
@@ -139,7 +139,7 @@ public final class TestProvider implements PaymentProvider {
     try {
       account.decision.get();
     } catch (ExecutionException e) {
-      throw new UnansweredException("The test provider broke.", e);
+      throw new UnansweredException("The test provider failed.", e);
     }
     repeat(charge, account);
     return account.standing();
@@ -209,7 +209,9 @@ public final class TestProvider implements PaymentProvider {
             });
   }
 
-  /** The parts are counted by the order, so that every node gives the next one the same name. */
+  /**
+   * Partial refunds are numbered from the order, so every node gives the next one the same name.
+   */
   @Override
   public @Nullable PartRefund refundPart(Charge charge, long amount, Set<String> known) {
     boolean taken =
@@ -247,7 +249,7 @@ public final class TestProvider implements PaymentProvider {
     return account.standing();
   }
 
-  /** The payment of a charge: remembered, or told by its reference. */
+  /** A charge's payment: from memory, or rebuilt from its reference. */
   private @Nullable Account recalled(Charge charge) {
     String id = idOf(charge);
     String payment = PAYMENT + id;
@@ -260,13 +262,13 @@ public final class TestProvider implements PaymentProvider {
     return told;
   }
 
-  /** The id under which a payment was made: its reference has it. */
+  /** The id under which a payment was made, taken from its reference. */
   private static String idOf(Charge charge) {
     boolean further = !charge.name().difference().isEmpty() && charge.payment().startsWith(PAYMENT);
     return further ? charge.payment().substring(PAYMENT.length()) : charge.idempotencyId();
   }
 
-  /** Says again what has just happened; never what it was merely asked. */
+  /** Repeats the notification of a change that just happened; never of a mere query. */
   private void repeat(Charge charge, Account account) {
     if (account.saysTwice) {
       Thread.startVirtualThread(() -> tell(charge));
@@ -279,7 +281,7 @@ public final class TestProvider implements PaymentProvider {
 
   private static void permit(Charge charge) {
     if (charge.mode() != Mode.TEST) {
-      throw new IllegalArgumentException("the test provider is asked about " + charge.name());
+      throw new IllegalArgumentException("the test provider cannot handle " + charge.name());
     }
   }
 }

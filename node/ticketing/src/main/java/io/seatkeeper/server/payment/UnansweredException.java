@@ -1,18 +1,18 @@
 package io.seatkeeper.server.payment;
 
 /**
- * A provider did not answer, or not in time: what it did is unknown. Nothing may be concluded from
- * it; the payment is looked up later.
+ * A provider did not respond, or not in time, so the outcome is unknown. Nothing may be inferred
+ * from it; the payment is looked up later.
  */
 public final class UnansweredException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** An unknown outcome, in a sentence. */
+  /** An unknown outcome, described in a sentence. */
   public UnansweredException(String message) {
     super(message);
   }
 
-  /** An unknown outcome and why. */
+  /** An unknown outcome and its cause. */
   public UnansweredException(String message, Throwable cause) {
     super(message, cause);
   }

@@ -15,8 +15,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The booked orders of one shard that wait for money until a time; empty while another node leads
- * the shard. All but the changes is for one thread.
+ * The booked orders of one shard that await payment by a deadline; empty while another node leads
+ * the shard. Apart from change notifications, confined to one thread.
  */
 final class UnpaidOrderDeadlines extends LeaderOrderTracker {
   private final Queue<Ref> changed = new ConcurrentLinkedQueue<>();

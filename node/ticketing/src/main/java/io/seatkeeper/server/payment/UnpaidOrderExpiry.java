@@ -18,18 +18,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Frees the places of orders whose time to pay is over, in the shards that this node leads.
+ * Releases the seats of orders whose payment deadline has passed, in the shards that this node
+ * leads.
  *
- * <p>The time is the log's, on which the voters agree: a node whose clock is wrong ends nothing too
- * early. The log refuses the step where the order was paid meanwhile, and whoever leads next goes
- * on with what is left.
+ *
+ * <p>It uses log time, on which the voters agree, so a node with a wrong clock expires nothing
+ * early. The log rejects the step if the order was paid in the meantime, and the next leader
+ * continues with the remaining orders.
  */
 public final class UnpaidOrderExpiry implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(UnpaidOrderExpiry.class);
 
   private static final String NAME = "unpaid-ender";
 
-  /** So often an idle log is asked for the time while somebody waits for money. */
+  /** How often an idle log is asked for the time while an order awaits payment. */
   private static final long ASK_TIME_NANOS = Duration.ofMinutes(1).toNanos();
 
   private final TimeSource time;
@@ -40,9 +42,9 @@ public final class UnpaidOrderExpiry implements AutoCloseable {
   private @Nullable ScheduledTask upkeep;
 
   /**
-   * An ender over the shards that keep events.
+   * Creates the task for the shards that hold events.
    *
-   * @param every how often it looks
+   * @param every the interval between checks
    */
   public UnpaidOrderExpiry(List<Shard> shards, OrderSteps orders, Duration every, TimeSource time) {
     this.time = time;
@@ -83,7 +85,7 @@ public final class UnpaidOrderExpiry implements AutoCloseable {
     }
   }
 
-  /** A refusal says that it was paid or has ended otherwise. */
+  /** A rejection means that the order was paid or has otherwise ended. */
   private void end(Unpaid unpaid) throws InterruptedException {
     try {
       LOG.debug("{}: {}", unpaid.name(), orders.take(unpaid.name(), VoidOrder::new));
@@ -91,7 +93,7 @@ public final class UnpaidOrderExpiry implements AutoCloseable {
       if (e.problem().status() >= 500) {
         throw e;
       }
-      LOG.debug("{} is gone: {}", unpaid.name(), e.getMessage());
+      LOG.debug("Order {} no longer exists: {}", unpaid.name(), e.getMessage());
     }
   }
 

@@ -1,4 +1,6 @@
-/** The money of orders: asked for, taken or given up, returned, and never left half way. */
+/**
+ * Order payments: authorised, captured or voided, refunded, and never left unfinished.
+ */
 @NullMarked
 package io.seatkeeper.server.payment;
 

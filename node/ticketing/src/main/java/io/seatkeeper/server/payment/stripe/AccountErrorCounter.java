@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Counts what Stripe refuses whoever pays: its keys or the prices are wrong, and only the shop can
- * mend that.
+ * Counts Stripe rejections that affect every buyer: wrong keys or prices, which only the shop can
+ * fix.
  */
 final class AccountErrorCounter {
   private static final Logger LOG = LoggerFactory.getLogger(AccountErrorCounter.class);
@@ -37,16 +37,14 @@ final class AccountErrorCounter {
   /** A call was refused because of the key. */
   void key(StripeException e) {
     tell(
-        "Stripe refuses the key that this node has, so that nobody can pay with a card. Correct"
-            + " the file that payments.stripe-keys names, and start the nodes again one by one",
+        "Stripe rejects this node's key, so nobody can pay by card. Correct the file that payments.stripe-keys names, and restart the nodes one by one",
         e);
   }
 
   /** A payment could not even be begun. */
   void payment(InvalidRequestException e) {
     tell(
-        "Stripe refuses a payment as it is asked for, whoever pays. Its least amount depends on the"
-            + " currency in which the account is paid out: correct the prices",
+        "Stripe rejects a payment request as invalid, regardless of the buyer. Its minimum amount depends on the account's payout currency: correct the prices",
         e);
   }
 

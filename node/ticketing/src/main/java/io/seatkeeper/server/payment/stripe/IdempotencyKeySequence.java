@@ -10,9 +10,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks for what must happen once, under a key that every node finds. What broke at Stripe is
- * answered in the same way for a day under its key, so that the next key of a row is taken then:
- * all nodes hear that answer, and come to the same key.
+ * Sends a request that must take effect once, under an idempotency key that every node can derive.
+ * Stripe replays a failure for a day under the same key, so the next key in the sequence is then
+ * used; all nodes see that response and arrive at the same key.
  */
 final class IdempotencyKeySequence {
   private static final int FAULT = 500;

@@ -17,8 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the events that no webhook has brought: there may be none, or a node took one and died. Of
- * payments only those that Stripe could not deliver; of refunds and disputes all, for they are few.
+ * Polls for events that no webhook delivered: there may be no webhook, or a node may have died
+ * after accepting one. For payments it reads only the events that Stripe could not deliver; for
+ * refunds and disputes it reads all, because they are few.
  */
 final class MissedWebhookPoller {
   private static final Logger LOG = LoggerFactory.getLogger(MissedWebhookPoller.class);
@@ -97,12 +98,12 @@ final class MissedWebhookPoller {
       } catch (InvalidRequestException e) {
         // The last one was forgotten meanwhile.
         last = "";
-        LOG.info("Stripe's events are read from the beginning: {}", e.getCode());
+        LOG.info("Could not resume reading Stripe events; starting from the beginning: {}", e.getCode());
       } catch (StripeException | RuntimeException e) {
         if (Thread.interrupted()) {
           throw new InterruptedException();
         }
-        LOG.info("Stripe's events are read later: {}", e.toString());
+        LOG.info("Could not read Stripe events; will retry: {}", e.toString());
       }
       return false;
     }
@@ -119,7 +120,7 @@ final class MissedWebhookPoller {
             throw new InterruptedException();
           }
           done = false;
-          LOG.info("Stripe's event {} is looked at later: {}", event.text("id"), e.toString());
+          LOG.info("Could not process Stripe event {}; will retry: {}", event.text("id"), e.toString());
         }
       }
       return done;
@@ -158,8 +159,7 @@ final class MissedWebhookPoller {
     if (!forbidden) {
       forbidden = true;
       LOG.warn(
-          "The key for Stripe may not read events, so that refunds that fail and disputes may stay"
-              + " unnoticed. Let it read Events: {}",
+          "The Stripe key is not permitted to read events, so failed refunds and disputes may go unnoticed. Give it read access to Events: {}",
           e.getMessage());
     }
   }

@@ -7,8 +7,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches the status of recent payments: Stripe has no time for a question about every order again
- * and again. Safe for concurrent use.
+ * Caches the status of recent payments, because Stripe's rate limits do not allow polling every
+ * order repeatedly. Safe for concurrent use.
  */
 final class PaymentStatusCache {
   private static final int MOST = 200_000;

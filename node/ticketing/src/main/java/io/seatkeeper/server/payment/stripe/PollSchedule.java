@@ -8,8 +8,8 @@ import java.time.Duration;
 import java.util.function.Supplier;
 
 /**
- * Decides when to poll Stripe for missed events: beyond 10,000 reads a month and 500 for each
- * payment, an account pays for them. For one thread.
+ * Decides when to poll Stripe for missed events: an account pays for reads beyond 10,000 a month
+ * and 500 per payment. Confined to one thread.
  */
 final class PollSchedule {
   /** After a fault; then twice as long each time. */

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds authorisations that nobody captures or voids: the node that asked for it may have died
- * before it heard the answer. In a healthy system it finds next to nothing.
+ * Finds authorisations that were neither captured nor voided, as when the requesting node died
+ * before the response arrived. In a healthy system it finds almost nothing.
  */
 final class StaleAuthorisationSweep {
   private static final Logger LOG = LoggerFactory.getLogger(StaleAuthorisationSweep.class);
@@ -85,7 +85,7 @@ final class StaleAuthorisationSweep {
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }
-      LOG.info("Stripe is asked again later for money that is reserved: {}", e.toString());
+      LOG.info("Could not check Stripe for stale authorisations; will retry: {}", e.toString());
     }
   }
 

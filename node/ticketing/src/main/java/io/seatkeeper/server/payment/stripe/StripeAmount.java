@@ -4,7 +4,9 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Amounts as Stripe counts them, which for some currencies is not how ISO 4217 does. */
+/**
+ * Amounts in Stripe's units, which differ from ISO 4217 for some currencies.
+ */
 final class StripeAmount {
   private static final int HUNDRED = 100;
   private static final int TEN = 10;
@@ -75,17 +77,17 @@ final class StripeAmount {
   /** Why Stripe cannot take an amount of minor units; null when it can. */
   static @Nullable String fault(String currency, long minorUnits) {
     if (WHOLE.contains(currency) && minorUnits % HUNDRED != 0) {
-      return "Stripe takes whole amounts only in " + currency + ", fees included.";
+      return "Stripe only accepts whole amounts in " + currency + ", fees included.";
     }
     if (OF_TENS.contains(currency) && minorUnits % TEN != 0) {
-      return "Stripe takes no third decimal in " + currency + ": it must be 0, fees included.";
+      return "Stripe does not accept a third decimal in " + currency + ": it must be 0, fees included.";
     }
     long amount = of(currency, minorUnits);
     if (amount < LEAST.getOrDefault(currency, 1L)) {
-      return "Stripe takes no payment of so little in "
+      return "The amount is below Stripe's minimum in "
           + currency
-          + ". Make the tickets free, or dearer.";
+          + ". Make the tickets free, or raise the price.";
     }
-    return amount > MOST ? "Stripe takes no payment of so much in " + currency + "." : null;
+    return amount > MOST ? "The amount is above Stripe's maximum in " + currency + "." : null;
   }
 }

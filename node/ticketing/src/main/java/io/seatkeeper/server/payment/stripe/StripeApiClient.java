@@ -37,7 +37,9 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The calls of Stripe's API that payments need, each kind at the pace that an account may ask. */
+/**
+ * The Stripe API calls that payments need, each kind paced to the account's rate limit.
+ */
 final class StripeApiClient {
   static final String EVENT = "seatkeeper_event";
   static final String ORDER = "seatkeeper_order";

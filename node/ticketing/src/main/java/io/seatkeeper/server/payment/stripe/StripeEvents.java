@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Understands Stripe's events, whichever way they come. They come late, twice, in any order or
- * never: each is only a hint to look, and what is over stays over.
+ * Interprets Stripe events, however they arrive. They can be late, duplicated, out of order or
+ * lost, so each is only a hint to check, and a final status stays final.
  */
 final class StripeEvents {
   /** What happens with each payment. */
@@ -99,7 +99,7 @@ final class StripeEvents {
                 Thread.currentThread().interrupt();
               } catch (StripeException | RuntimeException e) {
                 LOG.info(
-                    "Stripe's event {} is looked at later: {}", event.text("id"), e.toString());
+                    "Could not process Stripe event {}; will retry: {}", event.text("id"), e.toString());
               } finally {
                 slots.release();
               }
@@ -198,7 +198,7 @@ final class StripeEvents {
     try {
       metadata = client.read(payment).getMetadata();
     } catch (InvalidRequestException e) {
-      LOG.info("Stripe's events speak of {}, which it does not know: {}", payment, e.getCode());
+      LOG.info("A Stripe event refers to {}, which Stripe cannot find: {}", payment, e.getCode());
       return null;
     }
     OrderName order = metadata == null ? null : orderOf(new StripeFields(metadata));

@@ -8,8 +8,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An object in a text of Stripe's, read field by field: an event looks as it did in the version of
- * the API that it was made for, which need not be ours.
+ * A Stripe JSON object, read field by field: an event has the shape of the API version it was
+ * created for, which may differ from ours.
  */
 record StripeFields(Map<?, ?> fields) {
   /**
@@ -23,9 +23,9 @@ record StripeFields(Map<?, ?> fields) {
         return new StripeFields(fields);
       }
     } catch (JsonException | IllegalStateException e) {
-      throw new IllegalArgumentException("no JSON", e);
+      throw new IllegalArgumentException("not valid JSON", e);
     }
-    throw new IllegalArgumentException("no JSON object");
+    throw new IllegalArgumentException("not a JSON object");
   }
 
   /** The text of a field; empty where it has none. */

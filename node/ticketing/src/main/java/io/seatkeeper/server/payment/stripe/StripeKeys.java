@@ -14,11 +14,11 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * What opens a Stripe account.
+ * The credentials of a Stripe account.
  *
- * @param secret for the node: a secret key, or a restricted one
+ * @param secret for the node: a secret or restricted key
  * @param publishable for the buyers' pages
- * @param signing the secrets with which webhooks are signed; empty where there is none
+ * @param signing the webhook signing secrets; empty if there is no webhook
  */
 public record StripeKeys(String secret, String publishable, List<String> signing) {
   private static final String SECRET = "secret";
@@ -33,8 +33,7 @@ public record StripeKeys(String secret, String publishable, List<String> signing
     check(PUBLISHABLE, publishable, "pk");
     if (secret.contains(LIVE) != publishable.contains(LIVE)) {
       throw new IllegalArgumentException(
-          "One key is for live payments and one for tests. Take both from the same place in"
-              + " Stripe's Dashboard.");
+          "One key is for live mode and the other for test mode. Copy both from the same place in Stripe's Dashboard.");
     }
     signing = List.copyOf(signing);
     if (!signing.stream().allMatch(each -> each.startsWith(SIGNING))) {
@@ -45,7 +44,7 @@ public record StripeKeys(String secret, String publishable, List<String> signing
     }
   }
 
-  /** The same without a webhook. */
+  /** Keys without a webhook secret. */
   public StripeKeys(String secret, String publishable) {
     this(secret, publishable, List.of());
   }
@@ -68,7 +67,7 @@ public record StripeKeys(String secret, String publishable, List<String> signing
             + ". Copy it from Stripe's Dashboard, Developers, API keys.");
   }
 
-  /** Of which workspaces these keys take the money: a sandbox takes none of live ones. */
+  /** The mode of the workspaces that these keys serve: sandbox keys never serve live ones. */
   public Mode mode() {
     return secret.contains(LIVE) ? Mode.LIVE : Mode.TEST;
   }
@@ -76,8 +75,8 @@ public record StripeKeys(String secret, String publishable, List<String> signing
   /**
    * Reads lines such as {@code secret: sk_live_...}.
    *
-   * @throws IOException when the file cannot be read
-   * @throws IllegalArgumentException when it lacks something, in words for who wrote it
+   * @throws IOException if the file cannot be read
+   * @throws IllegalArgumentException if it is incomplete, with a message for its author
    */
   public static StripeKeys read(Path file) throws IOException {
     Map<String, List<String>> read = new HashMap<>();
@@ -94,8 +93,7 @@ public record StripeKeys(String secret, String publishable, List<String> signing
         throw new IllegalArgumentException(
             "Line "
                 + number
-                + " is not understood. Each line is a name and a key: secret,"
-                + " publishable or webhook, such as \"secret: sk_live_...\".");
+                + " is not valid. Each line must have a name (secret, publishable or webhook) and a key, such as \"secret: sk_live_...\".");
       }
       read.computeIfAbsent(name, _ -> new ArrayList<>()).add(unquoted(text.substring(colon + 1)));
     }
@@ -107,7 +105,7 @@ public record StripeKeys(String secret, String publishable, List<String> signing
     try {
       return Files.readAllLines(file, UTF_8);
     } catch (MalformedInputException e) {
-      throw new IllegalArgumentException("The file is no text in UTF-8. Save it as that.", e);
+      throw new IllegalArgumentException("The file is not UTF-8 text. Save it as UTF-8.", e);
     }
   }
 
@@ -119,7 +117,7 @@ public record StripeKeys(String secret, String publishable, List<String> signing
     List<String> keys = read.getOrDefault(name, List.of());
     if (keys.size() != 1) {
       throw new IllegalArgumentException(
-          "The file needs one line \"" + name + ": ...\", and has " + keys.size() + ".");
+          "The file needs one line \"" + name + ": ...\", but has " + keys.size() + ".");
     }
     return keys.getFirst();
   }

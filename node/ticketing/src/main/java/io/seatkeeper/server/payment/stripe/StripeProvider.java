@@ -46,8 +46,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes buyers' money with Stripe: reserved when they pay, taken when their places are booked. The
- * card goes from their browser to Stripe; a node only sees a token that works once.
+ * Takes payments with Stripe: authorised when the buyer pays, captured when the seats are booked.
+ * Card details go from the browser to Stripe; a node only sees a single-use token.
  */
 public final class StripeProvider implements PaymentProvider {
   private static final Logger LOG = LoggerFactory.getLogger(StripeProvider.class);
@@ -127,8 +127,7 @@ public final class StripeProvider implements PaymentProvider {
   public @Nullable String fault(Card card) {
     return card.number().startsWith(TOKEN)
         ? null
-        : "Cards are paid with on the order's page. Send the token that Stripe's script made of the"
-            + " card there, never its number.";
+        : "Card payments are made on the order's page. Send the token that Stripe's script created there, never the card number.";
   }
 
   @Override
@@ -145,7 +144,7 @@ public final class StripeProvider implements PaymentProvider {
   /** Whatever goes wrong leaves the payment unknown, and the next who asks has to ask Stripe. */
   private <T> T ask(Charge charge, Asked<T> asked) throws InterruptedException {
     if (charge.mode() != mode) {
-      throw new IllegalArgumentException("keys for " + mode + " are asked about " + charge.name());
+      throw new IllegalArgumentException("keys for " + mode + " cannot be used for " + charge.name());
     }
     try {
       return asked.now();
@@ -248,8 +247,7 @@ public final class StripeProvider implements PaymentProvider {
         return learn(charge, now);
       }
       LOG.error(
-          "Stripe refuses to take cards as they are sent to it ({}, request {}): every buyer may"
-              + " meet this",
+          "Stripe rejects card payment requests as invalid ({}, request {}); this may affect every buyer",
           e.getCode(),
           e.getRequestId());
       return decline(charge, payment);
@@ -293,7 +291,7 @@ public final class StripeProvider implements PaymentProvider {
 
   private Standing learn(Charge charge, PaymentIntent intent) {
     if (intent.getLivemode() != (mode == Mode.LIVE)) {
-      throw new IllegalStateException("Stripe answers for another mode than the keys are for");
+      throw new IllegalStateException("the mode of Stripe's response does not match the keys");
     }
     Standing standing = standing(charge, intent);
     known.learn(charge.name(), intent.getId(), standing);
@@ -413,7 +411,7 @@ public final class StripeProvider implements PaymentProvider {
         learn(charge, shown);
       }
     } catch (StripeException e) {
-      LOG.debug("{} is paid as if nobody had begun: {}", charge.name(), e.toString());
+      LOG.debug("Could not look up the approval of {}; treating it as a new payment: {}", charge.name(), e.toString());
     }
   }
 
@@ -448,7 +446,7 @@ public final class StripeProvider implements PaymentProvider {
     try {
       events.take(StripeFields.of(body));
     } catch (IllegalArgumentException e) {
-      LOG.warn("Stripe signed a message that is no event: {}", e.getMessage());
+      LOG.warn("A message signed by Stripe is not a valid event: {}", e.getMessage());
     }
     return null;
   }

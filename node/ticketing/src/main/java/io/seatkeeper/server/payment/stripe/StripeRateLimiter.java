@@ -4,9 +4,9 @@ import io.seatkeeper.server.payment.PaymentClock;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Lets calls through one after another, no more in a second than the account may make: whoever is
- * refused by Stripe would have to come again, and others with them. Several nodes share an account,
- * so each goes as fast as it was let through, and tries a little more when nothing was refused.
+ * Paces calls to the account's limit per second, because calls that Stripe rejects must be retried
+ * and take others with them. Several nodes share an account, so each runs at the rate that Stripe
+ * last accepted, and speeds up slightly when nothing was rejected.
  */
 final class StripeRateLimiter {
   /** Of all calls that are allowed: at the very limit, some would be refused by chance. */

@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Returns money with Stripe, each time after a look at what was returned before. */
+/**
+ * Refunds payments with Stripe, always checking earlier refunds first.
+ */
 final class StripeRefunds {
   private final StripeApiClient client;
 

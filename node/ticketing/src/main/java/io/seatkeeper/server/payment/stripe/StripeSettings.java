@@ -7,14 +7,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How a node reaches Stripe.
+ * A node's settings for connecting to Stripe.
  *
- * @param keys the account's
- * @param api where its API is
- * @param script where buyers' pages load its script from
- * @param callsPerSecond how many calls of each kind the account may make
- * @param sweepEvery how often somebody looks for money that was reserved and forgotten
- * @param eventsEvery how often somebody reads the events that no webhook has brought
+ * @param keys the account's keys
+ * @param api the URL of Stripe's API
+ * @param script the URL from which buyers' pages load Stripe's script
+ * @param callsPerSecond the account's rate limit for each kind of call
+ * @param sweepEvery the interval between sweeps for stale authorisations
+ * @param eventsEvery the interval between polls for events that no webhook delivered
  */
 public record StripeSettings(
     StripeKeys keys,
@@ -25,29 +25,29 @@ public record StripeSettings(
     Duration eventsEvery) {
   private static final String API = "https://api.stripe.com";
 
-  /** Of the same version as the API that the library speaks. */
+  /** Matches the API version that the library uses. */
   private static final String SCRIPT = "https://js.stripe.com/clover/stripe.js";
 
   private static final int CALLS_PER_SECOND = 25;
   private static final Duration SWEEP_EVERY = Duration.ofMinutes(1);
   private static final Duration EVENTS_EVERY = Duration.ofMinutes(5);
 
-  /** Stripe itself, and the calls that every account may make. */
+  /** Settings for Stripe itself, with the rate limit that every account has. */
   public static StripeSettings of(StripeKeys keys) {
     return new StripeSettings(keys, API, SCRIPT, CALLS_PER_SECOND, SWEEP_EVERY, EVENTS_EVERY);
   }
 
-  /** The same for an account that may ask more, and with other times to look for reserved money. */
+  /** A copy with a different rate limit and sweep interval. */
   public StripeSettings asking(int otherCallsPerSecond, Duration otherSweepEvery) {
     return new StripeSettings(keys, api, script, otherCallsPerSecond, otherSweepEvery, eventsEvery);
   }
 
-  /** The same with other times to read missed events. */
+  /** A copy with a different interval for polling missed events. */
   public StripeSettings readingEvents(Duration other) {
     return new StripeSettings(keys, api, script, callsPerSecond, sweepEvery, other);
   }
 
-  /** How pages take cards with Stripe's script, and what they must allow for it. */
+  /** The card form with Stripe's script, and the origins that pages must allow for it. */
   CardForm cardForm() {
     if (!script.equals(SCRIPT)) {
       String origin = URI.create(script).resolve("/").toString();
@@ -61,12 +61,12 @@ public record StripeSettings(
         keys.publishable(), script, scripts, frames, List.of("https://api.stripe.com"));
   }
 
-  /** The same with a stand-in in Stripe's place; an empty address leaves it as it is. */
+  /** A copy that uses a fake in place of Stripe; unchanged for an empty URL. */
   public StripeSettings answeredBy(String standIn) {
     return standIn.isEmpty() ? this : at(standIn, standIn + "/stripe.js");
   }
 
-  /** The same at another address, such as a stand-in's for tests. */
+  /** A copy with other URLs, such as those of a fake in tests. */
   public StripeSettings at(String otherApi, String otherScript) {
     return new StripeSettings(keys, otherApi, otherScript, callsPerSecond, sweepEvery, eventsEvery);
   }

@@ -12,7 +12,9 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
-/** The signature of a message that says that it comes from Stripe. */
+/**
+ * Verifies the signature of a message that claims to come from Stripe.
+ */
 final class StripeSignature {
   static final String HEADER = "stripe-signature";
 
@@ -31,7 +33,7 @@ final class StripeSignature {
   static @Nullable String fault(
       @Nullable String header, byte[] body, List<String> secrets, long nowSeconds) {
     if (secrets.isEmpty()) {
-      return "This node knows no signing secret. Add it to the file of Stripe's keys, as webhook.";
+      return "This node has no signing secret. Add it to the Stripe keys file as webhook.";
     }
     String time = "";
     List<byte[]> signatures = new ArrayList<>();
@@ -44,7 +46,7 @@ final class StripeSignature {
       }
     }
     if (!SECONDS.matcher(time).matches() || signatures.isEmpty()) {
-      return "The header Stripe-Signature is missing, or has no time and signature.";
+      return "The Stripe-Signature header is missing, or lacks a timestamp and signature.";
     }
     boolean right = false;
     for (String secret : secrets) {
@@ -54,8 +56,7 @@ final class StripeSignature {
       }
     }
     if (!right) {
-      return "The signature was made with none of this node's signing secrets, or the body was"
-          + " changed on its way.";
+      return "The signature matches none of this node's signing secrets, or the body was changed in transit.";
     }
     return nowSeconds - Long.parseLong(time) > MAX_AGE_SECONDS
         ? "The message was signed more than five minutes ago. Check this node's clock."
@@ -69,7 +70,7 @@ final class StripeSignature {
       mac.update((time + ".").getBytes(UTF_8));
       return HexFormat.of().formatHex(mac.doFinal(body));
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has " + ALGORITHM, e);
+      throw new IllegalStateException("every JVM must support " + ALGORITHM, e);
     }
   }
 }

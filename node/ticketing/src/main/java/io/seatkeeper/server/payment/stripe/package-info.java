@@ -1,4 +1,6 @@
-/** Live money by way of Stripe. */
+/**
+ * Live payments through Stripe.
+ */
 @NullMarked
 package io.seatkeeper.server.payment.stripe;
 

@@ -6,7 +6,7 @@ import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A show as its buyers and search engines read of it. Texts that nobody gave are empty.
+ * An event's public listing, for buyers and search engines. Missing texts are empty.
  *
  * @param event the event's key
  * @param starts when it begins; null when nobody said

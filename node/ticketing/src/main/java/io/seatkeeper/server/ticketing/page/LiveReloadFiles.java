@@ -12,9 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The pages' files as a developer edits them: read anew for each request, so that a reload shows
- * what has changed. What is made by the build comes from there. Until there is a folder this has no
- * files.
+ * Serves the pages' files from a developer's folder, reread for each request so that a reload
+ * shows changes. Generated files come from the build. Serves nothing until a folder is set.
  */
 final class LiveReloadFiles {
   private static final Logger LOG = LoggerFactory.getLogger(LiveReloadFiles.class);
@@ -26,7 +25,7 @@ final class LiveReloadFiles {
   /** Reads from a folder that has those of the pages. */
   void follow(Path sources) {
     LOG.warn(
-        "The pages come from {}, read anew for each request: this is for developers only, and slow",
+        "Serving pages from {}, reread for each request; this is slow and for development only",
         sources.toAbsolutePath());
     folder = sources;
   }
@@ -81,7 +80,7 @@ final class LiveReloadFiles {
       try {
         texts.readFrom(this);
       } catch (IllegalStateException e) {
-        LOG.warn("The pages keep their texts: {}", e.getMessage(), e);
+        LOG.warn("Could not reload the page texts; keeping the previous ones: {}", e.getMessage(), e);
       }
     }
   }

@@ -3,8 +3,8 @@ package io.seatkeeper.server.ticketing.page;
 import java.util.function.BooleanSupplier;
 
 /**
- * Where buyers have the links to their orders sent to them again. Without mail it says whom to ask,
- * and no page leads to it.
+ * The page where buyers have their order links resent. Without a mail server it says whom to
+ * contact, and no page links to it.
  */
 final class LostOrderPage {
   static final String PATH = "/orders";

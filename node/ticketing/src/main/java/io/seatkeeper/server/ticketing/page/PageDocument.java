@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One of the pages' HTML documents: the same for everybody but for its language and the names that
- * it is told.
+ * One of the pages' HTML documents: identical for everyone apart from the language and the names
+ * filled in.
  */
 final class PageDocument {
   /** Stands for a text such as {@code line.title}, or for a name that the document is told. */

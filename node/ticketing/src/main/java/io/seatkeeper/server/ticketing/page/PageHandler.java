@@ -28,16 +28,16 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers every path outside the API: {@code /} with the shows that are listed, or with the way to
- * the box office, {@code /e/{event}} with the buyer's page, or with the line before it or before a
- * shop's own page ({@code ?shop=}), {@code /o/{event}/{order}} with an order's, with a ticket's and
- * the receipts' below it, {@code /orders} with where buyers find theirs again, {@code /admin} with
- * the box office, {@code /admin/cluster} with its part for operators, {@code /door} with the page
- * of an entrance, {@code /page/…}, {@code /map/1/…} and {@code /webjars/…} with their files, and
- * what is left with 404.
+ * Serves every path outside the API: {@code /} (the listed events, or a pointer to the box
+ * office), {@code /e/{event}} (the buyer's page, or the waiting room in front of it or of a shop's
+ * own page, {@code ?shop=}), {@code /o/{event}/{order}} (an order, with its ticket and receipt
+ * pages below it), {@code /orders} (order lookup for buyers), {@code /admin} (the box office),
+ * {@code /admin/cluster} (its section for operators), {@code /door} (check-in), and {@code
+ * /page/…}, {@code /map/1/…} and {@code /webjars/…} (static files). Anything else gets 404.
  *
- * <p>All files are read when this is made; a request only looks one up. Safe for concurrent use,
- * never blocks, unless it follows a developer's edits.
+ *
+ * <p>All files are read at construction; a request only looks one up. Safe for concurrent use;
+ * never blocks, except when serving a developer's edits.
  */
 public final class PageHandler implements Handler<HttpServerRequest> {
   private static final String EVENT_PATH = "/e/";
@@ -60,10 +60,10 @@ public final class PageHandler implements Handler<HttpServerRequest> {
 
   private static final int LONGEST_NAME = 400;
   private static final byte[] NOT_FOUND =
-      "There is nothing here. An event's page is at /e/{event}, the box office at /admin.\n"
+      "Page not found. An event's page is at /e/{event}, the box office at /admin.\n"
           .getBytes(UTF_8);
-  private static final byte[] ONLY_READ = "This can only be read.\n".getBytes(UTF_8);
-  private static final byte[] SEE_SHOP = "There is no line: go on to the shop.\n".getBytes(UTF_8);
+  private static final byte[] ONLY_READ = "This resource is read-only.\n".getBytes(UTF_8);
+  private static final byte[] SEE_SHOP = "There is no queue: continue to the shop.\n".getBytes(UTF_8);
 
   private final LiveReloadFiles edited = new LiveReloadFiles();
   private final PageTexts texts;

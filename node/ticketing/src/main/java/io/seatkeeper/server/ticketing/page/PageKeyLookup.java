@@ -3,7 +3,9 @@ package io.seatkeeper.server.ticketing.page;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Knows which public key the page may use. */
+/**
+ * Looks up the public key that the page may use.
+ */
 @FunctionalInterface
 public interface PageKeyLookup {
   /** Gives no key: the page shows the map and sells nothing. */

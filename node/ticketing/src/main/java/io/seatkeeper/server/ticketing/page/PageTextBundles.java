@@ -3,7 +3,9 @@ package io.seatkeeper.server.ticketing.page;
 import java.util.List;
 import java.util.Locale;
 
-/** The texts that a document's modules need at once, by part: one file brings them all. */
+/**
+ * The texts that a document's modules need up front, by part, bundled in one file.
+ */
 enum PageTextBundles {
   SEATS("common map order shop"),
   LINE("common line"),

@@ -14,8 +14,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the pages say in each language. A browser loads only the parts that its page needs; the part
- * is what stands before the dot in a text's name. What a language does not have is said in English.
+ * The pages' texts in each language. A browser loads only the parts that its page needs; a text's
+ * part is the prefix before the dot in its name. Missing translations fall back to English.
+ *
  *
  * <p>Safe for concurrent use.
  */

@@ -5,7 +5,9 @@ import java.time.ZoneId;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The texts of a settlement's workbook in one language: as its page is. */
+/**
+ * The texts of a settlement workbook in one language, matching its page.
+ */
 public final class SettlementTexts {
   private final PageTexts texts;
   private final String language;

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The address of a shop's page, to which people go from an event's line.
+ * The URL of a shop's page, to which an event's waiting room sends people.
  *
  * @param text as the link has it
  * @param origin as browsers write it; empty when the text is no web address

@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Knows the shows that pages tell of. Must not block, and never fails. */
+/**
+ * Supplies the events that the pages list. Must not block, and never fails.
+ */
 @FunctionalInterface
 public interface ShowList {
   /** Knows of no show. */

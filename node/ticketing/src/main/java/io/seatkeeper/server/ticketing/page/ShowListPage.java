@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The list of shows for buyers. It needs no script: search engines and the oldest phones read it,
- * too.
+ * The list of events for buyers. It needs no script, so search engines and the oldest phones can
+ * read it.
  */
 final class ShowListPage {
   private final PageDocument document;

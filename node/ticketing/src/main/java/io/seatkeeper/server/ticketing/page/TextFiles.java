@@ -14,8 +14,8 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * Reads and writes the pages' texts. A text has a name, such as {@code map.seat}, and its plural
- * forms by theirs; one without has a single form with an empty name.
+ * Reads and writes the pages' texts. A text has a name, such as {@code map.seat}, and named plural
+ * forms; a text without plurals has a single form with an empty name.
  */
 public final class TextFiles {
   /** The name of the only form that most texts have. */
@@ -43,7 +43,7 @@ public final class TextFiles {
       while (parser.nextToken() == JsonToken.FIELD_NAME) {
         String name = parser.currentName();
         if (texts.put(name, forms(parser)) != null) {
-          throw new IllegalStateException(name + " is there twice in " + language);
+          throw new IllegalStateException(name + " is defined twice in " + language);
         }
       }
     } catch (IOException e) {

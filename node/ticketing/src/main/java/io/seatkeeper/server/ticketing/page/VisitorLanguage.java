@@ -11,8 +11,8 @@ import java.util.Locale.LanguageRange;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The language that a visitor reads: what the link says ({@code ?lang=de}), what was chosen before,
- * or what the browser asks for; else English.
+ * Determines a visitor's language: from the link ({@code ?lang=de}), an earlier choice or the
+ * browser's preference; otherwise English.
  */
 final class VisitorLanguage {
   private static final String FIELD = "lang=";

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who bought an order, as it is kept.
+ * The stored details of an order's buyer.
  *
  * @param event the key of the event through which the order was bought
  * @param order its reference

@@ -4,25 +4,22 @@ import io.avaje.jsonb.Json;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.ResponseSchema;
 
-/** What became of a mail to a buyer. */
+/**
+ * The delivery status of an email to a buyer.
+ */
 @Json
 @ResponseSchema
 public record BuyerMail(
     @ApiDoc(
-            "Why it was sent: `tickets`, `reservation` with how to pay later, `updated` after the"
-                + " order was changed, `cancelled`, `changed`, `reminder`, `confirmation`, which"
-                + " asks whether the address is the buyer's, or `orders`, which has the links to"
-                + " all orders of the address.")
+            "The reason for the email: `tickets`, `reservation` (instructions for paying later), `updated` (the order was changed), `cancelled`, `changed`, `reminder`, `confirmation` (verifies the buyer's address) or `orders` (links to all orders for the address).")
         String kind,
-    @ApiDoc("Tells mails of a kind apart; a later one has a higher number.") long number,
+    @ApiDoc("Distinguishes emails of the same kind; a later one has a higher number.") long number,
     @ApiDoc(
-            "`waiting`, `sent`, `refused` by the mail server for good, or `dropped`: nobody needed"
-                + " it any more, or `reason` says why.")
+            "`waiting`, `sent`, `refused` (permanently rejected by the mail server) or `dropped` (no longer needed, or see `reason`).")
         String state,
-    @ApiDoc("Since when.") String at,
+    @ApiDoc("When the email entered this state.") String at,
     @ApiDoc(
-            "What the mail server said when it refused, for good or, while the mail waits, for now;"
-                + " or that too many mails were sent; otherwise empty.")
+            "The mail server's response to a permanent rejection, or to a temporary one while the email is waiting; or a note that too many emails were sent; otherwise empty.")
         String reason) {
   public static final String WAITING = "waiting";
   public static final String SENT = "sent";

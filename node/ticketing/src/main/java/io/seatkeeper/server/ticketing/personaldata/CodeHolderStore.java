@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.stream.Gatherers;
 
 /**
- * Stores the names of the holders of a list's codes. Names are personal data: they are not kept
- * with the codes, but where they can be forgotten.
+ * Stores the names of the holders of a list's codes. Names are personal data, so they are stored
+ * apart from the codes, where they can be erased.
  */
 public final class CodeHolderStore {
   /** No name is kept longer. */

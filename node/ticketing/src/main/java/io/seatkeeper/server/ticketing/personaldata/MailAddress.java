@@ -3,7 +3,9 @@ package io.seatkeeper.server.ticketing.personaldata;
 import io.seatkeeper.server.text.NormalizedText;
 import java.util.regex.Pattern;
 
-/** The mail addresses that people type. */
+/**
+ * Email addresses as people type them.
+ */
 public final class MailAddress {
   private static final Pattern ONE =
       Pattern.compile("[^\\s\\p{C}<>(),;:\"@]+@[^\\s\\p{C}<>(),;:\"@]+");

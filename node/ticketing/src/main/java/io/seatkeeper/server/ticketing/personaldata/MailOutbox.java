@@ -14,10 +14,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the queued emails to buyers, and the results of the others. A mail begins to wait, and
- * ends, together with a note at its buyer, so none is forgotten and none waits twice.
+ * Stores the queued emails to buyers and the results of finished ones. An email is queued and
+ * finished together with a note on its buyer, so none is lost and none is queued twice.
  *
- * <p>Not for event loops. Methods throw as those of {@link PersonalDataStore} do.
+ *
+ * <p>Not for event loops. Methods throw like those of {@link PersonalDataStore}.
  */
 public final class MailOutbox {
   private static final String UNSENT = "mail";

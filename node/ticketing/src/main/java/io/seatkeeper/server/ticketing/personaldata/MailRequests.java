@@ -5,7 +5,9 @@ import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.ResponseSchema;
 
-/** The bodies about mails to buyers. */
+/**
+ * Request and response bodies for emails to buyers.
+ */
 public final class MailRequests {
   private MailRequests() {}
 
@@ -14,8 +16,7 @@ public final class MailRequests {
   @ApiDoc
   public record NewMail(
       @ApiDoc(
-              "`tickets`: the tickets again. `changed`: when and where the show is, as you changed"
-                  + " it.")
+              "`tickets`: resends the tickets. `changed`: announces the event's time and venue after you changed them.")
           @FieldLimits(words = {"tickets", "changed"})
           String kind) {}
 
@@ -23,35 +24,35 @@ public final class MailRequests {
   @Json
   @ApiDoc
   public record Confirmation(
-      @ApiDoc("What the link in the mail has behind `#mail=`.") @FieldLimits(least = 1, most = 64)
+      @ApiDoc("The value after `#mail=` in the email's link.") @FieldLimits(least = 1, most = 64)
           String code) {}
 
   /** How many buyers get a mail. */
   @Json
   @ResponseSchema
   public record WrittenTo(
-      @ApiDoc("How many buyers have got this mail, or get it in a moment.") int buyers) {}
+      @ApiDoc("The number of buyers who have received this email or will shortly.") int buyers) {}
 
   /** When buyers are reminded of their show. */
   @Json
   @ApiDoc
   public record Reminder(
-      @ApiDoc("Hours before the show begins; 0 for no reminder.") @FieldLimits(most = 336)
+      @ApiDoc("Hours before the event starts; 0 for no reminder.") @FieldLimits(most = 336)
           int hours) {}
 
   /** The same, and whether the node sends mail at all. */
   @Json
   @ResponseSchema
   public record MailRule(
-      @ApiDoc("Hours before the show begins; 0 for no reminder.") int hours,
-      @ApiDoc("Whether the node sends mail: a mail server is connected.") boolean sends) {}
+      @ApiDoc("Hours before the event starts; 0 for no reminder.") int hours,
+      @ApiDoc("Whether the node sends email, that is, a mail server is connected.") boolean sends) {}
 
   /** When the buyers of one show are reminded of it. */
   @Json
   @ResponseSchema
   public record ShowReminder(
-      @ApiDoc("Hours before the show begins; 0 for no reminder.") int hours,
-      @ApiDoc("Whether they are the show's own. Otherwise they are those of all shows.")
+      @ApiDoc("Hours before the event starts; 0 for no reminder.") int hours,
+      @ApiDoc("Whether the hours are set for this event. Otherwise they are the default for all events.")
           boolean own,
-      @ApiDoc("Whether the node sends mail: a mail server is connected.") boolean sends) {}
+      @ApiDoc("Whether the node sends email, that is, a mail server is connected.") boolean sends) {}
 }

@@ -7,7 +7,9 @@ import io.seatkeeper.server.json.ResponseSchema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The bodies about buyers. */
+/**
+ * Request and response bodies for buyers' personal data.
+ */
 public final class PersonalDataRequests {
   static final int NAME = 200;
   static final int MAIL = 254;
@@ -16,14 +18,14 @@ public final class PersonalDataRequests {
 
   /** Who buys an order. */
   @Json
-  @ApiDoc("Without name and address, what is kept of the buyer is forgotten.")
+  @ApiDoc("Without a name and an address, the buyer's stored data is erased.")
   public record NewBuyer(
-      @ApiDoc("What the buyer is called.") @FieldLimits(most = NAME) @Nullable String name,
-      @ApiDoc("Where mail goes to.") @FieldLimits(most = MAIL) @Nullable String mail,
-      @ApiDoc("The language of that mail: `de`, `en`, `es`, `fr` or `it`.")
+      @ApiDoc("The buyer's name.") @FieldLimits(most = NAME) @Nullable String name,
+      @ApiDoc("The buyer's email address.") @FieldLimits(most = MAIL) @Nullable String mail,
+      @ApiDoc("The language for emails: `de`, `en`, `es`, `fr` or `it`.")
           @FieldLimits(words = {"de", "en", "es", "fr", "it"})
           @Nullable String language,
-      @ApiDoc("The order's key, with which its buyer says this. A shop leaves it out.")
+      @ApiDoc("The order's key, which authorises its buyer to make this request. A shop omits it.")
           @FieldLimits(least = 1, most = 64)
           @Nullable String key) {}
 
@@ -33,14 +35,13 @@ public final class PersonalDataRequests {
   public record KeptBuyer(
       @ApiDoc("The event's key.") String event,
       @ApiDoc("The order's reference.") String order,
-      @ApiDoc("What the buyer is called; empty when that was not said.") String name,
-      @ApiDoc("Where mail goes to; empty for nowhere.") String mail,
-      @ApiDoc("The language of that mail; empty for English.") String language,
-      @ApiDoc("When it is forgotten by itself; left out when nothing is kept.")
+      @ApiDoc("The buyer's name; empty if not given.") String name,
+      @ApiDoc("The buyer's email address; empty if not given.") String mail,
+      @ApiDoc("The language for emails; empty for English.") String language,
+      @ApiDoc("When the data is erased automatically; omitted if nothing is stored.")
           @Nullable String keptUntil,
       @ApiDoc(
-              "What became of the mails about the order, the newest of each kind; for the shop"
-                  + " only, and only where the node sends mail.")
+              "The delivery status of the order's emails, the newest of each kind. Only for the shop, and only if the node sends email.")
           @Nullable List<BuyerMail> mails) {}
 
   /**
@@ -56,11 +57,10 @@ public final class PersonalDataRequests {
 
   /** Words to find orders by. */
   @Json
-  @ApiDoc("It is a body so that no name gets into an address, and from there into logs.")
+  @ApiDoc("Sent as a body so that names do not end up in URLs, and from there in logs.")
   public record Search(
       @ApiDoc(
-              "Parts of a name, a mail address or an order's reference. Case and accents do not"
-                  + " matter.")
+              "Parts of a name, an email address or an order's reference. Case and accents are ignored.")
           @FieldLimits(least = 1, most = MAIL)
           String text) {}
 
@@ -73,18 +73,18 @@ public final class PersonalDataRequests {
   @Json
   @ApiDoc
   public record Person(
-      @ApiDoc("The person's mail address.") @FieldLimits(least = 3, most = MAIL) String mail) {}
+      @ApiDoc("The person's email address.") @FieldLimits(least = 3, most = MAIL) String mail) {}
 
   /** How much was forgotten. */
   @Json
   @ResponseSchema
-  public record Forgotten(@ApiDoc("How many records that were.") int records) {}
+  public record Forgotten(@ApiDoc("The number of records erased.") int records) {}
 
   /** How long buyers are kept. */
   @Json
   @ApiDoc
   public record KeepingRule(
-      @ApiDoc("Days after the show. 30 where nothing else was said.")
+      @ApiDoc("Days after the event. Defaults to 30.")
           @FieldLimits(least = 1, most = 3650)
           int days) {}
 }

@@ -26,12 +26,13 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores a workspace's personal data, on every node. Nothing of it is in the sales log, in texts
- * that are logged or in figures, and a record goes by itself when its time is over.
+ * Stores a workspace's personal data on every node. None of it appears in the sales log, log
+ * messages or metrics, and a record is erased automatically when its retention period ends.
+ *
  *
  * <p>Every method may throw a {@link io.seatkeeper.server.problem.ProblemException}: when a change
- * is refused, or while the node does not answer about people. Changes wait for the log: they are
- * not for event loops.
+ * is rejected, or while personal data is unavailable on this node. Changes wait for the log, so
+ * they are not for event loops.
  */
 public final class PersonalDataStore {
   /** The kind of records that say who bought an order. */

@@ -3,8 +3,8 @@ package io.seatkeeper.server.ticketing.personaldata;
 import io.avaje.jsonb.Json;
 
 /**
- * A mail that waits to be sent. It names an order only: address and text are read when it goes, so
- * that it has the newest ones, and nothing is left of a person who was forgotten.
+ * An email waiting to be sent. It only refers to an order: the address and text are read at
+ * sending time, so they are current and nothing remains of a person whose data was erased.
  *
  * @param event the key of the event through which the order was bought
  * @param kind as {@link BuyerMail} has it

@@ -8,10 +8,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the recipients of receipts that are not the buyer: a company, for instance. Kept as long
- * as the buyer, and found and forgotten with the buyer's mail address.
+ * Stores receipt recipients other than the buyer, such as a company. They are retained as long as
+ * the buyer, and found and erased by the buyer's email address.
  *
- * <p>Not for event loops. Methods throw as those of {@link PersonalDataStore} do.
+ *
+ * <p>Not for event loops. Methods throw like those of {@link PersonalDataStore}.
  */
 public final class ReceiptRecipientStore {
   /** The kind of the records. */

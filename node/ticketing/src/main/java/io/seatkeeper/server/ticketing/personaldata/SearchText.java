@@ -6,8 +6,8 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * A text as people look for it: without case and accents, and with umlauts however they were typed,
- * {@code Müller} as {@code mueller} or {@code muller}.
+ * Text normalised for search: ignores case and accents, and matches umlauts however they were
+ * typed, {@code Müller} as {@code mueller} or {@code muller}.
  *
  * @param plain without accents
  * @param shortened the same with {@code ae}, {@code oe} and {@code ue} as one letter

@@ -1,4 +1,6 @@
-/** What is kept about buyers: found, corrected, handed out, and forgotten. */
+/**
+ * Buyers' personal data: search, correction, export and erasure.
+ */
 @NullMarked
 package io.seatkeeper.server.ticketing.personaldata;
 

@@ -13,9 +13,9 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rebuilds an order's charges, one correction at a time. Each correction's tax is the tax of what
- * the order costs after it, less what was told before: so an order's receipts always come to the
- * tax on their sum.
+ * Rebuilds an order's charges, one correction at a time. A correction's tax is the tax on the
+ * order's new total minus the tax already stated, so an order's receipts always add up to the tax
+ * on their sum.
  */
 public final class OrderChargeReplay {
   private static final Comparator<OrderLine> BY_PLACE =

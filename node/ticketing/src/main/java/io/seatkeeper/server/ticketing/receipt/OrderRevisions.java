@@ -10,9 +10,9 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * The first state of a paid order, and each of its corrections. The order knows what it has and all
- * that it ever gave back; its trail knows what each correction changed. So this goes back from the
- * order as it is, correction by correction.
+ * The original state of a paid order and each of its corrections. The order records what it
+ * contains and everything ever returned; its audit log records what each correction changed. So
+ * this works backwards from the current order, one correction at a time.
  *
  * @param first the lines that were paid
  * @param firstTotal what they cost with the order's fee

@@ -4,7 +4,7 @@ import io.seatkeeper.core.state.OrderLine;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A part of what an order costs, all of it at one rate. What is given back has a quantity below 0.
+ * A part of an order's total with a single tax rate. Returned items have a negative quantity.
  *
  * @param line the tickets that it is for; null for what is of the whole order
  * @param feeOf the tickets whose fee it is; null for all else

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The amounts of one receipt: the first of an order, or a correction.
+ * The amounts of one receipt: an order's original receipt, or a correction.
  *
  * @param charges what is paid for, or given back
  * @param taxes the same by rate

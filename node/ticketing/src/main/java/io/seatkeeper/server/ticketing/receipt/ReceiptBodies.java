@@ -7,7 +7,9 @@ import io.seatkeeper.server.json.ResponseSchema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Receipts as the API shows them. All amounts are in minor units. */
+/**
+ * Response bodies for receipts. All amounts are in minor units.
+ */
 public final class ReceiptBodies {
   private ReceiptBodies() {}
 
@@ -21,70 +23,69 @@ public final class ReceiptBodies {
   @ResponseSchema
   public record Receipts(
       @ApiDoc("The order's reference.") String order,
-      @ApiDoc("The key of the event whose numbers they have.") String event,
+      @ApiDoc("The key of the event whose number sequence the receipts use.") String event,
       @ApiDoc(
-              "`unpaid`: there will be a receipt once the money has come. `none`: nothing was paid"
-                  + " for.")
+              "`unpaid`: a receipt will be issued once the payment arrives. `none`: nothing was paid for.")
           @FieldLimits(words = {"paid", "unpaid", "none"})
           String state,
-      @ApiDoc("What is still to be paid, in minor units.") long toPay,
+      @ApiDoc("The outstanding amount, in minor units.") long toPay,
       @ApiDoc("ISO 4217.") String currency,
-      @ApiDoc("Digits behind the point of an amount.") int currencyDigits,
-      @ApiDoc("Whether they are of a test workspace, and worth nothing.") boolean test,
+      @ApiDoc("The number of decimal places in an amount.") int currencyDigits,
+      @ApiDoc("Whether the receipts are from a test workspace and have no value.") boolean test,
       ReceiptSeller seller,
       @Nullable Recipient recipient,
-      @ApiDoc("Whether prices are told with their tax. Left out where no taxes are told.")
+      @ApiDoc("Whether prices are shown including tax. Omitted if no taxes are shown.")
           @Nullable Boolean taxIncluded,
-      @ApiDoc("What the tax is called; left out for VAT.") @Nullable String taxName,
-      @ApiDoc("How the order was paid; `shop`: your server took the money.")
+      @ApiDoc("The name of the tax; omitted for VAT.") @Nullable String taxName,
+      @ApiDoc("The payment method; `shop`: your server collected the payment.")
           @FieldLimits(words = {"card", "transfer", "counter", "cash", "terminal", "shop"})
           @Nullable String paidBy,
-      @ApiDoc("The first one, then its corrections.") List<Receipt> receipts,
-      @ApiDoc("The path of a page with them, with the order's key.") String link,
-      @ApiDoc("The same, as a link that works anywhere.") String url) {}
+      @ApiDoc("The original receipt, then its corrections.") List<Receipt> receipts,
+      @ApiDoc("The path of the receipts page, including the order's key.") String link,
+      @ApiDoc("The same link as an absolute URL.") String url) {}
 
   /** Who sells; empty for what nobody has told. */
   @Json
   @ResponseSchema
   public record ReceiptSeller(
-      String name, @ApiDoc("Line by line.") String address, String taxNumber, String vatNumber) {}
+      String name, @ApiDoc("The address, with line breaks.") String address, String taxNumber, String vatNumber) {}
 
   /** To whom receipts are made out. */
   @Json
   @ResponseSchema
-  public record Recipient(String name, @ApiDoc("Line by line.") String address, String vatNumber) {}
+  public record Recipient(String name, @ApiDoc("The address, with line breaks.") String address, String vatNumber) {}
 
   /** A receipt, or a correction of the first one. What a correction takes back is below 0. */
   @Json
   @ResponseSchema
   public record Receipt(
       @ApiDoc("Unique for the seller.") String number,
-      @ApiDoc("The number of the first one, in a correction.") @Nullable String corrects,
-      @ApiDoc(value = "In the venue.", format = "date") String date,
-      @ApiDoc("What a correction takes back is below 0.") List<ReceiptLine> lines,
-      @ApiDoc("By rate; left out where no taxes are told.") @Nullable List<ReceiptTax> taxes,
-      @ApiDoc("Without tax, in minor units.") long net,
+      @ApiDoc("In a correction, the number of the original receipt.") @Nullable String corrects,
+      @ApiDoc(value = "The date in the venue's time zone.", format = "date") String date,
+      @ApiDoc("Lines that a correction reverses are negative.") List<ReceiptLine> lines,
+      @ApiDoc("Totals by tax rate; omitted if no taxes are shown.") @Nullable List<ReceiptTax> taxes,
+      @ApiDoc("Excluding tax, in minor units.") long net,
       long tax,
-      @ApiDoc("With tax.") long total) {}
+      @ApiDoc("Including tax.") long total) {}
 
   /** A line of a receipt. */
   @Json
   @ResponseSchema
   public record ReceiptLine(
-      @ApiDoc("`kept`: for places that were given back.")
+      @ApiDoc("`kept`: an amount retained for returned tickets.")
           @FieldLimits(words = {"ticket", "fee", "kept", "allowance"})
           String kind,
-      @ApiDoc("The event's key; empty for what is of the whole order.") String event,
+      @ApiDoc("The event's key; empty for a line that applies to the whole order.") String event,
       String eventName,
-      @ApiDoc("When the show begins.") @Nullable String startsAt,
-      @ApiDoc("The venue's.") String timeZone,
-      @ApiDoc("What people call the place.") String place,
+      @ApiDoc("When the event starts.") @Nullable String startsAt,
+      @ApiDoc("The venue's time zone.") String timeZone,
+      @ApiDoc("The display name of the seat or standing place.") String place,
       @ApiDoc("The parts of that name, for a seat in a row.") @Nullable ReceiptSeat seat,
       String ticketTypeName,
       int quantity,
-      @ApiDoc("Of one, as buyers read it: without its tax where that comes on top.") long price,
-      @ApiDoc("Of all.") long amount,
-      @ApiDoc("The rate of its tax.") @Nullable String percent) {}
+      @ApiDoc("The unit price as shown to buyers: excluding tax where tax is added on top.") long price,
+      @ApiDoc("The total for the line.") long amount,
+      @ApiDoc("The tax rate.") @Nullable String percent) {}
 
   /** A seat as its ticket names it. */
   @Json

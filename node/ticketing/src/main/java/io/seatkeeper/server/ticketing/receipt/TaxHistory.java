@@ -8,7 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All taxes that an event ever had, the first ones first.
+ * All tax settings that an event has ever had, oldest first.
  *
  * @param untaxedUntilWallMillis receipts up to this time were issued before it had any, and stay
  *     without; 0 for none

@@ -5,7 +5,7 @@ import java.math.RoundingMode;
 import java.util.regex.Pattern;
 
 /**
- * A part of a price that the state gets.
+ * A tax rate that applies to a price.
  *
  * @param thousandths of a percent of the net price: 7 % is 7000
  * @param reason why nothing is due, where that has to be said; otherwise empty

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rates of one event as an order has them.
+ * The tax rates of one event as they apply to an order.
  *
  * @param taxes null where nobody has told any
  */

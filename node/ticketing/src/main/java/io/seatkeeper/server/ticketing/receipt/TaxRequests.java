@@ -7,14 +7,15 @@ import io.seatkeeper.server.json.ResponseSchema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The bodies that say which tax is in an event's prices. */
+/**
+ * Request and response bodies for the taxes in an event's prices.
+ */
 public final class TaxRequests {
   static final int REASON = 200;
   static final String PERCENT =
-      "Percent of the net price, less than 100, with at most three digits behind the point: `7`,"
-          + " `8.875`.";
+      "A percentage of the net price, below 100, with at most three decimal places: `7`, `8.875`.";
   static final String REASON_SAYS =
-      "Why no tax is due; receipts name it. Needed where percent is 0.";
+      "Why no tax is due; printed on receipts. Required if percent is 0.";
 
   private TaxRequests() {}
 
@@ -23,19 +24,16 @@ public final class TaxRequests {
   @ApiDoc
   public record Taxes(
       @ApiDoc(
-              "Whether buyers are shown prices with their tax in them, as in Europe. Otherwise they"
-                  + " read the net price, the tax and the sum. What a ticket costs in `prices` is"
-                  + " what its buyer pays, either way.")
+              "Whether buyers see prices including tax, as in Europe. Otherwise they see the net price, the tax and the total. Either way, a ticket's price in `prices` is what its buyer pays.")
           boolean included,
       @ApiDoc(
-              "What receipts call the tax, such as `Sales tax`; VAT in their language when left"
-                  + " out.")
+              "The name of the tax on receipts, such as `Sales tax`. Defaults to VAT in the receipt's language.")
           @FieldLimits(most = 40)
           @Nullable String name,
-      @ApiDoc("The rate of all tickets but those in ticketTypes.") Rate tickets,
-      @ApiDoc("The rate of the booking fees; that of the tickets when left out.")
+      @ApiDoc("The rate for all tickets except those in ticketTypes.") Rate tickets,
+      @ApiDoc("The rate for booking fees. Defaults to the rate for tickets.")
           @Nullable Rate fees,
-      @ApiDoc("The ticket types that have another rate.") @FieldLimits(most = 100)
+      @ApiDoc("The ticket types that have a different rate.") @FieldLimits(most = 100)
           @Nullable List<TypeRate> ticketTypes) {}
 
   /** A rate. */
@@ -58,19 +56,19 @@ public final class TaxRequests {
   @ResponseSchema
   public record KeptTaxes(
       @ApiDoc("The event's key.") String event,
-      @ApiDoc(value = "From when on orders have them.", format = "date-time")
+      @ApiDoc(value = "The time from which these taxes apply to orders.", format = "date-time")
           @Nullable String since,
       @Nullable Taxes taxes) {}
 
   /** To whom a receipt is made out. */
   @Json
-  @ApiDoc("With an empty name it is made out to the buyer of the order again.")
+  @ApiDoc("An empty name resets the recipient to the order's buyer.")
   public record NewRecipient(
       @ApiDoc("The company or person.") @FieldLimits(most = 200) String name,
-      @ApiDoc("Street, town, country; line by line.") @FieldLimits(most = 400)
+      @ApiDoc("Street, town and country, on separate lines.") @FieldLimits(most = 400)
           @Nullable String address,
       @ApiDoc("Its VAT number, if it has one.") @FieldLimits(most = 40) @Nullable String vatNumber,
-      @ApiDoc("The order's key, with which its buyer says this. A shop leaves it out.")
+      @ApiDoc("The order's key, which authorises its buyer to make this request. A shop omits it.")
           @FieldLimits(least = 1, most = 64)
           @Nullable String key) {}
 }

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What charges of one rate come to: the net price and the tax are always the gross price together.
+ * The total of the charges at one tax rate. Net price and tax always add up to the gross price.
  */
 public record TaxSum(TaxRate rate, long net, long gross) {
   private static final Comparator<TaxRate> HIGHEST_FIRST =

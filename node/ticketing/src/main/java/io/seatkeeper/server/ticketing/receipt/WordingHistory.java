@@ -8,7 +8,9 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** What receipts said of an event, or of the seller, before it was changed; the oldest first. */
+/**
+ * Earlier versions of the event or seller details printed on receipts, oldest first.
+ */
 @Json
 public record WordingHistory(List<WordingVersion> versions) {
   public static final WordingHistory NONE = new WordingHistory(List.of());

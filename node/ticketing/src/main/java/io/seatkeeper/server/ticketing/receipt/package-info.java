@@ -1,4 +1,6 @@
-/** Taxes, and numbered receipts with their corrections: their sums, their words, their paper. */
+/**
+ * Taxes, and numbered receipts with their corrections: amounts, wording and PDFs.
+ */
 @NullMarked
 package io.seatkeeper.server.ticketing.receipt;
 

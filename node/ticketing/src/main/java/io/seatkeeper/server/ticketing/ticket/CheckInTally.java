@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Combines the scans of all phones. The page of an entrance reckons in the same way.
+ * Merges the scans of all phones. The check-in page uses the same calculation.
  *
  * @param inside people who are in
  * @param entrances by name

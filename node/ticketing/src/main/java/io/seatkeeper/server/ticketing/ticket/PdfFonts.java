@@ -22,9 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Chooses the fonts for people's texts in a PDF. The embedded font has Latin, Greek and Cyrillic
- * letters; words in other scripts are drawn with the fonts of this machine, if it has any for them.
- * Everything else is left out.
+ * Chooses the fonts for user-supplied text in a PDF. The embedded font covers Latin, Greek and
+ * Cyrillic; other scripts use this machine's fonts, if it has suitable ones. Everything else is
+ * omitted.
  */
 public final class PdfFonts {
   private static final Logger LOG = LoggerFactory.getLogger(PdfFonts.class);
@@ -109,7 +109,7 @@ public final class PdfFonts {
       return new Line("", layout.getOutline(small), layout.getAdvance() / 100);
     } catch (RuntimeException | LinkageError | InternalError e) {
       // Java on a server may have no fonts at all.
-      LOG.debug("This machine draws no texts: {}", e.toString());
+      LOG.debug("Cannot render text with this machine's fonts: {}", e.toString());
       return null;
     }
   }

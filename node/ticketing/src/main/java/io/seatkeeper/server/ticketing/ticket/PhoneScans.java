@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * All that a phone at the door has noted of an event.
+ * All scans that one check-in phone has recorded for an event.
  *
  * @param phone its random name
  * @param scans in the order in which it made them

@@ -5,8 +5,8 @@ import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a phone at the door noted of a ticket, in {@value #BYTES} bytes, big-endian: object (3),
- * ordinal (2), order (5), Unix seconds (4), and one byte with the step in its low two bits.
+ * One ticket scan by a check-in phone, in {@value #BYTES} bytes, big-endian: object (3), ordinal
+ * (2), order (5), Unix seconds (4), and one byte with the step in its low two bits.
  *
  * @param object the venue index
  * @param ordinal as in {@link TicketCode}

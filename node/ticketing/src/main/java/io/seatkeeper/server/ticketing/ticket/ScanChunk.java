@@ -11,12 +11,13 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Some of a phone's scans as they are stored: version 1, the entrance's name with its length in one
- * byte before it, then {@value Scan#BYTES} bytes a scan. Version 2 has the revisions between them,
- * in runs of equal ones: a byte for the length of a run, then its step from the revision before in
- * groups of 7 bits, the lowest first. A length of 0 ends them.
+ * A stored chunk of a phone's scans: version 1, the entrance's name prefixed with a one-byte
+ * length, then {@value Scan#BYTES} bytes per scan. Version 2 has the revisions between name and
+ * scans, run-length encoded: one byte for the run's length, then its delta from the previous
+ * revision in groups of 7 bits, lowest first. A length of 0 ends the runs.
  *
- * <p>A sheet is written again for each scan that is added, so that a small one keeps the log short.
+ *
+ * <p>A chunk is rewritten for each added scan, so small chunks keep the log short.
  *
  * @param scans in the order in which the phone made them, at most {@value #MOST}
  * @param revisions of the papers that first had its first scans; the others came with this paper
@@ -75,7 +76,7 @@ public record ScanChunk(String entrance, List<Scan> scans, List<Long> revisions)
       }
       return new ScanChunk(new String(entrance, UTF_8), scans, revisions);
     } catch (BufferUnderflowException e) {
-      throw new IllegalArgumentException("the scans are cut off", e);
+      throw new IllegalArgumentException("the scans are truncated", e);
     }
   }
 

@@ -13,12 +13,13 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The content of a ticket's code. A ticket is one person's place, named by event, object, ordinal
- * and order.
+ * The content of a ticket's barcode. A ticket admits one person and is identified by event,
+ * object, ordinal and order.
+ *
  *
  * <p>The code is the digit 1, then 200 digits: 19 bytes of content and 64 of signature as one
- * number. Printed tickets have it, so none of this may change; another format begins with another
- * digit.
+ * number. It is on printed tickets, so this format must never change; a new format starts with
+ * another digit.
  *
  * @param event the first 4 bytes of SHA-256 of the event's key
  * @param object the venue index
@@ -125,7 +126,7 @@ public record TicketCode(
       byte[] hash = MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8));
       return take(ByteBuffer.wrap(hash), bytes);
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
+      throw new IllegalStateException("every JVM must support SHA-256", e);
     }
   }
 

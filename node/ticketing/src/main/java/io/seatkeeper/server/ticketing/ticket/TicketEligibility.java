@@ -3,7 +3,9 @@ package io.seatkeeper.server.ticketing.ticket;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
 
-/** Says which orders have tickets: those whose places are booked and whose money is settled. */
+/**
+ * Decides which orders have tickets: those whose seats are booked and whose payment is settled.
+ */
 public final class TicketEligibility {
   private TicketEligibility() {}
 

@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tickets as a PDF. Three on a sheet of A4, to be cut apart, come from any printer; one on a page
- * of 80 mm comes from a counter's printer for receipts.
+ * Renders tickets as a PDF: three per A4 sheet, to be cut apart, for any printer, or one per 80 mm
+ * page for a box office receipt printer.
  */
 public final class TicketPdf {
   private static final Logger LOG = LoggerFactory.getLogger(TicketPdf.class);
@@ -116,7 +116,7 @@ public final class TicketPdf {
           ? null
           : PDImageXObject.createFromByteArray(document, picture.toArray(), house.logo());
     } catch (IOException | RuntimeException e) {
-      LOG.warn("Tickets are printed without the logo, which cannot be read: {}", e.toString());
+      LOG.warn("Could not read the logo; printing tickets without it: {}", e.toString());
       return null;
     }
   }

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One person's place in an order.
+ * One person's seat or standing place in an order.
  *
  * @param event the event's number
  * @param object the venue index

@@ -10,8 +10,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The places of an order with the names of their tickets. A ticket keeps its name, whatever becomes
- * of the others: a place that is given back takes its own ticket along, and no other's.
+ * An order's seats and standing places with their ticket identifiers. Identifiers are stable:
+ * returning a seat removes its own ticket and affects no other.
  *
  * @param places in the order of its lines
  * @param former tickets whose owners got another place

@@ -20,7 +20,7 @@ public final class TicketQrCode {
     try {
       return new TicketQrCode(Encoder.encode(digits, ErrorCorrectionLevel.M).getMatrix());
     } catch (WriterException e) {
-      throw new IllegalArgumentException("no QR code holds " + digits, e);
+      throw new IllegalArgumentException("cannot encode as a QR code: " + digits, e);
     }
   }
 

@@ -1,4 +1,6 @@
-/** Tickets: the code that a door checks without a network, and what a ticket says to people. */
+/**
+ * Tickets: the barcode that scanners verify offline, and the details printed on them.
+ */
 @NullMarked
 package io.seatkeeper.server.ticketing.ticket;
 

@@ -7,11 +7,12 @@ import java.util.Deque;
 import java.util.function.LongBinaryOperator;
 
 /**
- * Decides each second how many people a waiting room admits. As many people are to choose places at
- * once as holds are answered quickly for, and as there are free places for. Those who are called do
- * not all come: so many are called that the others fill the room.
+ * Decides each second how many people a waiting room admits. The number choosing seats at once is
+ * limited by the latency of holds and by the available seats. Not everyone who is called turns up,
+ * so it calls enough extra people to fill the room.
  *
- * <p>Knows no clock and no log; belongs to one thread.
+ *
+ * <p>Uses neither clock nor log; confined to one thread.
  */
 final class AdmissionRateController {
   /** With so many the door begins: a single node serves them with ease. */

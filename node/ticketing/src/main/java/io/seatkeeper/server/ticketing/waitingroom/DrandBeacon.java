@@ -16,14 +16,14 @@ import org.bouncycastle.math.ec.ECPoint;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A public source of randomness: a drand network of the scheme {@code bls-unchained-g1-rfc9380}.
- * Each round has exactly one right signature, and nobody knows it before its time.
+ * A public source of randomness: a drand network with the scheme {@code bls-unchained-g1-rfc9380}.
+ * Each round has exactly one valid signature, which nobody knows in advance.
  */
 public record DrandBeacon(
-    @ApiDoc("Where its rounds are, without /public/ and the number.") String url,
+    @ApiDoc("The base URL of its rounds, without /public/ and the round number.") String url,
     @ApiDoc("Hexadecimal.") String publicKey,
-    @ApiDoc("When its first round was, since 1970.") long genesisSeconds,
-    @ApiDoc("From one round to the next.") int periodSeconds) {
+    @ApiDoc("The time of its first round, in seconds since 1970.") long genesisSeconds,
+    @ApiDoc("The interval between rounds, in seconds.") int periodSeconds) {
 
   /** The League of Entropy's network. */
   public static final DrandBeacon QUICKNET =

@@ -11,7 +11,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Asks beacons for their rounds, and believes only what their keys have signed. */
+/**
+ * Fetches rounds from beacons and accepts only those signed with their keys.
+ */
 public final class DrandClient {
 
   private static final Logger LOG = LoggerFactory.getLogger(DrandClient.class);
@@ -39,8 +41,7 @@ public final class DrandClient {
         }
         if (++tries % TRIES_A_WARNING == 0) {
           LOG.warn(
-              "Waiting rooms: a draw waits for round {} of the beacon {}. Let this node reach it,"
-                  + " or turn the beacon off",
+              "Waiting rooms: a draw is waiting for round {} of the beacon {}. Make it reachable from this node, or turn the beacon off",
               round,
               beacon.url());
         }

@@ -12,8 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Works out the seeds of draws, each on a thread of its own. Every node does so for itself: when
- * one is lost, another has the seed just as soon.
+ * Computes the seeds of draws, each on its own thread. Every node computes them independently, so
+ * losing a node does not delay a seed.
  */
 final class DrawSeedComputer implements AutoCloseable {
 

@@ -15,8 +15,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Extends the time of admitted buyers while a sale is paused: they get the time that passes, a few
- * seconds ahead. A new leader begins anew, so that nobody gets less. Belongs to one thread.
+ * Extends admitted buyers' time while a sale is paused, by the elapsed time and a few seconds in
+ * advance. A new leader starts afresh, so nobody gets less. Confined to one thread.
  */
 final class PausedSaleExtender {
 

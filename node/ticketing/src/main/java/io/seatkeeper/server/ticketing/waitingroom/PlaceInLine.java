@@ -3,8 +3,8 @@ package io.seatkeeper.server.ticketing.waitingroom;
 import io.seatkeeper.server.json.ApiDoc;
 
 /**
- * What somebody gets who has joined a line: with the secret behind the slip it is all that is
- * needed to come in. The node forgets it.
+ * The result of joining a queue. Together with the secret behind the hashed queue entry, it is all
+ * that is needed for admission. The node does not store it.
  *
  * @param batch the batch with which the slip joined
  * @param leaf its number in the batch
@@ -17,8 +17,8 @@ public record PlaceInLine(
 
   /** What the node has signed of a batch: it proves the place, also against the organiser. */
   public record Receipt(
-      @ApiDoc("Of the batch's tree, in base64url.") String root,
-      @ApiDoc("How many are in the batch.") int people,
-      @ApiDoc("By the node's clock, since 1970.") long atMillis,
-      @ApiDoc("By the key of the draw, in base64url.") String signature) {}
+      @ApiDoc("The root of the batch's Merkle tree, in base64url.") String root,
+      @ApiDoc("The number of people in the batch.") int people,
+      @ApiDoc("The node's clock time, in milliseconds since 1970.") long atMillis,
+      @ApiDoc("Signed with the draw's key, in base64url.") String signature) {}
 }

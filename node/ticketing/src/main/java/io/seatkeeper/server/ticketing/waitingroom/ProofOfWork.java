@@ -7,9 +7,9 @@ import java.security.MessageDigest;
 import java.util.List;
 
 /**
- * The proof of work of who joins without a shop that vouches for him: {@value #ANSWERS} numbers,
- * each of which makes a hash begin with as many zeros as the room asks for. Several small searches
- * take about the same time for everybody; one large one does not.
+ * The proof of work for joining a queue without a shop's signature: {@value #ANSWERS} numbers,
+ * each giving a hash with as many leading zeros as the waiting room requires. Several small
+ * searches take about the same time for everyone; one large search does not.
  */
 public final class ProofOfWork {
   /** How many numbers are to be found. */

@@ -20,9 +20,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds people to the queues of waiting rooms, in batches. Whoever joins an event within a quarter
- * of a second is one entry in the log; when that is durable each gets a place, and nobody is
- * remembered.
+ * Adds people to waiting room queues in batches. All who join an event within a quarter of a
+ * second share one log entry; once it is durable each gets a queue position, and nothing is stored
+ * per person.
  */
 public final class QueueJoinBatcher implements AutoCloseable {
   /** How long slips are gathered. */

@@ -9,8 +9,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers who asked this node shortly before a draw closes. In the last seconds only they are
- * heard, and get the answer that they missed: so nobody can choose the last slip of a draw.
+ * Remembers who tried to join through this node shortly before a draw closes. In the final seconds
+ * only their retries are accepted, and get the response that they missed, so nobody can choose a
+ * draw's last entry.
  */
 public final class RecentJoins {
 

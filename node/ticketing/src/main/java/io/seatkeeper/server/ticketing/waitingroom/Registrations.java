@@ -14,8 +14,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The secrets of those who have registered for an event's line. The same person always gets the
- * same one, and every node knows it when it sees it: so nothing is stored about anybody.
+ * Derives the secrets of people registered for an event's queue. The same person always gets the
+ * same secret and every node can verify it, so nothing is stored about anyone.
  */
 public record Registrations(HoldTokenSigner workspace, String event) {
 

@@ -10,8 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
 /**
- * The number of hash steps that lead to a draw's seed: by the processor's time, so that a busy
- * machine asks no less.
+ * The number of hash iterations for a draw's seed, calibrated by CPU time so that a busy machine
+ * does not lower it.
  */
 public final class SeedDifficulty {
 

@@ -12,8 +12,8 @@ import org.agrona.collections.LongArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Admits people from waiting rooms, by the state and the latency of holds. Belongs to one thread;
- * whoever begins anew goes on from what the state says.
+ * Admits people from waiting rooms, based on the state and the latency of holds. Confined to one
+ * thread; a new instance resumes from the state.
  */
 public final class WaitingRoomAdmitter {
   private final Map<Integer, Door> doors = new HashMap<>();

@@ -32,9 +32,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the waiting rooms of a node's shards each second: tells the seeds of draws, and where this
- * node leads it moves the doors and stops the clocks of paused sales. Whoever leads next goes on
- * from what the log says; without a leader the doors stand still.
+ * Runs the waiting rooms of a node's shards each second: publishes the seeds of draws and, on
+ * shards that this node leads, admits people and stops the clocks of paused sales. The next leader
+ * resumes from the log; without a leader, admission stops.
  */
 public final class WaitingRoomTask implements AutoCloseable {
 

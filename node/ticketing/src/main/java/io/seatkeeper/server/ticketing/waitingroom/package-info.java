@@ -1,4 +1,6 @@
-/** Waiting rooms: who joins, the draw's seed, the door, and what everybody may know of the line. */
+/**
+ * Waiting rooms: joining, the draw's seed, admission, and the queue's public status.
+ */
 @NullMarked
 package io.seatkeeper.server.ticketing.waitingroom;
 

@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the build makes of the pages' modules, by path. Each file answers in place of the module
- * that it begins with.
+ * The bundles that the build makes from the pages' modules, by path. Each is served in place of
+ * its entry module.
  *
  * @param alone files that import nothing
  * @param together files that import each other by names that the build has made up: they work only
@@ -54,7 +54,7 @@ record BundledFiles(Map<String, PageFile> alone, Map<String, PageFile> together)
       }
       PageFile module = own.get(StaticFiles.PAGE + line.substring(0, end));
       if (module == null || !module.has(line.substring(end + 1))) {
-        LOG.info("Browsers load the pages' modules one by one: the build had another {}", line);
+        LOG.info("The bundles were built from a different version of {}; browsers will load the modules one by one", line);
         return List.of();
       }
     }

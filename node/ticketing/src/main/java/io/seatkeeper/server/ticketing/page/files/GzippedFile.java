@@ -4,9 +4,9 @@ import io.vertx.core.buffer.Buffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file in gzip. A small one is compressed when somebody first asks for it: most of the hundreds
- * are never asked for, and a node that starts has buyers waiting. A large one is compressed at
- * once, since that would hold up other requests. Safe for concurrent use.
+ * A gzipped file. Small files are compressed on first request: most of the hundreds are never
+ * requested, and a starting node has buyers waiting. Large files are compressed up front, because
+ * doing it later would block other requests. Safe for concurrent use.
  */
 public final class GzippedFile {
   private static final int SMALL_BYTES = 64 * 1024;

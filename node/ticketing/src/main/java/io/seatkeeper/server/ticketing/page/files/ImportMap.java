@@ -4,7 +4,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Where browsers find the libraries that modules import by their names. */
+/**
+ * The import map that tells browsers where to find libraries imported by name.
+ */
 public final class ImportMap {
   /** What modules get as {@code lit}: texts that go on changing when a browser translates them. */
   private static final String LASTING_LIT = "/page/lasting-lit.js";

@@ -71,7 +71,7 @@ public record PageFile(
     try {
       return MessageDigest.getInstance("SHA-256").digest(content);
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
+      throw new IllegalStateException("every JVM must support SHA-256", e);
     }
   }
 

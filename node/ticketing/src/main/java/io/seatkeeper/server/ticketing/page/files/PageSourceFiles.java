@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The pages' own files: in folders by purpose, and all of them below {@code /page}. */
+/**
+ * The pages' own files: organised in folders by purpose, and all served under {@code /page}.
+ */
 public final class PageSourceFiles {
   public static final List<String> FOLDERS =
       List.of(
@@ -48,7 +50,7 @@ public final class PageSourceFiles {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (URISyntaxException e) {
-      throw new IllegalStateException("a class path has URLs", e);
+      throw new IllegalStateException("invalid URL on the class path", e);
     }
   }
 
@@ -67,7 +69,7 @@ public final class PageSourceFiles {
           String path = "/page/" + name;
           if (files.put(path, PageFile.of(PageFile.typeOf(name), Files.readAllBytes(file), false))
               != null) {
-            throw new IllegalStateException("two files would answer at " + path);
+            throw new IllegalStateException("two files would be served at " + path);
           }
         }
       }

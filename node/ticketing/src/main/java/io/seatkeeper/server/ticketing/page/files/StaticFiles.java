@@ -10,9 +10,9 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * Serves the static files that come with the program. The pages' own files answer twice: below
- * {@code /page/}, where every release has them, and in a folder that is named after all their
- * content. Browsers keep that folder for ever, and a page that loads from it never mixes two
+ * Serves the static files bundled with the program. The pages' own files have two paths: under
+ * {@code /page/}, the same in every release, and in a folder named after the content of all of
+ * them. Browsers cache that folder forever, and a page that loads from it never mixes two
  * releases.
  *
  * @param folder the path of that folder, with a slash at its end

@@ -1,6 +1,5 @@
 /**
- * What browsers load and comes with the program: modules, styles and libraries, and where they find
- * them.
+ * The bundled browser assets (modules, styles and libraries) and their paths.
  */
 @NullMarked
 package io.seatkeeper.server.ticketing.page.files;
