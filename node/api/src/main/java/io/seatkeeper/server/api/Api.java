@@ -38,7 +38,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** API v1 without the live map: its parts, the lower ones first. */
+/**
+ * Assembles API v1, without the live map, from its features in dependency order.
+ */
 public final class Api implements AutoCloseable {
   private final ApiContext context;
   private final ShowsFeature shows;

@@ -19,8 +19,8 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * A response as the idempotency cache stores it: deflated, and encrypted with AES-GCM. Responses
- * have keys of orders and secrets of webhooks, which do not belong in logs and backups.
+ * A response as the idempotency cache stores it: deflated, then encrypted with AES-GCM. Responses
+ * contain order keys and webhook secrets, which must stay out of logs and backups.
  */
 final class EncryptedResponse {
   private static final int NONCE_BYTES = 12;

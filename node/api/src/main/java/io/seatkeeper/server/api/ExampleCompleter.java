@@ -7,8 +7,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fills the OpenAPI response examples with the default values of the fields that they omit. So a
- * new field of an answer need not be written into each example.
+ * Fills the OpenAPI response examples with the default values of the fields that they omit, so a
+ * new response field need not be added to every example.
  */
 final class ExampleCompleter {
   private static final String SCHEMA = "#/components/schemas/";

@@ -7,8 +7,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Allows unknown fields in the schemas of responses: later releases add some, and clients that are
- * made of the description would refuse them otherwise.
+ * Allows unknown fields in response schemas. Later releases add fields, which generated clients
+ * would otherwise reject.
  */
 final class ExtensibleSchemas {
   private static final String OTHERS = "additionalProperties";

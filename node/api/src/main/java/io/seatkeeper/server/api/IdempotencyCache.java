@@ -41,8 +41,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers a request that is repeated with its idempotency key with its first response, on any node
- * and without running the endpoint again. Responses are papers in the catalogue (ADR 0056).
+ * Replays the first response to a request that is retried with the same idempotency key, on any
+ * node and without running the endpoint again. Responses are stored as documents in the catalogue
+ * (ADR 0056).
  */
 final class IdempotencyCache {
   private static final Logger LOG = LoggerFactory.getLogger(IdempotencyCache.class);

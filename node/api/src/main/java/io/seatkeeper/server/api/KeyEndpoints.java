@@ -38,7 +38,10 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The keys that open a workspace: several at once, so that one can be replaced while it sells. */
+/**
+ * Endpoints that manage a workspace's API keys. Several can be valid at once, so a key can be
+ * rotated during a sale.
+ */
 final class KeyEndpoints {
   private static final Logger LOG = LoggerFactory.getLogger(KeyEndpoints.class);
   private static final String SECRET = "secret";
@@ -106,7 +109,7 @@ final class KeyEndpoints {
     KeyRole role = KeyRoleNames.of(wanted.role());
     if (!secret && role != KeyRole.OWNER) {
       throw Problem.of(
-              ProblemCode.VALUE_INVALID, "Only secret keys have a role. Leave it out, or kind.")
+              ProblemCode.VALUE_INVALID, "Only secret keys have a role. Omit role or kind.")
           .at("/role")
           .thrown();
     }
@@ -152,7 +155,7 @@ final class KeyEndpoints {
   private static boolean isSecret(KeyRequests.NewKey wanted) {
     String kind = wanted.kind() == null ? SECRET : wanted.kind();
     if (!kind.equals(SECRET) && !kind.equals(PUBLIC)) {
-      throw Problem.of(ProblemCode.VALUE_INVALID, "A key's kind is secret or public.")
+      throw Problem.of(ProblemCode.VALUE_INVALID, "The key's kind must be secret or public.")
           .at("/kind")
           .thrown();
     }
@@ -179,7 +182,7 @@ final class KeyEndpoints {
       change(Request.unkeyed(paper));
     } catch (ProblemException e) {
       // Clusters whose behaviour version is old have no papers. The key must end all the same.
-      LOG.warn("It is not noted that the key {} was revoked", key.name(), e);
+      LOG.warn("Could not record the revocation of key {}; revoking it anyway", key.name(), e);
     }
   }
 

@@ -5,7 +5,9 @@ import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import org.jspecify.annotations.Nullable;
 
-/** Requests for keys and sessions. */
+/**
+ * Request bodies for API keys and sessions.
+ */
 public final class KeyRequests {
   private KeyRequests() {}
 
@@ -18,15 +20,13 @@ public final class KeyRequests {
   @Json
   @ApiDoc
   public record NewKey(
-      @ApiDoc("Up to 32 small letters, digits and hyphens, such as shop.")
+      @ApiDoc("Up to 32 lower-case letters, digits and hyphens, such as shop.")
           @FieldLimits(least = 1, most = 32)
           String name,
-      @ApiDoc("secret, as it is when left out, or public.") @FieldLimits(most = 6)
+      @ApiDoc("secret (the default) or public.") @FieldLimits(most = 6)
           @Nullable String kind,
       @ApiDoc(
-              "What a secret key is for: owner (everything, as it is when left out), box-office"
-                  + " (selling, orders and their money), door (letting people in) or reader"
-                  + " (looking only).")
+              "The role of a secret key: owner (full access, the default), box-office (sales, orders and payments), door (check-in) or reader (read-only).")
           @FieldLimits(most = 10)
           @Nullable String role) {}
 

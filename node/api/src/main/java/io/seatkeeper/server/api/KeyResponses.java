@@ -6,7 +6,9 @@ import io.seatkeeper.server.json.ResponseSchema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The response bodies about keys and sessions. */
+/**
+ * Response bodies for API keys and sessions.
+ */
 public final class KeyResponses {
   private KeyResponses() {}
 
@@ -14,41 +16,40 @@ public final class KeyResponses {
   @Json
   @ResponseSchema
   public record LoggedIn(
-      @ApiDoc("Whose it is.") String workspace,
+      @ApiDoc("The workspace of the session.") String workspace,
       @ApiDoc("test or live.") String mode,
       @ApiDoc(
-              "What the header Seatkeeper-Csrf must hold in changes by the cookie; empty for who"
-                  + " shows a key.")
+              "The value to send in the Seatkeeper-Csrf header of write requests that use the session cookie; empty when authenticated with a key.")
           String csrf,
-      @ApiDoc("How long the session still lasts.") long remainingMillis,
-      @ApiDoc("What the key is for: owner, box-office, door or reader.") String role) {}
+      @ApiDoc("Time until the session expires.") long remainingMillis,
+      @ApiDoc("The key's role: owner, box-office, door or reader.") String role) {}
 
   /** A key that opens the workspace. */
   @Json
   @ResponseSchema
   public record AccessKey(
-      @ApiDoc("One of a kind in the workspace.") String name,
+      @ApiDoc("Unique within the workspace.") String name,
       @ApiDoc("secret or public.") String kind,
       @ApiDoc(
-              value = "When; left out for the two that the workspace was founded with.",
+              value = "When the key was added; absent for the two keys created with the workspace.",
               format = "date-time")
           @Nullable String added,
-      @ApiDoc("Whether this request showed it, or a session that it began.") boolean current,
-      @ApiDoc("What a secret key is for: owner, box-office, door or reader.")
+      @ApiDoc("Whether this request used the key, or a session started with it.") boolean current,
+      @ApiDoc("The role of a secret key: owner, box-office, door or reader.")
           @Nullable String role) {}
 
   /** All keys of a workspace. */
   @Json
   @ResponseSchema
-  public record AccessKeys(@ApiDoc("In the order in which they came.") List<AccessKey> items) {}
+  public record AccessKeys(@ApiDoc("The keys, in order of creation.") List<AccessKey> items) {}
 
   /** A key that was added: the only answer with its text. */
   @Json
   @ResponseSchema
   public record NewAccessKey(
-      @ApiDoc("Its name.") String name,
+      @ApiDoc("The key's name.") String name,
       @ApiDoc("secret or public.") String kind,
-      @ApiDoc("What requests show. It is told here only.") String key) {
+      @ApiDoc("The key to send with requests. Returned only in this response.") String key) {
     /** Keeps the key out of logs. */
     @Override
     public String toString() {

@@ -29,7 +29,7 @@ final class KeyRoleNames {
       }
     }
     throw Problem.of(
-            ProblemCode.VALUE_INVALID, "A key's role is owner, box-office, door or reader.")
+            ProblemCode.VALUE_INVALID, "The key's role must be owner, box-office, door or reader.")
         .at("/role")
         .thrown();
   }

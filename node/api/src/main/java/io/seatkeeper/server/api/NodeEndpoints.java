@@ -22,7 +22,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** What a node says of itself: its health, its meters, its API's description. */
+/**
+ * Endpoints for a node's health, metrics and API description.
+ */
 final class NodeEndpoints {
   private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
   private static final String HTML = "text/html; charset=utf-8";

@@ -57,8 +57,8 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 
 /**
- * The OpenAPI document: what all its parts share, a file for each part, and the schemas that are
- * made of records.
+ * Builds the OpenAPI document from a shared base, one file per feature, and the schemas generated
+ * from records.
  */
 final class OpenApiDocument {
   /** The files in {@code openapi}, most of them called like the package that has the routes. */

@@ -6,7 +6,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Merges the files of the OpenAPI document. Each path and schema is in one of them. */
+/**
+ * Merges the files of the OpenAPI document. Each path and schema must be defined in exactly one.
+ */
 final class OpenApiMerger {
   private final JsonObject document;
   private final Map<String, String> homes = new HashMap<>();

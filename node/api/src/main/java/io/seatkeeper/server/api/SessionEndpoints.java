@@ -43,7 +43,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs people in to the box office: a secret key becomes a session's cookie. */
+/**
+ * Endpoints for logging in to the box office: a secret key is exchanged for a session cookie.
+ */
 public final class SessionEndpoints {
   private static final Logger LOG = LoggerFactory.getLogger(SessionEndpoints.class);
   private static final JsonBody<KeyRequests.LogIn> LOG_IN = JsonBody.of(KeyRequests.LogIn.class);
@@ -102,7 +104,7 @@ public final class SessionEndpoints {
     if (waitSeconds > 0) {
       throw Problem.of(
               ProblemCode.TOO_MANY_REQUESTS,
-              "Too many wrong keys came from your address. Look the key up, and try again in "
+              "Too many invalid keys from your IP address. Check the key and try again in "
                   + waitSeconds
                   + " seconds.")
           .retryAfter(waitSeconds)
@@ -113,15 +115,14 @@ public final class SessionEndpoints {
       limiter.wrong(address, time.nanos());
       throw Problem.of(
               ProblemCode.KEY_UNKNOWN,
-              "Nobody here has this key. Secret keys begin with sk_; a revoked one opens nothing.")
+              "Unknown or revoked key. Secret keys begin with sk_.")
           .at("/secretKey")
           .thrown();
     }
     if (!credential.secret()) {
       throw Problem.of(
               ProblemCode.SECRET_KEY_NEEDED,
-              "This is the public key. The box office takes the secret one, which begins with"
-                  + " sk_.")
+              "This is a public key. Log in to the box office with a secret key, which begins with sk_.")
           .at("/secretKey")
           .thrown();
     }
@@ -181,7 +182,7 @@ public final class SessionEndpoints {
         // Somebody else has logged out at the same moment; then once more.
         done = !refused.problem().is(Rejection.PAPER_CHANGED);
         if (done) {
-          LOG.warn("Copies of a session that was ended work until it is over", refused);
+          LOG.warn("Could not revoke a session; copies of its cookie stay valid until it expires", refused);
         }
       }
     }

@@ -1,4 +1,7 @@
-/** The endpoints of API v1: requests become commands and reads, outcomes become answers. */
+/**
+ * The endpoints of API v1, which turn requests into commands and reads, and outcomes into
+ * responses.
+ */
 @NullMarked
 package io.seatkeeper.server.api;
 

@@ -28,8 +28,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongConsumer;
 
 /**
- * One move of a placement group, driven on from wherever it stands by what the shards say: it
- * remembers nothing itself, and every step may be repeated.
+ * One move of a placement group. It has no state of its own: it resumes from the state that the
+ * shards report, and every step is idempotent.
  *
  * @param from where the group is
  * @param to where it goes
@@ -64,7 +64,7 @@ record GroupMove(
       } catch (MoveRefusedException refused) {
         if (refused.passes()) {
           throw new ShardUnavailableException(
-              "Another driver was in the way: " + refused.getMessage());
+              "Conflict with another move driver: " + refused.getMessage());
         }
         if (giveUp()) {
           throw refused;
@@ -88,7 +88,7 @@ record GroupMove(
     steps.done(MoveStep.FROZEN);
     GroupExport export = from.export(group, epoch);
     if (export == null) {
-      throw new ShardUnavailableException("Group " + group + " is frozen no more.");
+      throw new ShardUnavailableException("Group " + group + " is no longer frozen.");
     }
     for (ChartReference chart : export.charts()) {
       provisioner.workspace(from, to, chart.workspace());
@@ -132,7 +132,7 @@ record GroupMove(
   private ChartView chart(ChartReference chart) {
     return Objects.requireNonNull(
         from.read(view -> view.chart(chart.workspace(), chart.chart(), chart.version())),
-        "a group's charts are where it is");
+        "a group's charts must be on its shard");
   }
 
   /**
@@ -156,7 +156,7 @@ record GroupMove(
         throw new ShardUnavailableException(
             latest > epoch
                 ? "Move " + epoch + " of group " + group + " was ended by another driver."
-                : "Group %s cannot be kept out of %s: %s"
+                : "Could not fence group %s out of %s: %s"
                     .formatted(group, to.name(), refused.getMessage()));
       }
     }
@@ -177,7 +177,7 @@ record GroupMove(
       shard.awaitLatest(LATEST).get();
     } catch (ExecutionException e) {
       throw new ShardUnavailableException(
-          "Shard " + shard.name() + " does not say how far it is: " + e.getCause());
+          "Shard " + shard.name() + " did not report its progress: " + e.getCause());
     }
   }
 

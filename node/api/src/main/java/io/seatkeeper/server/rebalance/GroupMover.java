@@ -34,8 +34,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Drives the moves that the catalogue has under way, where this node leads it, and tidies up after
- * finished ones. Looks every second, so that a move outlives the node that began it.
+ * Drives the group moves in progress while this node leads the catalogue, and cleans up after
+ * finished ones. Polls every second, so a move survives the loss of the node that started it.
  */
 public final class GroupMover implements ClusterParticipant.Mover, AutoCloseable {
   /** How often it looks. */
@@ -105,13 +105,13 @@ public final class GroupMover implements ClusterParticipant.Mover, AutoCloseable
         throw new PeerRefusedException(
             "Group "
                 + group
-                + " stays where it is: "
-                + (reason == null ? "the move was given up." : reason));
+                + " was not moved: "
+                + (reason == null ? "the move was aborted." : reason));
       }
       time.sleep(Duration.ofMillis(LOOK_MILLIS));
     }
     throw new PeerRefusedException(
-        "The move of group " + group + " takes long; it goes on. See admin groups.");
+        "The move of group " + group + " is taking a long time and is still running. See admin groups.");
   }
 
   private long begin(String group, String toShard) throws InterruptedException {
@@ -124,7 +124,7 @@ public final class GroupMover implements ClusterParticipant.Mover, AutoCloseable
     for (Shard shard : from == null ? List.of(to) : List.of(from, to)) {
       if (!VersionedFeature.MOVING.isIn(shard.read(ShardView::behaviourVersion))) {
         throw new PeerRefusedException(
-            "Shard " + shard.name() + " is of an older behaviour, which cannot move groups.");
+            "Shard " + shard.name() + " has an older feature version that cannot move groups.");
       }
     }
     refusals.remove(group);
@@ -161,9 +161,9 @@ public final class GroupMover implements ClusterParticipant.Mover, AutoCloseable
         drive(each);
       }
     } catch (ShardException e) {
-      LOG.info("Moves wait: {}", e.getMessage());
+      LOG.info("Could not advance group moves; will retry: {}", e.getMessage());
     } catch (ExecutionException e) {
-      LOG.info("Moves wait: {}", String.valueOf(e.getCause()));
+      LOG.info("Could not advance group moves; will retry: {}", String.valueOf(e.getCause()));
     }
   }
 
@@ -172,7 +172,7 @@ public final class GroupMover implements ClusterParticipant.Mover, AutoCloseable
     Shard from = shards.named(moving.shard());
     Shard to = shards.named(String.valueOf(moving.movingTo()));
     if (from == null || to == null) {
-      LOG.error("Group {} moves from or to a shard that this node has not: {}", group, moving);
+      LOG.error("Group {} is moving from or to a shard that this node does not have: {}", group, moving);
       return;
     }
     try {
@@ -199,7 +199,7 @@ public final class GroupMover implements ClusterParticipant.Mover, AutoCloseable
       refusals.put(group, String.valueOf(refused.getMessage()));
       LOG.warn("Group {} stays on {}: {}", group, from.name(), refused.getMessage());
     } catch (ShardException e) {
-      LOG.info("The move of group {} waits: {}", group, e.getMessage());
+      LOG.info("Could not advance the move of group {}; will retry: {}", group, e.getMessage());
     }
   }
 
@@ -233,7 +233,7 @@ public final class GroupMover implements ClusterParticipant.Mover, AutoCloseable
     } catch (ExecutionException e) {
       throw e.getCause() instanceof ShardException known
           ? known
-          : new IllegalStateException("a step of a move failed", e.getCause());
+          : new IllegalStateException("a move step failed", e.getCause());
     }
   }
 

@@ -1,6 +1,8 @@
 package io.seatkeeper.server.rebalance;
 
-/** How far a move has come; a driver may be lost after each of them. */
+/**
+ * The steps of a move. The driver may fail after any of them.
+ */
 public enum MoveStep {
   /** The catalogue has given the move its epoch. */
   BEGUN,

@@ -16,7 +16,10 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Copies to a shard what its events need: their workspace, and the charts they are pinned to. */
+/**
+ * Copies to a shard the data that its events need: their workspace and the charts they are pinned
+ * to.
+ */
 public record ShardProvisioner(IdempotentCommandSender asker) {
   private static final int CHUNK_BYTES = 500_000;
   private static final Duration LATEST = Duration.ofSeconds(5);

@@ -1,4 +1,6 @@
-/** Moves placement groups from shard to shard while they sell. */
+/**
+ * Moves placement groups between shards while their events are on sale.
+ */
 @NullMarked
 package io.seatkeeper.server.rebalance;
 

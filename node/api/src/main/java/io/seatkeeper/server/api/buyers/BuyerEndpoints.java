@@ -41,7 +41,10 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Who bought an order: said by the buyer, found and corrected by the shop, forgotten. */
+/**
+ * Endpoints for an order's buyer details, which the buyer submits and the shop can search, correct
+ * and erase.
+ */
 public final class BuyerEndpoints {
   private static final String BUYER = "/v1/events/{event}/orders/{order}/buyer";
   private static final String RULE = "/v1/people/rule";
@@ -141,12 +144,12 @@ public final class BuyerEndpoints {
     String mail = MailAddress.typed(text(body.mail()));
     if (!mail.isEmpty() && !MailAddress.isOne(mail)) {
       throw Problem.of(
-              ProblemCode.VALUE_INVALID, "Give one mail address, such as name@example.org.")
+              ProblemCode.VALUE_INVALID, "Enter a single email address, such as name@example.org.")
           .at("/mail")
           .thrown();
     }
     if (NormalizedText.hasControls(name)) {
-      throw Problem.of(ProblemCode.VALUE_INVALID, "Give the name in one line, without controls.")
+      throw Problem.of(ProblemCode.VALUE_INVALID, "Enter the name on one line, without control characters.")
           .at("/name")
           .thrown();
     }

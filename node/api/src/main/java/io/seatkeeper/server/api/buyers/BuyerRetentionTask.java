@@ -24,8 +24,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Updates how long buyers' personal data is retained: longer once their order is paid, and by the
- * date of their show where that was moved. One node of a cluster does so.
+ * Updates the retention period of buyers' personal data: extends it once their order is paid, and
+ * adjusts it when their event is rescheduled. Runs on one node of a cluster.
  */
 public final class BuyerRetentionTask {
   private static final long EVERY_MILLIS = 60_000;

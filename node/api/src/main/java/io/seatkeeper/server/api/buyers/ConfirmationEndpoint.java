@@ -19,8 +19,8 @@ import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
 
 /**
- * Where the buyer of an order that costs nothing confirms the address, with what a mail to it has
- * brought: the order's key would not do, since whoever orders has that.
+ * Confirms the email address of a free order's buyer, using a code sent to that address. The order
+ * key would prove nothing, because whoever places the order has it.
  */
 public final class ConfirmationEndpoint {
   private static final JsonBody<Confirmation> CONFIRMATION = JsonBody.of(Confirmation.class);
@@ -66,8 +66,7 @@ public final class ConfirmationEndpoint {
             .isMailCode(metadata.group(), order, kept.buyer().mail(), code)) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
-              "This link does not belong to the order's mail address. Use the one in the newest"
-                  + " mail.")
+              "This link does not match the order's email address. Use the link in the most recent email.")
           .at("/code")
           .thrown();
     }

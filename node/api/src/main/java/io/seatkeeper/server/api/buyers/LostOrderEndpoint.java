@@ -18,7 +18,9 @@ import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.ticketing.personaldata.MailAddress;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.Person;
 
-/** Where buyers ask for a mail with the links to their orders. */
+/**
+ * Lets buyers request an email with links to their orders.
+ */
 public final class LostOrderEndpoint {
   /** So many addresses somebody may type in a minute: a whole school may be behind one network. */
   static final int MAX_ASKED = 10;
@@ -55,7 +57,7 @@ public final class LostOrderEndpoint {
     if (waitSeconds > 0) {
       throw Problem.of(
               ProblemCode.TOO_MANY_REQUESTS,
-              "Too many mails were asked for from your address. Try again in "
+              "Too many email requests from your IP address. Try again in "
                   + waitSeconds
                   + " seconds.")
           .retryAfter(waitSeconds)

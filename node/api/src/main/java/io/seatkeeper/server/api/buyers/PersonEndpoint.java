@@ -30,7 +30,9 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Hands out everything that is kept about a person: names and addresses, and their orders. */
+/**
+ * Exports all data stored about a person: names, addresses and orders.
+ */
 public final class PersonEndpoint {
   private static final JsonBody<Person> PERSON = JsonBody.of(Person.class);
   private static final JsonType<PersonsOrder> ORDER = Json.type(PersonsOrder.class);

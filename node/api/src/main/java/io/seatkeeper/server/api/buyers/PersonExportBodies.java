@@ -8,7 +8,9 @@ import io.seatkeeper.server.json.ResponseSchema;
 import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.Receipts;
 import java.util.List;
 
-/** The bodies of a person's data export, besides names and addresses. */
+/**
+ * The bodies of a personal data export, apart from names and addresses.
+ */
 public final class PersonExportBodies {
   private PersonExportBodies() {}
 
@@ -21,28 +23,28 @@ public final class PersonExportBodies {
   @ResponseSchema
   record PersonsOrder(
       Order order,
-      @ApiDoc("All that was taken for it.") List<MadePayment> payments,
+      @ApiDoc("All payments captured for the order.") List<MadePayment> payments,
       Receipts receipts,
-      @ApiDoc("What was noted of its tickets at the entrances, the first note first.")
+      @ApiDoc("The check-in records of the order's tickets, oldest first.")
           List<DoorNote> door) {}
 
   /** Money that was taken, in minor units. */
   @Json
   @ResponseSchema
   record MadePayment(
-      @ApiDoc("Its reference.") String payment, @ApiDoc("In minor units.") long amount) {}
+      @ApiDoc("The payment reference.") String payment, @ApiDoc("In minor units.") long amount) {}
 
   /** What a phone noted of a ticket. */
   @Json
   @ResponseSchema
   record DoorNote(
       @ApiDoc("The event's key.") String event,
-      @ApiDoc("The ticket's place.") String label,
-      @ApiDoc("Where it was.") String entrance,
-      @ApiDoc("When, by the phone's clock.") String at,
-      @ApiDoc("Whether somebody came in or went out. `undone`: the step before was a mistake.")
+      @ApiDoc("The ticket's seat or standing area.") String label,
+      @ApiDoc("The entrance.") String entrance,
+      @ApiDoc("The time of the scan, by the scanner's clock.") String at,
+      @ApiDoc("Whether the ticket holder entered or left. `undone`: the previous step was a mistake.")
           @FieldLimits(words = {"in", "out", "undone"})
           String step,
-      @ApiDoc("Whether somebody was let in without a scan, or against a refusal.") boolean byHand,
-      @ApiDoc("Whether the phone's clock was wrong.") boolean unsure) {}
+      @ApiDoc("Whether the person was admitted without a scan, or despite a rejection.") boolean byHand,
+      @ApiDoc("Whether the scanner's clock was wrong.") boolean unsure) {}
 }

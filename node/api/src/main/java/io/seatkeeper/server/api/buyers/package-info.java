@@ -1,4 +1,6 @@
-/** Who bought an order: said, confirmed, found and forgotten. */
+/**
+ * Buyer details of orders: submission, confirmation, search and erasure.
+ */
 @NullMarked
 package io.seatkeeper.server.api.buyers;
 

@@ -35,7 +35,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Changes for who asks: page by page, with a wait for the next ones, or as a stream. */
+/**
+ * Endpoints that serve the change feed: paginated, by long polling, or as a stream.
+ */
 final class ChangeEndpoints implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ChangeEndpoints.class);
   private static final String EVENT_STREAM = "text/event-stream";
@@ -100,8 +102,7 @@ final class ChangeEndpoints implements AutoCloseable {
     if (!feed.knows(cursor)) {
       throw Problem.of(
               ProblemCode.CURSOR_FOREIGN,
-              "The cursor is of another cluster, or from before a restore from a backup. Read from"
-                  + " the start, without a cursor.")
+              "The cursor belongs to another cluster, or predates a restore from backup. Read from the start, without a cursor.")
           .about("after")
           .thrown();
     }
@@ -153,7 +154,7 @@ final class ChangeEndpoints implements AutoCloseable {
       try {
         page = feed.read(asked.interest, ChangeFeedCursor.of(page.cursor()), asked.limit);
       } catch (ShardException | ProblemException e) {
-        LOG.debug("Changes are read again in a moment: {}", e.getMessage());
+        LOG.debug("Could not read changes; will retry: {}", e.getMessage());
       }
     }
     return page;
@@ -207,7 +208,7 @@ final class ChangeEndpoints implements AutoCloseable {
               | ExecutionException
               | TimeoutException
               | RuntimeException e) {
-            LOG.debug("A reader of changes is cut off", e);
+            LOG.debug("Disconnecting a change feed consumer", e);
             var _ = response.reset();
           } finally {
             waiting.release();

@@ -20,8 +20,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The changes of a workspace after a cursor, on any node: nothing is kept for a reader, and a
- * cursor of one node is good on the others. Reads files: not for event loops.
+ * Reads a workspace's changes after a cursor, on any node. No state is stored per consumer, and a
+ * cursor from one node is valid on all others. Reads files: not for event loops.
  */
 final class ChangeFeed {
   /** So many records at most are gone through for one page, wanted or not. */

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A consumer's position in a workspace's change feed: a position in the papers of the catalogue,
- * then one in each shard of events. It does not grow with the events.
+ * A consumer's position in a workspace's change feed: one position in the catalogue's documents,
+ * then one per event shard. Its size does not grow with the number of events.
  *
  * @param incarnation the history that it belongs to; a restored backup begins another
  */
@@ -88,8 +88,7 @@ record ChangeFeedCursor(long incarnation, List<Position> positions) {
     }
     throw Problem.of(
             ProblemCode.QUERY_INVALID,
-            "This is no cursor. Send the cursor of an earlier answer as it was, the word now, or"
-                + " none.")
+            "Invalid cursor. Send the unmodified cursor from an earlier response, the word now, or no cursor.")
         .about("after")
         .thrown();
   }

@@ -29,7 +29,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Maps audit records to the changes that shops receive: the same on every node, every time. */
+/**
+ * Maps audit records to the changes that shops receive. The mapping is deterministic across nodes.
+ */
 final class ChangeMapper {
   private static final int KEPT_EVENTS = 16;
 

@@ -55,7 +55,7 @@ record ChangeTypeFilter(Set<String> wanted) {
       if (meant.isEmpty()) {
         throw refusal
             .apply(
-                "A type is one of these, or its part before the dot: "
+                "Each type must be one of these, or the part before its dot: "
                     + String.join(", ", ALL)
                     + ".")
             .thrown();

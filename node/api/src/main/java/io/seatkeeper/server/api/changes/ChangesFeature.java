@@ -7,7 +7,9 @@ import io.seatkeeper.server.api.tickets.TicketsFeature;
 import io.seatkeeper.server.webhook.WebhookClient;
 import io.seatkeeper.server.webhook.WebhookUrlPolicy;
 
-/** Changes that shops follow, and their webhooks. */
+/**
+ * The change feed and webhooks.
+ */
 public final class ChangesFeature extends ApiFeature {
   private final WebhookEndpoints webhooks;
 

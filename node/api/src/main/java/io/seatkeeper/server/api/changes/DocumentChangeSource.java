@@ -31,8 +31,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes that come from stored documents and not from audit logs: scans, the dates of shows, and
- * cancellations of events.
+ * Changes that come from stored documents rather than audit logs: scans, event dates and event
+ * cancellations.
  */
 final class DocumentChangeSource implements ChangeSource {
   private final EventDirectory events;

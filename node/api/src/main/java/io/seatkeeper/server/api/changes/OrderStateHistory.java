@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Tells whether an order was in a state before a change: whether the order was in that state
- * before. An event's trail is read once for it, and on from there.
+ * Reports whether an order had already been in a given state before a change. Reads each event's
+ * audit log once, then incrementally.
  */
 final class OrderStateHistory {
   private final EventAuditLog auditLog;

@@ -8,7 +8,9 @@ import io.seatkeeper.server.json.ResponseSchema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Webhooks as the API takes and shows them. */
+/**
+ * The request and response bodies of webhooks.
+ */
 public final class WebhookBodies {
   private WebhookBodies() {}
 
@@ -16,52 +18,50 @@ public final class WebhookBodies {
   @Json
   @ApiDoc
   public record NewWebhook(
-      @ApiDoc("Where changes are posted: https, or a host that the configuration names.")
+      @ApiDoc("The URL that changes are posted to. Must use https, unless the configuration lists the host.")
           @FieldLimits(least = 1, most = 2000)
           String url,
       @ApiDoc(
-              "Types such as order.paid, or order for all of orders. Left out: all but those of"
-                  + " holds.")
+              "Change types such as order.paid, or order for all order changes. Defaults to all types except holds.")
           @FieldLimits(most = 64, each = 32)
           @Nullable List<String> types,
-      @ApiDoc("The keys of the events whose changes it hears of. Left out: all.")
+      @ApiDoc("The keys of the events to receive changes for. Defaults to all events.")
           @FieldLimits(most = 100, each = 129)
           @Nullable List<String> events,
-      @ApiDoc("Whether nothing is sent for now. The changes wait.") @Nullable Boolean paused) {}
+      @ApiDoc("Whether delivery is paused. Changes are queued in the meantime.") @Nullable Boolean paused) {}
 
   /** A webhook, and how its deliveries go. */
   @Json
   @ResponseSchema
   public record Webhook(
-      @ApiDoc("Its name.") String name,
-      @ApiDoc("Where changes are posted.") String url,
-      @ApiDoc("The types that it hears of; empty for all but those of holds.") List<String> types,
-      @ApiDoc("The events that it hears of; empty for all.") List<String> events,
-      @ApiDoc("Whether nothing is sent for now.") boolean paused,
-      @ApiDoc("Checks the signatures, with any library for Standard Webhooks.") String secret,
+      @ApiDoc("The webhook's name.") String name,
+      @ApiDoc("The URL that changes are posted to.") String url,
+      @ApiDoc("The subscribed change types; empty for all except holds.") List<String> types,
+      @ApiDoc("The subscribed events; empty for all.") List<String> events,
+      @ApiDoc("Whether delivery is paused.") boolean paused,
+      @ApiDoc("The signing secret. Verify signatures with any Standard Webhooks library.") String secret,
       @ApiDoc(
-              "Those that wait, the last that were given up, and the last that arrived; the newest"
-                  + " first.")
+              "Pending deliveries, and the most recent abandoned and successful ones, newest first.")
           List<Delivery> deliveries) {}
 
   /** The webhooks of a workspace. */
   @Json
   @ResponseSchema
-  public record WebhookList(@ApiDoc("By name.") List<Webhook> items) {}
+  public record WebhookList(@ApiDoc("The webhooks, sorted by name.") List<Webhook> items) {}
 
   /** A change on its way to a webhook. */
   @Json
   @ResponseSchema(as = "WebhookDelivery")
   public record Delivery(
       WorkspaceChange change,
-      @ApiDoc("Where it stands.") @FieldLimits(words = {"delivered", "waiting", "given-up"})
+      @ApiDoc("The delivery state.") @FieldLimits(words = {"delivered", "waiting", "given-up"})
           String state,
-      @ApiDoc("How often it was sent.") int attempts,
-      @ApiDoc("What the address answered last; 0 when it did not.") int status,
-      @ApiDoc("Why it did not: address, connection, certificate or silence; otherwise empty.")
+      @ApiDoc("The number of delivery attempts.") int attempts,
+      @ApiDoc("The HTTP status of the last attempt; 0 if there was no response.") int status,
+      @ApiDoc("Why there was no response: address, connection, certificate or silence; otherwise empty.")
           String fault,
-      @ApiDoc(value = "When it was sent last.", format = "date-time") String triedAt,
-      @ApiDoc(value = "When it is sent next, while it waits.", format = "date-time")
+      @ApiDoc(value = "The time of the last attempt.", format = "date-time") String triedAt,
+      @ApiDoc(value = "The time of the next attempt, while the delivery is pending.", format = "date-time")
           @Nullable String nextAt) {}
 
   /** A delivery to be made once more. */
@@ -69,8 +69,7 @@ public final class WebhookBodies {
   @ApiDoc
   public record Redelivery(
       @ApiDoc(
-              "The id of a change among the webhook's deliveries. Left out: a message of the type"
-                  + " test, which is not kept.")
+              "The id of a change among the webhook's deliveries. If omitted, sends a message of type test, which is not stored.")
           @FieldLimits(least = 1, most = 64)
           @Nullable String change) {}
 }

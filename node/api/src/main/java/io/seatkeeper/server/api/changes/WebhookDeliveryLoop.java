@@ -24,7 +24,9 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Sends one webhook's changes, round after round, while this node leads the catalogue. */
+/**
+ * Delivers one webhook's changes in a loop while this node leads the catalogue.
+ */
 final class WebhookDeliveryLoop {
   /** A cursor that only passed what nobody wants is worth an entry in the log that seldom. */
   private static final long STORE_EVERY_MILLIS = Duration.ofMinutes(10).toMillis();
@@ -157,7 +159,7 @@ final class WebhookDeliveryLoop {
     }
     for (Future<Boolean> lane : threads.invokeAll(work)) {
       if (lane.state() != Future.State.SUCCESS) {
-        throw new IllegalStateException("a webhook was not sent", lane.exceptionNow());
+        throw new IllegalStateException("webhook delivery failed", lane.exceptionNow());
       }
     }
     return List.of(tried);

@@ -17,7 +17,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Runs the delivery loops of all webhooks on the catalogue's leader. A slow one holds up no other.
+ * Runs the delivery loops of all webhooks on the catalogue's leader. A slow webhook does not block
+ * the others.
  */
 final class WebhookDispatcher implements AutoCloseable {
   private static final long EVERY_MILLIS = 250;

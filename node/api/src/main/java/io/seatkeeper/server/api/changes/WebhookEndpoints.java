@@ -34,7 +34,9 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
 
-/** Webhooks as their owner meets them: set, looked at, tried, removed. */
+/**
+ * Endpoints that create, read, test and delete webhooks.
+ */
 final class WebhookEndpoints {
   private static final JsonBody<NewWebhook> NEW = JsonBody.of(NewWebhook.class);
   private static final JsonBody<Redelivery> AGAIN = JsonBody.of(Redelivery.class);
@@ -89,7 +91,7 @@ final class WebhookEndpoints {
       if (all.size() >= MOST) {
         throw Problem.of(
                 ProblemCode.VALUE_INVALID,
-                "A workspace has " + MOST + " webhooks at most. Remove one.")
+                "A workspace can have at most " + MOST + " webhooks. Delete one first.")
             .thrown();
       }
       beginNow(workspace, name);
@@ -139,7 +141,7 @@ final class WebhookEndpoints {
     if (!NAME.matcher(name).matches()) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
-              "A webhook's name has 1 to 32 small letters, digits and dashes, such as shop.")
+              "A webhook name must be 1 to 32 lower-case letters, digits and hyphens, such as shop.")
           .about("webhook")
           .thrown();
     }
@@ -163,8 +165,7 @@ final class WebhookEndpoints {
     if (hook.revision() == 0 || parcel.isEmpty()) {
       throw Problem.of(
               ProblemCode.WEBHOOK_UNKNOWN,
-              "Name a webhook and one of its deliveries as GET /v1/webhooks lists them. Older"
-                  + " changes are in GET /v1/changes.")
+              "Unknown webhook or delivery. Use one that GET /v1/webhooks lists. For older changes, use GET /v1/changes.")
           .thrown();
     }
     Parcel tried = store.send(hook.record(), store.secret(hook), parcel.get());

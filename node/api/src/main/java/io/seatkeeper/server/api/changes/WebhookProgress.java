@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The delivery position of a webhook. It is a paper, so that another node goes on from it.
+ * The delivery position of a webhook. Stored as a document, so another node can resume from it.
  *
  * @param cursor all changes up to it were delivered, or are among the parcels
  * @param fromMillis changes that happened earlier are passed over

@@ -18,7 +18,10 @@ import io.seatkeeper.server.webhook.WebhookSecret;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** Stores the webhooks of all workspaces with their progress: two papers under its name. */
+/**
+ * Stores the webhooks of all workspaces and their progress, as two documents under each webhook's
+ * name.
+ */
 final class WebhookStore {
   private final TimeSource time;
   private final Shard catalogue;

@@ -1,4 +1,6 @@
-/** What changes in a workspace, for shops to follow: asked for, streamed, and sent to webhooks. */
+/**
+ * A workspace's change feed, which shops poll, stream or receive by webhook.
+ */
 @NullMarked
 package io.seatkeeper.server.api.changes;
 

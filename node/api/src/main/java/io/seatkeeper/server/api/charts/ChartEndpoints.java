@@ -53,7 +53,9 @@ import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
-/** Charts: drawings imported and listed, and a venue's drawing for the map. */
+/**
+ * Endpoints that import and list seating charts, and serve a venue's drawing to the map.
+ */
 public final class ChartEndpoints {
   private static final Pattern KEY = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,63}");
   private static final String NO_GROUP = "";
@@ -207,8 +209,7 @@ public final class ChartEndpoints {
     if (!KEY.matcher(chart).matches()) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
-              "A chart's key is up to 64 letters, digits, _ and -, beginning with a letter or"
-                  + " digit.")
+              "A chart key must be up to 64 letters, digits, _ and -, beginning with a letter or digit.")
           .about("chart")
           .thrown();
     }
@@ -267,10 +268,10 @@ public final class ChartEndpoints {
       default ->
           Problem.of(
                   ProblemCode.CHART_FAULTY,
-                  "The drawing cannot be sold from: it has "
+                  "The drawing cannot be used for sales: it has "
                       + (faults.size() == 1
-                          ? "a fault, listed with its place. Correct it"
-                          : faults.size() + " faults, each listed with its place. Correct them")
+                          ? "an error, listed with its location. Correct it"
+                          : faults.size() + " errors, each listed with its location. Correct them")
                       + " and send it again.")
               .with(listed)
               .asking(question)

@@ -7,7 +7,9 @@ import io.seatkeeper.server.question.ListSample;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The response bodies about charts and their drawings. */
+/**
+ * Response bodies for seating charts and their drawings.
+ */
 public final class ChartResponses {
   private ChartResponses() {}
 
@@ -16,17 +18,16 @@ public final class ChartResponses {
   @ResponseSchema
   public record Chart(
       @ApiDoc("The chart's key.") String chart,
-      @ApiDoc("Counts from 1.") int version,
+      @ApiDoc("The chart version, starting at 1.") int version,
       @ApiDoc("The venue's name.") String name,
-      @ApiDoc("Objects; an area is one.") int objects,
-      @ApiDoc("Places: objects, and the capacities of areas.") long seats,
+      @ApiDoc("The number of objects; an area counts as one.") int objects,
+      @ApiDoc("The number of places: objects plus the capacities of areas.") long seats,
       @ApiDoc(
               value =
-                  "What the chart has otherwise than the drawing that was imported, such as"
-                      + " pictures left out.",
+                  "Differences between the chart and the imported drawing, such as omitted pictures.",
               each = "A sentence.")
           @Nullable List<String> notes,
-      @ApiDoc("What a seat list that was just imported says of prices. They are not set by that.")
+      @ApiDoc("The prices found in the seat list that was just imported. The import does not set them.")
           @Nullable List<ListedPrice> prices) {}
 
   /** A price in a seat list. */
@@ -34,8 +35,8 @@ public final class ChartResponses {
   @ResponseSchema
   public record ListedPrice(
       @ApiDoc("The category's key.") String category,
-      @ApiDoc("With a decimal point, as in `45.5`.") String amount,
-      @ApiDoc("As the list has it, perhaps with a currency.") String written) {}
+      @ApiDoc("The amount with a decimal point, such as `45.5`.") String amount,
+      @ApiDoc("The price as written in the list, possibly with a currency.") String written) {}
 
   /**
    * How a drawing or seat list was read, beside the drawing that came of it.
@@ -49,26 +50,26 @@ public final class ChartResponses {
   /** All charts. */
   @Json
   @ResponseSchema
-  public record Charts(@ApiDoc("The newest versions.") List<Chart> items) {}
+  public record Charts(@ApiDoc("The latest version of each chart.") List<Chart> items) {}
 
   /** A drawing that somebody has saved. */
   @Json
   public record DrawingItem(
       @ApiDoc("The chart's key.") String chart,
       @ApiDoc("The venue's name.") String name,
-      @ApiDoc("Places drawn so far, with the capacities of areas.") long places,
-      @ApiDoc("Rises with each save.") long revision,
+      @ApiDoc("The number of places drawn so far, including the capacities of areas.") long places,
+      @ApiDoc("Increases with each save.") long revision,
       @ApiDoc(value = "When it was saved.", format = "date-time") String savedAt,
-      @ApiDoc("The newest version of its chart; left out before its first import.")
+      @ApiDoc("The latest version of its chart; absent before the first import.")
           @Nullable Integer version) {}
 
   /** All saved drawings. */
   @Json
   @ResponseSchema
-  public record DrawingItems(@ApiDoc("By chart.") List<DrawingItem> items) {}
+  public record DrawingItems(@ApiDoc("The drawings, sorted by chart.") List<DrawingItem> items) {}
 
   /** What a drawing was saved as. */
   @Json
   @ResponseSchema
-  public record SavedDrawing(@ApiDoc("What the next save names in If-Match.") long revision) {}
+  public record SavedDrawing(@ApiDoc("The revision to send in If-Match with the next save.") long revision) {}
 }

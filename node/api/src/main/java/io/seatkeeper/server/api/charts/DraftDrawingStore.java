@@ -93,9 +93,9 @@ public final class DraftDrawingStore {
     if (packedBytes > Limits.PAPER_BYTES) {
       throw Problem.of(
               ProblemCode.BODY_TOO_LARGE,
-              "A draft may have "
+              "The draft exceeds the maximum of "
                   + (Limits.PAPER_BYTES >> 20)
-                  + " MiB as gzip, and this one has more. Leave out pictures, or split the venue.")
+                  + " MiB after gzip compression. Remove pictures or split the venue.")
           .thrown();
     }
   }
@@ -140,8 +140,7 @@ public final class DraftDrawingStore {
   private static ProblemException changed() {
     return Problem.of(
             ProblemCode.DRAWING_CHANGED,
-            "Somebody else has saved this drawing since you read it. Read it again, or save yours"
-                + " under another key.")
+            "Someone else has saved this drawing since you read it. Read it again, or save yours under another key.")
         .thrown();
   }
 }

@@ -33,7 +33,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 
-/** The drawing table's drawings: read, saved on the way, forgotten. */
+/**
+ * Endpoints that read, save and delete the chart editor's draft drawings.
+ */
 public final class DrawingEndpoints {
   private static final String PATH = "/v1/charts/{chart}/drawing";
   private static final String VERSION = "version";
@@ -128,7 +130,7 @@ public final class DrawingEndpoints {
     if (exchange.hasTable()) {
       throw Problem.of(
               ProblemCode.CONTENT_TYPE_UNSUPPORTED,
-              "A draft is a drawing in JSON. Import seat lists with POST /v1/charts/{chart}.")
+              "A draft must be a drawing in JSON. Import seat lists with POST /v1/charts/{chart}.")
           .about("Content-Type")
           .thrown();
     }
@@ -171,8 +173,7 @@ public final class DrawingEndpoints {
     if (!matcher.matches()) {
       throw Problem.of(
               ProblemCode.REVISION_MISSING,
-              "Send the header If-Match with the ETag that the drawing had when you read it, or"
-                  + " \"0\" for a new one: nobody is to save over what they have not seen.")
+              "The If-Match header is required, to avoid overwriting someone else's changes. Send the ETag that the drawing had when you read it, or \"0\" for a new drawing.")
           .about("If-Match")
           .thrown();
     }

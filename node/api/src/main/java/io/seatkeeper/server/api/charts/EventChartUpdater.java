@@ -31,8 +31,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves events to other versions of their charts. Places must keep their indexes: a drawing that
- * numbers them differently is stored once more, in the order that the event knows.
+ * Moves events to another version of their chart. Objects must keep their indexes, so a drawing
+ * that numbers them differently is stored again in the event's order.
  */
 public final class EventChartUpdater {
   private static final int CHUNK_BYTES = 512 * 1024;

@@ -8,8 +8,8 @@ import java.lang.management.MemoryType;
 import java.lang.management.MemoryUsage;
 
 /**
- * Refuses imports that do not fit in the heap. A node whose heap is full ends, with all that it
- * sells: so nobody may begin to read a large house there and see how far it comes.
+ * Rejects imports that would not fit in the heap. A node that runs out of heap exits and
+ * interrupts all its sales, so a large import must be rejected before it starts.
  */
 final class HeapGuard {
   private final Heap heap;
@@ -52,12 +52,11 @@ final class HeapGuard {
     if (free < bytes) {
       throw Problem.of(
               ProblemCode.UNAVAILABLE,
-              "To read this takes up to "
+              "This import needs up to "
                   + (bytes >> 20)
-                  + " MiB of memory, and the node has "
+                  + " MiB of memory, but the node has only "
                   + (free >> 20)
-                  + " MiB left. Nothing was executed. Give the node more memory, or split the"
-                  + " house.")
+                  + " MiB left. Nothing was executed. Give the node more memory, or split the venue.")
           .thrown();
     }
   }

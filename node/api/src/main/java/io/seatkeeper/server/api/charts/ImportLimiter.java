@@ -8,10 +8,11 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs the imports of drawings and seat lists: few at once, because each needs memory.
+ * Limits how many imports of drawings and seat lists run at once, because each needs memory.
  *
- * <p>Each is read on a thread of its own. Requests share as many threads as there are processors:
- * who computes for seconds on one of them keeps all others waiting.
+ *
+ * <p>Each import runs on its own thread. Requests share one thread per processor, so computing for
+ * seconds on one of those would block other requests.
  */
 public final class ImportLimiter {
   private static final int AT_ONCE = 2;

@@ -6,7 +6,9 @@ import io.seatkeeper.server.charts.SeatkeeperWriter;
 import io.seatkeeper.server.json.Json;
 import java.io.ByteArrayOutputStream;
 
-/** The preview of an import: the drawing, which is JSON already, with what is said of it. */
+/**
+ * The preview of an import: the drawing, already serialised as JSON, with its notes.
+ */
 final class ImportPreview {
   private static final byte[] BEGINNING = {'{', '"', 'd', 'r', 'a', 'w', 'i', 'n', 'g', '"', ':'};
 

@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * Venues as the map draws them, plain and compressed. Keeps the documents asked for last: they
- * never change, and everybody asks for the same few.
+ * Caches the most recently requested venue documents for the map, plain and compressed. They are
+ * immutable, and most requests are for the same few.
  */
 final class VenueJsonCache {
   private static final int KEPT = 8;

@@ -1,4 +1,6 @@
-/** Houses: charts, their drawings, and what an event has of them. */
+/**
+ * Seating charts, their drawings, and the chart versions that events use.
+ */
 @NullMarked
 package io.seatkeeper.server.api.charts;
 

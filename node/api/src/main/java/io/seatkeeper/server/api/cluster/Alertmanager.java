@@ -23,8 +23,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The alerts that fire, by word of an Alertmanager: asked when somebody wants to know, not more
- * often than every few seconds, for a bounded time. Safe for concurrent use.
+ * Fetches the firing alerts from an Alertmanager: on demand, at most once every few seconds, and
+ * with a timeout. Safe for concurrent use.
  */
 final class Alertmanager implements AutoCloseable {
   private static final Duration CONNECT = Duration.ofSeconds(1);
@@ -89,12 +89,12 @@ final class Alertmanager implements AutoCloseable {
       if (response.statusCode() == 200) {
         hear(LIST.fromJson(new String(response.body(), UTF_8)));
       } else {
-        failure = "It answers with status " + response.statusCode() + ".";
+        failure = "It responded with status " + response.statusCode() + ".";
       }
     } catch (IOException e) {
-      failure = "It does not answer: " + reason(e) + ".";
+      failure = "It did not respond: " + reason(e) + ".";
     } catch (JsonException | IllegalStateException e) {
-      failure = "Its answer is not that of Alertmanager's API v2.";
+      failure = "Its response does not match Alertmanager's API v2.";
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       failure = "The node is stopping.";

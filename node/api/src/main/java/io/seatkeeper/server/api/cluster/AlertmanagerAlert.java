@@ -4,7 +4,9 @@ import io.avaje.jsonb.Json;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** An alert as Alertmanager's API v2 words it, as far as it is shown. */
+/**
+ * An alert in Alertmanager's API v2 format, limited to the fields that are displayed.
+ */
 @Json
 record AlertmanagerAlert(
     @Nullable Map<String, String> labels,

@@ -32,8 +32,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says how the node copies its logs, and has {@code admin backup} copy the directory of a node that
- * no other node can be asked about.
+ * Endpoints that report the node's continuous backup status, and let {@code admin backup} copy the
+ * directory of a node that has no peer to ask.
  */
 public final class BackupEndpoints {
   private static final JsonBody<BackupStep> STEP = JsonBody.of(BackupStep.class);

@@ -15,20 +15,19 @@ public final class BackupResponses {
   @ApiDoc
   public record BackupStep(
       @ApiDoc(
-              "false: it begins, write the snapshots to copy; true: it was copied whole, note"
-                  + " when.")
+              "false: the backup is starting, so write the snapshots to copy. true: the backup is complete, so record the time.")
           boolean whole) {}
 
   /** Whose logs a backup has, and what it copies; {@code last} is left out for never. */
   @Json
   @ResponseSchema
   public record BackupState(
-      @ApiDoc("The cluster that the node is.") String cluster,
-      @ApiDoc("The history that its logs tell.") String incarnation,
-      @ApiDoc("How many shards it has.") int shards,
-      @ApiDoc("What was written for it; empty when it was noted.") List<LogSnapshot> snapshots,
+      @ApiDoc("The node's cluster.") String cluster,
+      @ApiDoc("Identifies the history in the node's logs.") String incarnation,
+      @ApiDoc("The number of shards.") int shards,
+      @ApiDoc("The snapshots written for the backup; empty when recording its completion.") List<LogSnapshot> snapshots,
       @ApiDoc(
-              value = "When the last one was whole that this node was told of; left out for never.",
+              value = "When the last backup reported to this node completed; absent if there was none.",
               format = "date-time")
           @Nullable String last) {}
 
@@ -36,7 +35,7 @@ public final class BackupResponses {
   @Json
   @ResponseSchema
   public record LogSnapshot(
-      @ApiDoc("The log.") String log, @ApiDoc("The name of its file.") String file) {}
+      @ApiDoc("The log.") String log, @ApiDoc("The snapshot's file name.") String file) {}
 
   /**
    * How a node copies its logs; without {@code folder} it does not, without {@code copiedUntil}
@@ -45,10 +44,10 @@ public final class BackupResponses {
   @Json
   @ResponseSchema
   public record BackupStatus(
-      @ApiDoc("Where the copies are; left out where the node makes none.") @Nullable String folder,
+      @ApiDoc("The backup folder; absent if the node has no continuous backup.") @Nullable String folder,
       @ApiDoc(
-              value = "Up to when everything that was sold is copied; left out for nothing yet.",
+              value = "The time up to which all sales are backed up; absent if nothing is backed up yet.",
               format = "date-time")
           @Nullable String copiedUntil,
-      @ApiDoc("Why nothing could be copied last time.") @Nullable String fault) {}
+      @ApiDoc("Why the last backup attempt failed.") @Nullable String fault) {}
 }

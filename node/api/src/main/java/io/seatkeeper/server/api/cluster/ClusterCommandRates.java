@@ -13,8 +13,8 @@ import java.util.function.IntBinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Command rates and latencies of all nodes, second by second: each counts what it was asked for, so
- * that counts are added up, and of latencies the longest is shown.
+ * Per-second command rates and latencies across all nodes. Each node counts the requests it
+ * received, so counts are summed; for latencies, the highest is shown.
  */
 final class ClusterCommandRates {
   static final String SUBJECT = "series";

@@ -37,7 +37,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The operator's page's routes: how the cluster is, what fires, transfer and drain. */
+/**
+ * Endpoints of the operator page: cluster status, alerts, leadership transfer and drain.
+ */
 public final class ClusterEndpoints implements AutoCloseable {
   /** What a node reports that is asked for all that it knows of its cluster. */
   public static final String WHOLE = "cluster";
@@ -141,7 +143,7 @@ public final class ClusterEndpoints implements AutoCloseable {
           .thrown();
     }
     knownNode(to);
-    LOG.info("An operator asks for the leadership of {} to go to {}", shard, to);
+    LOG.info("An operator requested a leadership transfer of {} to {}", shard, to);
     if (clusterAdminClient != null) {
       carryOut(() -> clusterAdminClient.transfer(shard, to));
       await(nodes -> Objects.equals(leader(nodes, shard), to));
@@ -154,7 +156,7 @@ public final class ClusterEndpoints implements AutoCloseable {
     String name = exchange.param("node");
     boolean draining = exchange.body(DRAIN).draining();
     knownNode(name);
-    LOG.info("An operator {} {}", draining ? "drains" : "ends the draining of", name);
+    LOG.info("An operator {} {}", draining ? "drains" : "stops draining", name);
     if (clusterAdminClient == null) {
       aloneDrains.set(draining);
     } else {
@@ -188,7 +190,7 @@ public final class ClusterEndpoints implements AutoCloseable {
     } catch (PeerUnreachableException e) {
       throw Problem.of(
               ProblemCode.OUTCOME_UNKNOWN,
-              e.getMessage() + " Look at how the cluster is before asking again.")
+              e.getMessage() + " Check the cluster's status before retrying.")
           .thrown();
     }
   }

@@ -55,7 +55,7 @@ final class ClusterHealthChecks {
           "no-leader",
           CRITICAL,
           name,
-          "Nobody leads " + name + ": it takes no changes until a majority of its voters answers.");
+          "There is no leader for " + name + ": it accepts no changes until a majority of its voters responds.");
     }
     Map<Long, ClusterReplica> byIndex = new HashMap<>();
     for (ClusterReplica replica : shard.replicas()) {
@@ -68,7 +68,7 @@ final class ClusterHealthChecks {
             "replica-lags",
             WARNING,
             replica.node(),
-            String.format(Locale.ROOT, "%s lacks %,d entries of %s.", replica.node(), lag, name));
+            String.format(Locale.ROOT, "%s is %,d entries behind on %s.", replica.node(), lag, name));
       }
       ClusterReplica same = byIndex.putIfAbsent(replica.appliedIndex(), replica);
       if (same != null && !same.stateHash().equals(replica.stateHash())) {
@@ -76,7 +76,7 @@ final class ClusterHealthChecks {
             "state-differs",
             CRITICAL,
             name,
-            "%s and %s have different states of %s at index %d: one of them is wrong."
+            "%s and %s have diverging states of %s at index %d: one of them is wrong."
                 .formatted(same.node(), replica.node(), name, replica.appliedIndex()));
       }
     }
@@ -106,7 +106,7 @@ final class ClusterHealthChecks {
         "no-loss-left",
         CRITICAL,
         missing,
-        "The next loss stops %s: %s has a vote there and does not answer."
+        "One more node failure will stop %s: voter %s is not responding."
             .formatted(String.join(", ", names), missing));
   }
 
@@ -117,7 +117,7 @@ final class ClusterHealthChecks {
           "member-silent",
           WARNING,
           name,
-          "%s has not been heard for %s.".formatted(name, span(node.silentMillis())));
+          "%s has not responded for %s.".formatted(name, span(node.silentMillis())));
       return;
     }
     if (!node.ready() && !node.draining()) {
@@ -126,14 +126,14 @@ final class ClusterHealthChecks {
           "node-not-ready",
           WARNING,
           name,
-          name + (reason == null ? " answers, but is not ready." : " is not ready. " + reason));
+          name + (reason == null ? " responds, but is not ready." : " is not ready. " + reason));
     }
     if (Boolean.FALSE.equals(node.clockTrusted())) {
       add(
           "clock-not-trusted",
           WARNING,
           name,
-          name + "'s wall clock does not agree with a majority's: sales may open at a wrong time.");
+          name + "'s wall clock disagrees with the majority: sales may open at the wrong time.");
     }
     checkDisk(node);
   }
@@ -152,7 +152,7 @@ final class ClusterHealthChecks {
           node.name(),
           String.format(
               Locale.ROOT,
-              "%s has %,d MiB of %,d MiB left on its disk: a full disk ends the process.",
+              "%s has %,d MiB of %,d MiB left on its disk: the process exits when the disk is full.",
               node.name(),
               free >> 20,
               size >> 20));
@@ -177,7 +177,7 @@ final class ClusterHealthChecks {
         "event-fenced",
         CRITICAL,
         event,
-        "Event %s on %s has stopped itself: something in it contradicts itself, and it sells no more."
+        "Event %s on %s is fenced: its state is inconsistent, so it has stopped selling."
             .formatted(event, shard));
   }
 

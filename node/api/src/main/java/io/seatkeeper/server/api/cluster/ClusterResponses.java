@@ -17,12 +17,12 @@ public final class ClusterResponses {
   @Json
   @ResponseSchema
   public record Cluster(
-      @ApiDoc("The node that answers.") String node,
-      @ApiDoc("Whether it is no member of a cluster.") boolean alone,
-      @ApiDoc("When, in UTC.") String at,
-      @ApiDoc("Every node, by name.") List<ClusterNode> nodes,
-      @ApiDoc("Every shard.") List<ClusterShard> shards,
-      @ApiDoc("What is wrong by what the nodes say, the worst first.") List<Check> checks) {}
+      @ApiDoc("The responding node.") String node,
+      @ApiDoc("Whether the node is standalone rather than a cluster member.") boolean alone,
+      @ApiDoc("The time of this report, in UTC.") String at,
+      @ApiDoc("All nodes, sorted by name.") List<ClusterNode> nodes,
+      @ApiDoc("All shards.") List<ClusterShard> shards,
+      @ApiDoc("Problems found in the nodes' reports, most severe first.") List<Check> checks) {}
 
   /**
    * A node; what only the node itself can say is left out until it has been heard. Where it is not
@@ -31,26 +31,26 @@ public final class ClusterResponses {
   @Json
   @ResponseSchema
   public record ClusterNode(
-      @ApiDoc("Its id.") String id,
-      @ApiDoc("Its name; its address where it was never heard.") String name,
-      @ApiDoc("Where it stands.") String region,
-      @ApiDoc("Where its peers reach it.") String address,
+      @ApiDoc("The node's id.") String id,
+      @ApiDoc("The node's name, or its address if it has never responded.") String name,
+      @ApiDoc("The node's region.") String region,
+      @ApiDoc("The address that its peers connect to.") String address,
       @ApiDoc("Whether it may vote.") boolean mayVote,
-      @ApiDoc("Whether it is the node that answers.") boolean self,
-      @ApiDoc("Whether it was heard within three seconds.") boolean alive,
-      @ApiDoc("How long ago it was heard.") long silentMillis,
-      @ApiDoc("Whether others can be stopped, as far as it is up to it.") boolean ready,
-      @ApiDoc("Whether it hands its work over.") boolean draining,
+      @ApiDoc("Whether it is the responding node.") boolean self,
+      @ApiDoc("Whether it was heard from in the last three seconds.") boolean alive,
+      @ApiDoc("Time since it was last heard from.") long silentMillis,
+      @ApiDoc("Whether it is ready, so that it does not prevent stopping another node.") boolean ready,
+      @ApiDoc("Whether it is draining.") boolean draining,
       @ApiDoc("The shards that it leads.") List<String> leads,
-      @ApiDoc("The others' wall clocks as it measured them.") List<Clock> clocks,
-      @ApiDoc("Its build.") @Nullable String version,
-      @ApiDoc("The newest behaviour its build knows.") @Nullable Integer behaviour,
-      @ApiDoc("How long its process had run when it was heard.") @Nullable Long upMillis,
-      @ApiDoc("Whether a majority's clocks agree with its.") @Nullable Boolean clockTrusted,
-      @ApiDoc("What is left on the disk of its data directory.") @Nullable Long diskFreeBytes,
-      @ApiDoc("How large that is.") @Nullable Long diskSizeBytes,
-      @ApiDoc("Who watches events there.") @Nullable Integer watchers,
-      @ApiDoc("Why it is not ready, in a sentence; left out while it is.")
+      @ApiDoc("The other nodes' clock offsets, as this node measured them.") List<Clock> clocks,
+      @ApiDoc("Its build version.") @Nullable String version,
+      @ApiDoc("The highest feature version that its build supports.") @Nullable Integer behaviour,
+      @ApiDoc("Its process uptime when it was last heard from.") @Nullable Long upMillis,
+      @ApiDoc("Whether its clock agrees with a majority of nodes.") @Nullable Boolean clockTrusted,
+      @ApiDoc("Free space on the disk of its data directory.") @Nullable Long diskFreeBytes,
+      @ApiDoc("The size of that disk.") @Nullable Long diskSizeBytes,
+      @ApiDoc("The number of clients watching events on this node.") @Nullable Integer watchers,
+      @ApiDoc("Why it is not ready, as a sentence; absent while it is ready.")
           @Nullable String reason) {}
 
   /** Another node's wall clock as a node measured it: how far ahead, and how wrong that may be. */
@@ -59,7 +59,7 @@ public final class ClusterResponses {
   public record Clock(
       @ApiDoc("The other node.") String node,
       @ApiDoc("How far its wall clock is ahead.") long offsetMillis,
-      @ApiDoc("How wrong that may be, either way.") long errorMillis) {}
+      @ApiDoc("The margin of error, in either direction.") long errorMillis) {}
 
   /**
    * A shard with its copies; {@code leader} is left out while nobody leads. {@code lossesLeft} is
@@ -68,14 +68,13 @@ public final class ClusterResponses {
   @Json
   @ResponseSchema
   public record ClusterShard(
-      @ApiDoc("Its name.") String shard,
-      @ApiDoc("The node that leads it; left out while nobody does.") @Nullable String leader,
-      @ApiDoc("Its copies.") List<ClusterReplica> replicas,
-      @ApiDoc("How many more voters can be lost before nobody can sell.")
+      @ApiDoc("The shard's name.") String shard,
+      @ApiDoc("The leader node; absent while there is no leader.") @Nullable String leader,
+      @ApiDoc("The shard's replicas.") List<ClusterReplica> replicas,
+      @ApiDoc("How many more voters can fail before sales stop.")
           @Nullable Integer lossesLeft,
       @ApiDoc(
-              "Who has a vote there and who follows, as its leader has it; empty where a node is"
-                  + " alone.")
+              "The shard's voting and non-voting members, according to its leader; empty on a standalone node.")
           List<ClusterMember> members) {}
 
   /**
@@ -85,85 +84,83 @@ public final class ClusterResponses {
   @Json
   @ResponseSchema
   public record ClusterMember(
-      @ApiDoc("Its name; its address where it was never heard.") String node,
-      @ApiDoc("Its id. A node that lost its data comes back with another one.") String id,
-      @ApiDoc("Whether it has a vote. Who has none follows.") boolean votes,
-      @ApiDoc("Whether it was heard within three seconds.") boolean heard) {}
+      @ApiDoc("The node's name, or its address if it has never responded.") String node,
+      @ApiDoc("The node's id. A node that lost its data rejoins with a new id.") String id,
+      @ApiDoc("Whether it is a voter. Non-voters only replicate.") boolean votes,
+      @ApiDoc("Whether it was heard from in the last three seconds.") boolean heard) {}
 
   /** A shard's copy on a node; {@code heard} is false where this is what was heard last. */
   @Json
   @ResponseSchema
   public record ClusterReplica(
-      @ApiDoc("The node it is on.") String node,
-      @ApiDoc("Whether that was heard just now; otherwise this is what it said last.")
+      @ApiDoc("The node that hosts the replica.") String node,
+      @ApiDoc("Whether that node responded just now; otherwise these are its last reported values.")
           boolean heard,
       @ApiDoc("leader, follower, candidate or listener.") String role,
-      @ApiDoc("The term it is in.") long term,
-      @ApiDoc("The log entry it applied last.") long appliedIndex,
-      @ApiDoc("Of its state after that: copies at the same entry have the same.") String stateHash,
-      @ApiDoc("How many entries of the leader's it lacks; left out while nobody leads.")
+      @ApiDoc("Its current term.") long term,
+      @ApiDoc("The index of the last applied log entry.") long appliedIndex,
+      @ApiDoc("The hash of its state at that index. Replicas at the same index have the same hash.") String stateHash,
+      @ApiDoc("How many entries it is behind the leader; absent while there is no leader.")
           @Nullable Long lagEntries,
-      @ApiDoc("Whether it votes.") @Nullable Boolean voter,
-      @ApiDoc("Whether it takes requests.") @Nullable Boolean ready,
-      @ApiDoc("The behaviour that its log was switched to.") @Nullable Integer behaviour,
-      @ApiDoc("The entry that it knows a majority to have.") @Nullable Long committedIndex,
-      @ApiDoc("The last entry in its log.") @Nullable Long lastIndex,
-      @ApiDoc("The entry its newest snapshot was taken after; 0 for none.")
+      @ApiDoc("Whether it is a voter.") @Nullable Boolean voter,
+      @ApiDoc("Whether it accepts requests.") @Nullable Boolean ready,
+      @ApiDoc("The active feature version of its log.") @Nullable Integer behaviour,
+      @ApiDoc("The index of the last entry that it knows to be committed.") @Nullable Long committedIndex,
+      @ApiDoc("The index of the last entry in its log.") @Nullable Long lastIndex,
+      @ApiDoc("The index of its latest snapshot; 0 for none.")
           @Nullable Long snapshotIndex,
-      @ApiDoc("How old that is.") @Nullable Long snapshotAgeMillis,
-      @ApiDoc("Commands that wait for an entry there.") @Nullable Integer queuedCommands,
-      @ApiDoc("Their bytes.") @Nullable Long queuedBytes,
-      @ApiDoc("Entries handed to the log and not applied yet.") @Nullable Integer entriesInFlight,
-      @ApiDoc("Events that have stopped themselves.") @Nullable Integer fencedEvents) {}
+      @ApiDoc("The age of that snapshot.") @Nullable Long snapshotAgeMillis,
+      @ApiDoc("Commands waiting to be appended to the log.") @Nullable Integer queuedCommands,
+      @ApiDoc("The size of the queued commands.") @Nullable Long queuedBytes,
+      @ApiDoc("Entries submitted to the log but not yet applied.") @Nullable Integer entriesInFlight,
+      @ApiDoc("Events that are fenced and have stopped selling.") @Nullable Integer fencedEvents) {}
 
   /** Something an operator should see to. */
   @Json
   @ResponseSchema
   public record Check(
       @ApiDoc(
-              "What was looked at: no-leader, replica-lags, state-differs, member-silent,"
-                  + " node-not-ready, clock-not-trusted, disk-nearly-full, event-fenced.")
+              "The check that failed: no-leader, replica-lags, state-differs, no-loss-left, member-silent, node-not-ready, clock-not-trusted, disk-nearly-full, event-fenced.")
           String check,
       @ApiDoc("critical or warning.") String severity,
       @ApiDoc("The shard, node or event.") String subject,
-      @ApiDoc("What is wrong, in a sentence.") String summary) {}
+      @ApiDoc("A one-sentence description of the problem.") String summary) {}
 
   /** What the cluster did, interval by interval, the oldest first. */
   @Json
   @ResponseSchema
   public record CommandSeries(
-      @ApiDoc("How long each count is.") int everyMillis,
-      @ApiDoc("The nodes that are in it.") List<String> nodes,
-      @ApiDoc("Commands that became durable, the oldest first.") List<Integer> committed,
-      @ApiDoc("Those of them that hold something.") List<Integer> holds,
-      @ApiDoc("Commands that were refused or not answered.") List<Integer> refused,
+      @ApiDoc("The length of each interval.") int everyMillis,
+      @ApiDoc("The nodes included.") List<String> nodes,
+      @ApiDoc("Committed commands per interval, oldest first.") List<Integer> committed,
+      @ApiDoc("The committed commands that are holds.") List<Integer> holds,
+      @ApiDoc("Commands that were rejected or got no reply.") List<Integer> refused,
       @ApiDoc(
-              "From a command's submission to its durable reply: the median of the slowest node; 0"
-                  + " for none.")
+              "Latency from a command's submission to its durable reply: the median on the slowest node; 0 for none.")
           List<Integer> medianMicros,
-      @ApiDoc("What one of a hundred took longer than there.") List<Integer> slowMicros) {}
+      @ApiDoc("The 99th percentile of that latency.") List<Integer> slowMicros) {}
 
   /** What Alertmanager said; without {@code source} none is configured. */
   @Json
   @ResponseSchema
   public record Alerts(
-      @ApiDoc("The Alertmanager; left out where none is configured.") @Nullable String source,
-      @ApiDoc("Whether it answered when it was asked last.") boolean reachable,
-      @ApiDoc("How old the list is; left out before there is one.") @Nullable Long ageMillis,
-      @ApiDoc("Why it did not answer.") @Nullable String failure,
-      @ApiDoc("How many more fire than are listed.") int more,
-      @ApiDoc("What fires, the worst first.") List<Alert> alerts) {}
+      @ApiDoc("The Alertmanager; absent if none is configured.") @Nullable String source,
+      @ApiDoc("Whether it responded to the last request.") boolean reachable,
+      @ApiDoc("The age of the list; absent until the first one is fetched.") @Nullable Long ageMillis,
+      @ApiDoc("Why the request failed.") @Nullable String failure,
+      @ApiDoc("The number of firing alerts that are not listed.") int more,
+      @ApiDoc("The firing alerts, most severe first.") List<Alert> alerts) {}
 
   /** An alert that fires. */
   @Json
   @ResponseSchema(as = "FiringAlert")
   public record Alert(
       @ApiDoc("The alert's name.") String name,
-      @ApiDoc("Its label severity.") String severity,
-      @ApiDoc("Its annotation summary.") String summary,
-      @ApiDoc("Its annotation description.") String description,
-      @ApiDoc("When it began to fire.") String since,
-      @ApiDoc("Its annotation runbook_url, where that is a web address.") @Nullable String runbook,
+      @ApiDoc("Its severity label.") String severity,
+      @ApiDoc("Its summary annotation.") String summary,
+      @ApiDoc("Its description annotation.") String description,
+      @ApiDoc("When it started firing.") String since,
+      @ApiDoc("Its runbook_url annotation, if that is a web URL.") @Nullable String runbook,
       @ApiDoc("Its other labels, as name=value.") List<String> labels) {}
 
   /** To whom a leadership is to go. */
@@ -177,18 +174,18 @@ public final class ClusterResponses {
   @ResponseSchema
   public record Transferred(
       @ApiDoc("The shard.") String shard,
-      @ApiDoc("Who leads it now; left out while nobody is known to.") @Nullable String leader) {}
+      @ApiDoc("The current leader; absent while none is known.") @Nullable String leader) {}
 
   /** Whether a node is to hand its work over. */
   @Json
   @ApiDoc
-  public record Drain(@ApiDoc("true: hand over; false: take work again.") boolean draining) {}
+  public record Drain(@ApiDoc("true drains the node; false makes it accept work again.") boolean draining) {}
 
   /** How a node stands to that, and what it leads still. */
   @Json
   @ResponseSchema
   public record Drained(
       @ApiDoc("The node.") String node,
-      @ApiDoc("Whether it drains.") boolean draining,
-      @ApiDoc("The shards that it leads still: nobody else had caught up.") List<String> leads) {}
+      @ApiDoc("Whether it is draining.") boolean draining,
+      @ApiDoc("The shards that it still leads because no other replica had caught up.") List<String> leads) {}
 }

@@ -25,8 +25,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cluster as this node sees it: asks every node for its report when somebody wants to know, and
- * remembers the last one of those that are gone. Safe for concurrent use.
+ * This node's view of the cluster. Requests a report from every node on demand, and keeps the last
+ * report of unreachable nodes. Safe for concurrent use.
  */
 final class ClusterState {
   static final String SUBJECT = "state";

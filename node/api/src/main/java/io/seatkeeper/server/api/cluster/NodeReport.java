@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node tells the others for their operators. Builds of other versions may send more, or
- * less: every field may be missing.
+ * The status report that a node sends to its peers for operators. Other versions may send more or
+ * fewer fields, so every field is optional.
  *
  * @param version the build's
  * @param behaviour the newest behaviour the build knows

@@ -21,7 +21,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 
 /**
- * Says how this node is.
+ * Builds this node's status report.
  *
  * @param directory where it keeps everything
  * @param draining whether it hands its work over

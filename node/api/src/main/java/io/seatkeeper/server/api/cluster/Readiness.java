@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a node is good for at a moment.
+ * A node's current readiness to serve requests.
  *
  * @param serving whether it can serve or forward something for buyers
  * @param reason why nobody may count on it yet who stops or empties other nodes, in a sentence;
@@ -31,10 +31,10 @@ public record Readiness(boolean serving, String reason) {
   /** How this node is. */
   public static Readiness of(Node node, boolean draining) {
     if (node.stop().isPresent()) {
-      return unfit("The node ends itself: " + node.stop().get().reason().word() + ".");
+      return unfit("The node is shutting down: " + node.stop().get().reason().word() + ".");
     }
     if (draining) {
-      return unfit("The node hands its work over: it was drained, or is about to stop.");
+      return unfit("The node is handing over its work: it was drained, or is about to stop.");
     }
     List<Log> logs = new ArrayList<>();
     for (Shard shard : node.shards()) {
@@ -57,11 +57,11 @@ public record Readiness(boolean serving, String reason) {
       return unfit(
           "The node has not caught up with the leader of "
               + lacking.get().shard()
-              + ", or does not reach it.");
+              + ", or cannot reach it.");
     }
     return logs.stream().anyMatch(Log::takesRequests)
         ? new Readiness(true, awaited(votes))
-        : unfit("The node reaches no leader of any shard.");
+        : unfit("The node cannot reach the leader of any shard.");
   }
 
   private static String awaited(List<QuorumStatus> votes) {

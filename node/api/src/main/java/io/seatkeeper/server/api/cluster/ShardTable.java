@@ -13,7 +13,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Every shard with its copies on all nodes.
+ * Lists every shard with its replicas on all nodes.
  *
  * @param shards in the order in which the nodes have them
  */

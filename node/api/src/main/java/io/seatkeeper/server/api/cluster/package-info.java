@@ -1,4 +1,6 @@
-/** What an operator sees of the cluster, and does to it, over HTTP. */
+/**
+ * HTTP endpoints for monitoring and operating the cluster.
+ */
 @NullMarked
 package io.seatkeeper.server.api.cluster;
 

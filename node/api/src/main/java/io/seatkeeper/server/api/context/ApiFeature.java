@@ -10,8 +10,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * The routes and tasks that one package adds to a node. It wires itself when it is made; what parts
- * above it need stands in its fields.
+ * The routes and tasks that one package adds to a node. A feature wires itself on construction,
+ * and exposes in its fields what dependent features need.
  */
 public abstract class ApiFeature implements AutoCloseable {
   private final List<Route> routes = new ArrayList<>();

@@ -13,7 +13,7 @@ public final class ClasspathFile {
   public static byte[] read(String name) {
     try (InputStream file = ClasspathFile.class.getResourceAsStream(FOLDER + name)) {
       if (file == null) {
-        throw new IllegalStateException("the program's file " + name + " is missing");
+        throw new IllegalStateException("classpath resource " + name + " is missing");
       }
       return file.readAllBytes();
     } catch (IOException e) {

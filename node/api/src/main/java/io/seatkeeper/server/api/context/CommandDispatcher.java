@@ -303,8 +303,7 @@ public final class CommandDispatcher {
     } catch (ExecutionException _) {
       throw Problems.of(
               new OutcomeUnknownException(
-                  "It was carried out, but this node does not show it yet. Ask again with the same"
-                      + " key."))
+                  "The request was executed, but the result is not visible on this node yet. Retry with the same idempotency key."))
           .thrown();
     }
   }

@@ -21,10 +21,11 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Holds back commands that a shard's behaviour version does not support: replicas of an older build
- * could not read it in their log, and would stop.
+ * Holds back commands that a shard's feature version does not support: replicas on an older build
+ * could not read them from their log, and would stop.
  *
- * <p>A shard's version never falls, so that it is looked up no more once it is new enough.
+ *
+ * <p>A shard's version never decreases, so it is not checked again once it is high enough.
  */
 public final class CommandVersionGuard {
   private final Map<Shard, Integer> reached = new ConcurrentHashMap<>();
@@ -103,7 +104,7 @@ public final class CommandVersionGuard {
               access);
       case BookObjects book ->
           new BookObjects(book.token(), book.order(), book.buyer(), book.selections(), access);
-      default -> throw new IllegalArgumentException("nothing is taken by " + command);
+      default -> throw new IllegalArgumentException("not a hold or booking command: " + command);
     };
   }
 

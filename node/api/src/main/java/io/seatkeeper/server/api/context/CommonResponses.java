@@ -13,9 +13,9 @@ public final class CommonResponses {
   @Json
   @ResponseSchema
   public record TakenObject(
-      @ApiDoc("The event's key; only where several events are asked.") @Nullable String event,
+      @ApiDoc("The event's key; only in requests for several events.") @Nullable String event,
       @ApiDoc("The object's label.") String label,
-      @ApiDoc("How many.") int quantity,
+      @ApiDoc("The quantity.") int quantity,
       @ApiDoc("The category's key.") String category) {}
 
   /** An object as it stands after an update. */
@@ -23,8 +23,8 @@ public final class CommonResponses {
   @ResponseSchema
   public record UpdatedObject(
       @ApiDoc("The object's label.") String label,
-      @ApiDoc("free, held, booked, or a status of the shop's own; free for areas.") String status,
-      @ApiDoc("The order, opened here, that keeps it for its buyer.") @Nullable String keptByOrder,
-      @ApiDoc("What the update does not do, such as free a seat that somebody has: in sentences.")
+      @ApiDoc("free, held, booked or a custom status; always free for areas.") String status,
+      @ApiDoc("The Seatkeeper order that reserves it for its buyer.") @Nullable String keptByOrder,
+      @ApiDoc("Sentences that explain what the update does not do, such as release a seat that is taken.")
           @Nullable String note) {}
 }

@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.zip.GZIPOutputStream;
 
-/** Responses for phones on a slow network: compressed where that is worth it. */
+/**
+ * Compresses responses for phones on slow networks, where it is worthwhile.
+ */
 public final class CompressedResponse {
   private static final int WORTH_BYTES = 1024;
 

@@ -16,8 +16,8 @@ import io.seatkeeper.server.json.JsonBody;
 import java.util.List;
 
 /**
- * The routes that read and write a document under an event's key: a paper under the event's key.
- * The record has the bounds of its values.
+ * Endpoints that read and write a document stored under an event's key. The record declares the
+ * limits of its values.
  */
 public final class DocumentEndpoint<T extends Record> {
   private final TimeSource time;

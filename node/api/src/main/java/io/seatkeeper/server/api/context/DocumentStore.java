@@ -154,7 +154,7 @@ public final class DocumentStore<T extends Record> implements EventAttachedData 
     try {
       return lenient.fromJson(document.bytes().toArray());
     } catch (JsonException | IllegalStateException e) {
-      LOG.warn("The paper {} cannot be read", document.name(), e);
+      LOG.warn("Could not read stored document {}", document.name(), e);
       return none;
     }
   }

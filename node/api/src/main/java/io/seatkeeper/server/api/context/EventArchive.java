@@ -25,8 +25,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads current events, and deleted ones as they were in their last moment: their orders go on to
- * be read. Not for event loops.
+ * Reads current events, and deleted events in their final state, whose orders remain readable. Not
+ * for event loops.
  */
 public final class EventArchive {
   private final ShardRouter shards;
@@ -80,7 +80,7 @@ public final class EventArchive {
     public <T> T read(Reader<T> reader) {
       EventView event = kept.read(name, 0).event(name.number());
       if (event == null) {
-        throw new IllegalStateException("nothing was kept of event " + name.key());
+        throw new IllegalStateException("no archived state for event " + name.key());
       }
       return reader.read(event, this::orders);
     }

@@ -3,8 +3,8 @@ package io.seatkeeper.server.api.context;
 import java.time.Instant;
 
 /**
- * Data that is stored by an event's key, and is copied and removed with the event: another may get
- * the key.
+ * Data stored under an event's key. It is copied and removed with the event, because another event
+ * may reuse the key.
  */
 public interface EventAttachedData {
   /**

@@ -12,8 +12,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * An event's audit log across all shards that had it, ordered by the event's versions: each shard
- * keeps the part of it that was written there.
+ * An event's audit log across all shards that have hosted it, ordered by event version. Each shard
+ * stores the part that was written there.
  */
 public record EventAuditLog(List<Shard> shards) {
   public EventAuditLog {

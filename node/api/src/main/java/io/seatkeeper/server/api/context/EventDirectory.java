@@ -36,8 +36,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds events by their keys, within a {@link WorkspaceScope}. All events are read at the start and
- * followed from then on; one that is not cached yet is read on demand.
+ * Finds events by key within a {@link WorkspaceScope}. All events are loaded at startup and kept
+ * up to date; an event that is not cached yet is read on demand.
  */
 public final class EventDirectory implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(EventDirectory.class);
@@ -379,7 +379,7 @@ public final class EventDirectory implements AutoCloseable {
     try {
       return lookUp(key);
     } catch (ProblemException | ShardException e) {
-      LOG.debug("Event {} is not read ahead: {}", key, e.getMessage());
+      LOG.debug("Could not preload event {}: {}", key, e.getMessage());
       return null;
     }
   }
@@ -414,6 +414,6 @@ public final class EventDirectory implements AutoCloseable {
         return candidate;
       }
     }
-    throw new IllegalStateException("an event of no workspace: " + workspace);
+    throw new IllegalStateException("event belongs to an unknown workspace: " + workspace);
   }
 }

@@ -88,13 +88,13 @@ public record EventMetadata(
                   + key
                   + " is a "
                   + mode.name().toLowerCase(Locale.ROOT)
-                  + " event. Test and live keys do not mix: use a key of its workspace.")
+                  + " event. Test and live keys are not interchangeable: use a key from the event's workspace.")
           .about("Authorization")
           .thrown();
     }
     throw Problem.of(
             ProblemCode.KEY_OF_ANOTHER_WORKSPACE,
-            "Event " + key + " belongs to another workspace. Use a key of that workspace.")
+            "Event " + key + " belongs to another workspace. Use a key from that workspace.")
         .about("Authorization")
         .thrown();
   }

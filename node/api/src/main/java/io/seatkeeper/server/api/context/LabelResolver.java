@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds a venue's objects by their labels as people write them: a label itself comes first, then
- * the only one that reads the same.
+ * Finds a venue's objects by labels as people type them: an exact match first, otherwise the only
+ * label that matches after normalisation.
  */
 public final class LabelResolver {
   private static final Pattern WORD = Pattern.compile("\\d+|[^\\d ,;\"-]+");

@@ -8,7 +8,9 @@ import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import org.jspecify.annotations.Nullable;
 
-/** Refuses operations that a public key may not perform. */
+/**
+ * Rejects operations that a public key may not perform.
+ */
 public final class PublicKeyRestrictions {
   /** The longest lease that a browser gets by itself: an hour. */
   public static final long LONGEST_HOLD_MILLIS = 3_600_000;
@@ -32,8 +34,7 @@ public final class PublicKeyRestrictions {
     if (credential.mode() != Mode.TEST) {
       throw Problem.of(
               ProblemCode.TEST_MODE_ONLY,
-              "In live workspaces the shop books, with its secret key. Send the hold token to the"
-                  + " shop.")
+              "In live workspaces, booking requires the shop's secret key. Send the hold token to the shop.")
           .about("Authorization")
           .thrown();
     }
@@ -49,8 +50,7 @@ public final class PublicKeyRestrictions {
   public static RuntimeException tooLong() {
     return Problem.of(
             ProblemCode.VALUE_INVALID,
-            "With a public key a hold token lasts an hour at most. Ask for less, and for more time"
-                + " later, or have the shop ask.")
+            "With a public key, a hold token lasts at most an hour. Request less time and extend it later, or have the shop create the token.")
         .at("/holdMillis")
         .thrown();
   }
@@ -67,8 +67,7 @@ public final class PublicKeyRestrictions {
     if (signature == null && !organiser && mode == Mode.LIVE) {
       throw Problem.of(
               ProblemCode.FIELD_MISSING,
-              "Only buyers whom the shop has signed may hold here. Have your server put buyer and"
-                  + " buyerSignature into the page, or ask for the hold token.")
+              "Only buyers signed by the shop may hold seats here. Have your server put buyer and buyerSignature into the page, or create the hold token itself.")
           .at("/buyerSignature")
           .thrown();
     }
@@ -83,7 +82,7 @@ public final class PublicKeyRestrictions {
       Credential credential, @Nullable String buyer, @Nullable String signature) {
     if (buyer == null) {
       if (signature != null) {
-        throw Problem.of(ProblemCode.FIELD_MISSING, "Name the buyer whom the signature is of.")
+        throw Problem.of(ProblemCode.FIELD_MISSING, "Specify the buyer that the signature is for.")
             .at("/buyer")
             .thrown();
       }
@@ -95,9 +94,7 @@ public final class PublicKeyRestrictions {
     if (!vouchedFor) {
       throw Problem.of(
               ProblemCode.BUYER_SIGNATURE_INVALID,
-              "With a public key a buyer's pseudonym needs the shop's signature: HMAC-SHA-256 of"
-                  + " it, hexadecimal, under the SHA-256 of the secret key. Have your server make"
-                  + " it.")
+              "With a public key, a buyer's pseudonym needs the shop's signature: its HMAC-SHA-256 in hexadecimal, keyed with the SHA-256 of the secret key. Compute it on your server.")
           .at("/buyerSignature")
           .thrown();
     }
@@ -120,7 +117,7 @@ public final class PublicKeyRestrictions {
   public static RuntimeException secretNeeded(String field) {
     return Problem.of(
             ProblemCode.SECRET_KEY_NEEDED,
-            "Only the secret key may say " + field + ". Leave it out, or let the shop ask.")
+            "Only the secret key may set " + field + ". Omit it, or have the shop send the request.")
         .at("/" + field)
         .thrown();
   }
@@ -130,8 +127,7 @@ public final class PublicKeyRestrictions {
             ProblemCode.HOLD_TOKEN_NEEDED,
             "With a public key you can "
                 + what
-                + " only what your hold token holds. Name it in"
-                + " holdToken.")
+                + " only what your hold token holds. Send the token in holdToken.")
         .at("/holdToken")
         .thrown();
   }

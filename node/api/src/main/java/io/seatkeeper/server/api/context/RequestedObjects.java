@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The objects that a request names, event by event.
+ * The objects that a request names, grouped by event.
  *
  * @param across whether the request could have named several events; its answer then names them too
  */

@@ -8,7 +8,9 @@ import io.seatkeeper.server.json.StringShorthand;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The bodies that API v1 takes. */
+/**
+ * Request bodies shared across API v1.
+ */
 public final class Requests {
   public static final int LABEL = 200;
   public static final int KEY = 129;
@@ -17,18 +19,18 @@ public final class Requests {
   public static final int CHANNEL = 64;
   public static final int STATUS = 32;
 
-  public static final String PRESALE_CODE = "The code of a presale, with the public key.";
-  public static final String OBJECTS = "The objects, at most 100 in a request.";
+  public static final String PRESALE_CODE = "A presale code, for use with the public key.";
+  public static final String OBJECTS = "The objects, at most 100 per request.";
 
   private Requests() {}
 
   /** An object by its label, alone as a string, or with a quantity. */
   @StringShorthand(most = LABEL, says = "The object's label.")
-  @ApiDoc("An object by its label, or with a quantity (areas).")
+  @ApiDoc("An object's label, or a label with a quantity (for areas).")
   public record ObjectRef(
       @ApiDoc("An object's label, such as Stalls-A-1.") @FieldLimits(least = 1, most = LABEL)
           String label,
-      @ApiDoc("How many people, in areas; 1 when left out.") @FieldLimits(least = 1)
+      @ApiDoc("For areas, the number of places; defaults to 1.") @FieldLimits(least = 1)
           @Nullable Integer quantity) {
     /** How many: 1 when nothing is said. */
     public int count() {

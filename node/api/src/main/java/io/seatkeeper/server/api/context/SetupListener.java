@@ -3,8 +3,8 @@ package io.seatkeeper.server.api.context;
 import io.seatkeeper.core.command.Command;
 
 /**
- * Hears of every command by which charts are imported and events created, once it was carried out;
- * a test throws from it, as if the node were lost between two of them.
+ * Is notified after each command that imports a chart or creates an event. Tests throw from it to
+ * simulate a node failure between two commands.
  */
 @FunctionalInterface
 public interface SetupListener {

@@ -12,8 +12,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who has places of an object that the organiser has changed, so that the change does not do for
- * them what it does for everybody else.
+ * Counts the sold, ordered and held places of an object that the organiser has changed. The change
+ * does not affect their buyers as it does everyone else.
  *
  * @param area whether there are several places
  * @param sold to orders that are paid, or were booked
@@ -84,16 +84,16 @@ public record Taken(boolean area, int sold, int ordered, int held) {
   private List<String> notes(boolean buyable) {
     List<String> sentences = new ArrayList<>();
     if (sold > 0) {
-      sentences.add(places(sold) + " sold already.");
+      sentences.add(places(sold) + " already sold.");
     }
     if (ordered > 0) {
-      sentences.add(places(ordered) + " ordered, and sold when the order is paid.");
+      sentences.add(places(ordered) + " in an open order, and will be sold when the order is paid.");
     }
     if (held > 0) {
       sentences.add(
           places(held)
               + " held, and can"
-              + (buyable ? " still be bought." : "not be bought any more."));
+              + (buyable ? " still be bought." : " no longer be bought."));
     }
     return sentences;
   }

@@ -6,9 +6,9 @@ import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.auth.HoldToken;
 
 /**
- * Converts hold tokens to leases in a shard's own time. A token names its deadline in the
- * catalogue's elapsed time; every shard's time runs by itself, so that a shard is told what is left
- * of it.
+ * Converts hold tokens to leases in a shard's own time. A token's deadline is in the catalogue's
+ * elapsed time, but each shard's time advances independently, so the shard is given the remaining
+ * duration.
  */
 public record TokenLeaseConverter(ShardRouter shards) {
   /** The catalogue's elapsed time now, milliseconds. */

@@ -1,6 +1,6 @@
 /**
- * What every endpoint needs: events and their shards, who asks, bodies and answers, documents
- * beside an event.
+ * Infrastructure shared by all endpoints: events and their shards, the caller, request and
+ * response bodies, and documents attached to events.
  */
 @NullMarked
 package io.seatkeeper.server.api.context;

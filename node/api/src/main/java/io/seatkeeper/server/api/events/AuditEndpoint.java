@@ -46,7 +46,9 @@ import java.util.Locale;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 
-/** The trail of an event: everything that ever changed in it, page by page. */
+/**
+ * Serves an event's audit log, the paginated history of all its changes.
+ */
 public final class AuditEndpoint {
   private static final int PAGE = 100;
   private static final int LARGEST_PAGE = 1000;
@@ -141,7 +143,7 @@ public final class AuditEndpoint {
     String order = exchange.query("order");
     if (label != null && order != null) {
       throw Problem.of(
-              ProblemCode.QUERY_INVALID, "Ask for an object or for an order, not for both at once.")
+              ProblemCode.QUERY_INVALID, "Filter by object or by order, not both.")
           .about("order")
           .thrown();
     }

@@ -7,7 +7,9 @@ import io.seatkeeper.server.json.ResponseSchema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The bodies about events that are deleted. */
+/**
+ * The request and response bodies for deleted events.
+ */
 public final class DeletionBodies {
   private DeletionBodies() {}
 
@@ -15,27 +17,27 @@ public final class DeletionBodies {
   @Json
   @ApiDoc("Whether the event is deleted.")
   public record Deletion(
-      @ApiDoc("false brings it back, with everything that was in it; true leaves it as it is.")
+      @ApiDoc("false restores the event with all its data; true changes nothing.")
           boolean deleted) {}
 
   /** An event that can be brought back. */
   @Json
   @ResponseSchema
   record DeletedEvent(
-      @ApiDoc("By which name it is found.") String event,
-      @ApiDoc("The key that it had.") String key,
+      @ApiDoc("The name that identifies the deleted event.") String event,
+      @ApiDoc("The event's former key.") String key,
       String name,
-      @ApiDoc("Whether another event has the key now: this one cannot come back then.")
+      @ApiDoc("Whether another event now uses the key. If so, this one cannot be restored.")
           boolean keyTaken,
       @ApiDoc(format = "date-time") String deletedAt,
       @ApiDoc(
-              value = "When it is forgotten. It stays longer while money is to be returned.",
+              value = "When the event will be purged. It is retained longer while refunds are due.",
               format = "date-time")
           String until,
-      @ApiDoc(value = "Places that people have.", format = "int64") long booked,
-      @ApiDoc(value = "When its show begins; absent when nobody has said it.", format = "date-time")
+      @ApiDoc(value = "The number of booked places.", format = "int64") long booked,
+      @ApiDoc(value = "The event's start time; absent if not set.", format = "date-time")
           @Nullable String startsAt,
-      @ApiDoc("In which that time is told.") @Nullable String timeZone) {
+      @ApiDoc("The time zone for displaying the start time.") @Nullable String timeZone) {
     DeletedEvent of(Show show) {
       return new DeletedEvent(
           event, key, name, keyTaken, deletedAt, until, booked, show.startsAt(), show.timeZone());

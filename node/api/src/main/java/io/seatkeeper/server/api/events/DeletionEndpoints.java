@@ -44,7 +44,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Events are deleted, found again and brought back. */
+/**
+ * Endpoints that delete events, list deleted events and restore them.
+ */
 public final class DeletionEndpoints {
   private static final String DELETED = "/v1/deleted-events";
 
@@ -127,10 +129,9 @@ public final class DeletionEndpoints {
     if (end.isAfter(time.instant())) {
       throw Problem.of(
               ProblemCode.SHOW_TO_COME,
-              "People have paid for event %s, and its show is not over before %s. If it does not"
+              "Event %s has paid orders and does not end until %s. If it will not"
                       .formatted(event.key(), end)
-                  + " take place, call it off: that returns their money. If only its date is"
-                  + " wrong, correct that first.")
+                  + " take place, cancel it, which refunds the buyers. If only its date is wrong, correct that first.")
           .thrown();
     }
     // Nobody buys any more what is over, though nobody ended the sale.

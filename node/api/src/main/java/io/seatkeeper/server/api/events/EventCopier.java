@@ -52,8 +52,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes further dates of an event. Each step has a key of its own, made of the request's: a request
- * that broke off half way goes on where it stopped when it comes again.
+ * Copies an event to additional dates. Each step has its own idempotency key, derived from the
+ * request's, so retrying an interrupted request resumes where it stopped.
  */
 public final class EventCopier {
   private static final DateTimeFormatter DAY =

@@ -55,7 +55,9 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Events: created, read, listed, updated. */
+/**
+ * Endpoints that create, read, list and update events.
+ */
 public final class EventEndpoints {
   private static final JsonBody<EventRequests.NewEvent> NEW =
       JsonBody.of(EventRequests.NewEvent.class);
@@ -118,8 +120,7 @@ public final class EventEndpoints {
     if (!KEY.matcher(body.key()).matches()) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
-              "An event's key is name or group.name, each of small letters, digits, _ and -, up to"
-                  + " 64, beginning with a letter or digit.")
+              "An event key must be name or group.name. Each part has up to 64 lower-case letters, digits, _ and -, and begins with a letter or digit.")
           .at("/key")
           .thrown();
     }
@@ -209,14 +210,14 @@ public final class EventEndpoints {
     if (!describes && body.chartVersion() == null) {
       throw Problem.of(
               ProblemCode.FIELD_MISSING,
-              "Nothing is to be changed. Give a name, settings or a chartVersion.")
+              "The request changes nothing. Provide name, settings or chartVersion.")
           .at("/name")
           .thrown();
     }
     if (describes && body.chartVersion() != null) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
-              "The chart is changed in a request of its own. Send name and settings in another.")
+              "The chart must be changed in a separate request. Send name and settings in another one.")
           .at("/chartVersion")
           .thrown();
     }

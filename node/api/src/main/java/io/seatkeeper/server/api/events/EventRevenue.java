@@ -14,12 +14,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The money of events by currency. A shard has one sum for each event; where the organiser has
- * changed the currency since somebody ordered, it is a sum of different things, and the orders are
- * counted.
+ * Event revenue by currency. A shard keeps one total per event; if the organiser changed the
+ * currency after an order was placed, that total mixes currencies, so the orders are summed
+ * instead.
  *
- * <p>Counting takes longer the more orders there are: it is done again when {@value #REST} times as
- * long has passed as it took. Safe for concurrent use.
+ *
+ * <p>Summing takes longer the more orders there are, so it is repeated only after {@value #REST}
+ * times its last duration. Safe for concurrent use.
  */
 final class EventRevenue {
   private static final int REST = 50;

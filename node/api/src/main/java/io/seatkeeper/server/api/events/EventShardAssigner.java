@@ -22,8 +22,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Finds a shard for a placement group and takes there what its events need. Every step may be
- * repeated: an event that is not created in the end leaves nothing that anybody sees.
+ * Assigns a shard to a placement group and copies there what its events need. Every step is
+ * idempotent, and an event whose creation fails leaves nothing visible behind.
  */
 public final class EventShardAssigner {
   private final ShardRouter shards;

@@ -13,7 +13,9 @@ import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
 import io.seatkeeper.server.api.shows.ShowsFeature;
 import java.util.List;
 
-/** Events as a whole, with all that other features store about them. */
+/**
+ * The routes for events as a whole, including the data that other features attach to them.
+ */
 public final class EventsFeature extends ApiFeature {
   public final EventCopier copier;
   public final DeletedEventDocuments deleted;

@@ -32,7 +32,10 @@ import java.util.List;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** An event in live figures: places, money, who watches, and how it went in the last minutes. */
+/**
+ * Serves an event's live statistics: places, revenue, watchers, and activity over the last few
+ * minutes.
+ */
 public final class FiguresEndpoint {
   private static final int EVERY_MILLIS = 1000;
 

@@ -26,7 +26,9 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** An event's whole map, and its changes as they happen. */
+/**
+ * Endpoints for an event's full seat map and its live updates.
+ */
 public final class LiveEndpoints {
   private static final int WATCHERS_RETRY_SECONDS = 5;
 
@@ -94,7 +96,7 @@ public final class LiveEndpoints {
     try {
       return text == null ? null : CausalToken.parse(text);
     } catch (CausalTokenException e) {
-      throw new IllegalStateException("the front let a malformed token pass", e);
+      throw new IllegalStateException("a malformed token passed request validation", e);
     }
   }
 

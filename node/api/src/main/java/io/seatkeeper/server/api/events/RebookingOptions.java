@@ -35,7 +35,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Says to which other dates and events a buyer can be moved, and why not to others. */
+/**
+ * Lists the other dates and events that a buyer can be moved to, with the reason for each that is
+ * ineligible.
+ */
 public final class RebookingOptions {
   private final TimeSource time;
   private final ShardRouter shards;

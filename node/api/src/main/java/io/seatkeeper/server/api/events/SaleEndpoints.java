@@ -26,7 +26,9 @@ import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/** Sales of events: where they stand, when they open, what stops them. */
+/**
+ * Endpoints that read, schedule, pause and stop an event's sale.
+ */
 public final class SaleEndpoints {
   private static final JsonBody<SaleRequests.Schedule> SCHEDULE =
       JsonBody.of(SaleRequests.Schedule.class);

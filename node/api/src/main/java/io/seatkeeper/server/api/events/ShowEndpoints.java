@@ -37,7 +37,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What people read of shows, and further dates of them. */
+/**
+ * Endpoints for an event's public details and for adding dates.
+ */
 public final class ShowEndpoints {
   private static final JsonBody<Copies> COPIES = JsonBody.of(Copies.class);
 
@@ -83,7 +85,7 @@ public final class ShowEndpoints {
     if (show.picture() != null && !pictures.has(metadata.workspace(), show.picture())) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
-              "There is no such picture. Send it to POST /v1/pictures first.")
+              "There is no such picture. Upload it with POST /v1/pictures first.")
           .at("/picture")
           .thrown();
     }
@@ -104,7 +106,7 @@ public final class ShowEndpoints {
     String website = show.website();
     if (website != null && !website.isEmpty() && !UrlInput.isPage(website)) {
       throw Problem.of(
-              ProblemCode.VALUE_INVALID, "Give the page with https://, as a browser shows it.")
+              ProblemCode.VALUE_INVALID, "Enter the full URL, starting with https://.")
           .at("/website")
           .thrown();
     }

@@ -1,4 +1,6 @@
-/** Events as a whole: made, copied, deleted, watched and counted. */
+/**
+ * Endpoints that create, copy, delete, watch and report on events.
+ */
 @NullMarked
 package io.seatkeeper.server.api.events;
 

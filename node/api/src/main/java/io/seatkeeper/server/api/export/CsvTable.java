@@ -6,8 +6,8 @@ import java.math.BigDecimal;
 import java.time.Instant;
 
 /**
- * Rows of comma-separated values (RFC 4180), for programs. Who opens them as a spreadsheet is
- * guarded all the same: a text that would be taken for a formula gets an apostrophe before it.
+ * A table of comma-separated values (RFC 4180) for programs. To protect spreadsheet users from
+ * formula injection, text that looks like a formula is prefixed with an apostrophe.
  */
 public final class CsvTable implements TableExport {
   private static final String FORMULA = "=+-@\t\r";

@@ -12,7 +12,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The query parameters of a seat list's upload. */
+/**
+ * The query parameters of a seat list upload.
+ */
 public final class SeatListQuery {
   private static final String ENCODING = "encoding";
   private static final String SHEET = "sheet";
@@ -48,7 +50,7 @@ public final class SeatListQuery {
   public static String encoding(Exchange exchange) {
     String encoding = given(exchange, ENCODING);
     if (!encoding.isEmpty() && !SeatListImporter.isEncoding(encoding)) {
-      throw invalid(ENCODING, "Name an encoding such as windows-1252, shift_jis or utf-8.");
+      throw invalid(ENCODING, "Specify an encoding such as windows-1252, shift_jis or utf-8.");
     }
     return encoding;
   }
@@ -57,7 +59,7 @@ public final class SeatListQuery {
   public static boolean flag(Exchange exchange, String name, boolean otherwise) {
     String said = given(exchange, name);
     if (!Set.of("", "true", "false").contains(said)) {
-      throw invalid(name, "Say " + name + "=true or " + name + "=false.");
+      throw invalid(name, "Use " + name + "=true or " + name + "=false.");
     }
     return said.isEmpty() ? otherwise : said.equals("true");
   }
@@ -69,7 +71,7 @@ public final class SeatListQuery {
         : Stream.of(ListOptions.Order.values())
             .filter(order -> order.word().equalsIgnoreCase(given))
             .findFirst()
-            .orElseThrow(() -> invalid(ORDER, "Say order=listed, order=counted or order=sides."));
+            .orElseThrow(() -> invalid(ORDER, "Use order=listed, order=counted or order=sides."));
   }
 
   private static List<String> columns(Exchange exchange) {
@@ -86,8 +88,7 @@ public final class SeatListQuery {
       if (!isKnown || !(column.isEmpty() || column.equals("section") || once.add(column))) {
         throw invalid(
             COLUMNS,
-            "Say what each column has, from the left, as in columns=section,row,seat. Leave a"
-                + " column that nobody needs empty; all but section stand once. The words are "
+            "List the columns from left to right, as in columns=section,row,seat. Leave unused columns empty. Only section may be repeated. Valid names are "
                 + String.join(", ", ListOptions.COLUMNS)
                 + ".");
       }

@@ -9,7 +9,9 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerResponse;
 
-/** A table on its way to a browser: made part by part, as fast as it is read. */
+/**
+ * Streams a table to the client in chunks, generated as fast as the client reads them.
+ */
 public final class TableDownload {
   private static final long STANDSTILL_MILLIS = 30_000;
 

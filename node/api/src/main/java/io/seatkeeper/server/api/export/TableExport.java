@@ -3,8 +3,7 @@ package io.seatkeeper.server.api.export;
 import io.seatkeeper.server.exchange.ApiResponse;
 
 /**
- * A file of rows that is written cell by cell and given away part by part, so that it never has to
- * be in memory as a whole.
+ * A table file that is written cell by cell and emitted in chunks, so it is never fully in memory.
  */
 public interface TableExport {
   /** The file's media type. */

@@ -1,6 +1,8 @@
 package io.seatkeeper.server.api.export;
 
-/** The rows of a table, which are read while it is on its way. */
+/**
+ * The rows of a table, read lazily during its download.
+ */
 public interface TableRows {
   /** What the table is written in. */
   TableExport format();

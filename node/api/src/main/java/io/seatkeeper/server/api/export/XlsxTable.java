@@ -13,8 +13,8 @@ import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 
 /**
- * A table for people with a spreadsheet program (.xlsx). Its cells say what they are, so that no
- * country's program takes a place for a date, a reference for a number, or an amount for a text.
+ * A table in .xlsx format for spreadsheet users. Cells are typed, so no locale mistakes a seat
+ * label for a date, a reference for a number, or an amount for text.
  */
 public final class XlsxTable implements TableExport {
   private static final String TIME_FORMAT = "yyyy-mm-dd hh:mm:ss";

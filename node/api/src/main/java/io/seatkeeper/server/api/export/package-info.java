@@ -1,4 +1,6 @@
-/** Tables as people download them: lists, CSV and spreadsheets. */
+/**
+ * Table downloads: lists, CSV and spreadsheets.
+ */
 @NullMarked
 package io.seatkeeper.server.api.export;
 

@@ -45,9 +45,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Books the order of one party, by the steps that a buyer takes. Its reference follows from who and
- * where they are, not how many, so a list that comes again books only what is missing. Not for
- * event loops.
+ * Books one party's order, using the same steps as a buyer. The order reference is derived from
+ * the party's identity and location but not its size, so importing a list again books only what is
+ * missing. Not for event loops.
  */
 final class GuestBooker {
   private static final long HOLD_MILLIS = 120_000;

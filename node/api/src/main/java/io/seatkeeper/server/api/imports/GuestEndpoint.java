@@ -42,7 +42,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Books the buyers and guests of a list into their places: all of them, unless a line has a fault.
+ * Imports a list of buyers and guests and books their seats. If any row has an error, nothing is
+ * booked.
  */
 final class GuestEndpoint {
   private static final String MAILS = "mails";
@@ -149,7 +150,7 @@ final class GuestEndpoint {
     report.requireNoFault();
     large.note(
         report::note,
-        "An order of this event is for " + most + " people at most, so these get several");
+        "An order for this event can have at most " + most + " people, so these are split into several orders");
     return all;
   }
 
@@ -157,7 +158,7 @@ final class GuestEndpoint {
     String said = SeatListQuery.given(exchange, LANGUAGE);
     String language = GuestListReader.languageIn(said);
     if (language.isEmpty() && !said.isEmpty()) {
-      throw Problem.of(ProblemCode.QUERY_INVALID, "Say en, de, fr, es or it.")
+      throw Problem.of(ProblemCode.QUERY_INVALID, "The language must be en, de, fr, es or it.")
           .about(LANGUAGE)
           .thrown();
     }
@@ -184,7 +185,7 @@ final class GuestEndpoint {
   /** Why so many people cannot have an object; empty when they can. */
   private static String faultOf(EventView event, int object, int people) {
     if (!event.forSale(object) || !event.blockReason(object).isEmpty()) {
-      return "This place is blocked, or not for sale. Free it first.";
+      return "This place is blocked or not for sale. Make it available first.";
     }
     if (event.venue().areaOf(object) >= 0) {
       int free =
@@ -192,15 +193,14 @@ final class GuestEndpoint {
               - event.areaHeld(object)
               - event.areaBooked(object);
       return people > free
-          ? "This area has room for " + free + " more, and the list has " + people + " up to here."
+          ? "This area has room for " + free + " more, and the list has " + people + " up to this row."
           : "";
     }
     return switch (event.statusCode(object)) {
       case EventView.FREE -> "";
       case EventView.HELD ->
-          "Somebody is choosing this place right now. Pause the sale, and try again in some"
-              + " minutes.";
-      default -> "This place is booked already. Choose another, or cancel that order.";
+          "Someone is holding this place right now. Pause the sale and try again in a few minutes.";
+      default -> "This place is already booked. Choose another, or cancel that order.";
     };
   }
 
@@ -235,10 +235,10 @@ final class GuestEndpoint {
       }
     }
     other.note(
-        report::note, "These orders are here for another number of people, and stay as they are");
-    cancelled.note(report::note, "These orders were cancelled here, and are not booked again");
+        report::note, "These orders already exist with a different number of people and were not changed");
+    cancelled.note(report::note, "These orders were cancelled here and are not booked again");
     refused.note(
-        report::note, "These orders were not booked; send the list again to see what they need");
+        report::note, "These orders were not booked; import the list again to see why");
   }
 
   @FunctionalInterface

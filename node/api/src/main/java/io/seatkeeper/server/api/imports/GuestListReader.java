@@ -42,7 +42,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads who has which places, from a guest list or from what another system exports. */
+/**
+ * Reads people and their seats from a guest list or another system's export.
+ */
 final class GuestListReader {
   static final String WHICH_SHOW = "show";
 
@@ -117,26 +119,25 @@ final class GuestListReader {
       throw ListImportReport.refusal(
           "",
           ImportError.Code.MISSING_FIELD,
-          "No line says which columns have the people and their places. Write headers such as Name,"
-              + " Mail, Section, Row and Seat above them.",
+          "No header row identifies the columns for people and seats. Add headers such as Name, Mail, Section, Row and Seat.",
           null);
     }
     if (list.lines().isEmpty()) {
       throw ListImportReport.refusal(
-          "", ImportError.Code.MISSING_FIELD, "The list has nothing below its headers.", null);
+          "", ImportError.Code.MISSING_FIELD, "The list has no rows below its headers.", null);
     }
     linesOf(show).forEach(this::take);
-    gone.note(report::note, "Left out, because they were cancelled");
-    empty.note(report::note, "Left out, because neither a person nor a place is in them");
-    unsure.note(report::note, "Booked like all others, though their status does not say paid");
-    inherited.note(report::note, "These lines name nobody, and belong to the line above");
+    gone.note(report::note, "Skipped because they were cancelled");
+    empty.note(report::note, "Skipped because they have neither a person nor a seat");
+    unsure.note(report::note, "Booked although their status is not paid");
+    inherited.note(report::note, "These rows have no name and were added to the row above");
     others.note(
-        report::note, "An order has the name and address of its first line, and not those of");
+        report::note, "Each order uses the name and address in its first row, so these were ignored");
     ExampleCollector types = new ExampleCollector();
     strangeTypes.forEach(type -> types.add(() -> ExampleCollector.cut(type)));
     types.note(
         report::note,
-        "The event does not have these ticket types there, so the first that it has was taken");
+        "The event does not offer these ticket types for those seats, so the first one offered was used");
     list.tellUnread(report);
     return List.copyOf(parties.values());
   }
@@ -159,7 +160,7 @@ final class GuestListReader {
       throw ListImportReport.whichOne(
           ListQuestion.Code.SHOW, WHICH_SHOW, shows.keySet(), list.lines());
     }
-    report.note("Only the lines of " + ExampleCollector.cut(show) + " were read.");
+    report.note("Only the rows for " + ExampleCollector.cut(show) + " were read.");
     return its;
   }
 
@@ -188,7 +189,7 @@ final class GuestListReader {
           row,
           "",
           ImportError.Code.MISSING_FIELD,
-          "This line names nobody. Write a name, or delete it.");
+          "This row has no name. Add a name or delete the row.");
       return;
     }
     if (!namesPerson) {
@@ -207,14 +208,14 @@ final class GuestListReader {
           row,
           mail,
           ImportError.Code.BAD_VALUE,
-          "Write one mail address, such as name@example.org, or none.");
+          "Enter a single email address, such as name@example.org, or leave it empty.");
     }
     if (name.length() > LONGEST_NAME || reference.length() > Limits.SHOP_REFERENCE_CHARACTERS) {
       fault(
           row,
           name,
           ImportError.Code.BAD_VALUE,
-          "A name has %d characters at most, and an order's number %d."
+          "A name can have at most %d characters, and an order number at most %d."
               .formatted(LONGEST_NAME, Limits.SHOP_REFERENCE_CHARACTERS));
     }
     String spoiled = CorruptedCellDetector.told(name, "name", false);
@@ -271,9 +272,8 @@ final class GuestListReader {
     if (objects.isEmpty()) {
       String unknown =
           named.isBlank()
-              ? "This line names no place. Write a seat or a standing area."
-              : "The hall has no such place, or several. Write section, row and seat as the hall"
-                  + " has them, such as "
+              ? "This row has no seat. Enter a seat or a standing area."
+              : "This matches no seat in the venue, or more than one. Enter section, row and seat as in the seating chart, such as "
                   + venue.drawn(0).label()
                   + ".";
       fault(
@@ -289,7 +289,7 @@ final class GuestListReader {
           row,
           named.strip(),
           ImportError.Code.UNCLEAR,
-          "This line is for %d people, and has seats for %d. Name each seat."
+          "This row is for %d people but has seats for %d. List each seat."
               .formatted(count, objects.size()));
     }
     for (int object : objects) {
@@ -309,7 +309,7 @@ final class GuestListReader {
             row,
             venue.object(object).label(),
             ImportError.Code.DUPLICATE_LABEL,
-            "Line " + first + " has this place, too.");
+            "Line " + first + " has the same seat.");
       }
     }
   }
@@ -331,7 +331,7 @@ final class GuestListReader {
           row,
           venue.object(object).label(),
           ImportError.Code.NO_PRICE,
-          "The category of this place has no price yet. Set one first: it is not charged.");
+          "This seat's category has no price yet. Set one first; it will not be charged.");
     } else if (!said.isEmpty() && !prices.isFree()) {
       strangeTypes.add(said);
     }

@@ -9,7 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * People of a list who get one order.
+ * The people in an imported list who share one order.
  *
  * @param line the first that has them
  * @param reference what the other system calls their order; empty for nothing

@@ -5,9 +5,11 @@ import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.ResponseSchema;
 import java.util.List;
 
-/** The results of importing lists. */
+/**
+ * The response bodies of list imports.
+ */
 public final class ListImportBodies {
-  static final String NOTES = "What was left out, guessed or not read.";
+  static final String NOTES = "Notes on anything that was skipped, guessed or not read.";
   static final String NOTE = "A sentence.";
 
   private ListImportBodies() {}
@@ -16,7 +18,7 @@ public final class ListImportBodies {
   @Json
   @ResponseSchema
   public record BroughtCodes(
-      @ApiDoc("How many the list has now.") int codes,
+      @ApiDoc("The number of codes now in the list.") int codes,
       @ApiDoc("How many of them have a holder's name.") int names,
       @ApiDoc(value = NOTES, each = NOTE) List<String> notes) {}
 
@@ -24,11 +26,11 @@ public final class ListImportBodies {
   @Json
   @ResponseSchema
   public record BroughtGuests(
-      @ApiDoc("Orders that were booked now; with `check`, that would be.") int orders,
-      @ApiDoc("The people for whom they have places.") int people,
-      @ApiDoc("Orders of the list that were here already.") int known,
-      @ApiDoc("Orders whose tickets now go out by mail; with `check`, would.") int mails,
-      @ApiDoc("Orders that could not be booked, because their places were taken meanwhile.")
+      @ApiDoc("Orders booked by this request; with `check`, orders that would be booked.") int orders,
+      @ApiDoc("The number of people in those orders.") int people,
+      @ApiDoc("Orders in the list that already existed.") int known,
+      @ApiDoc("Orders whose tickets are being emailed; with `check`, those that would be.") int mails,
+      @ApiDoc("Orders that could not be booked because their places were taken in the meantime.")
           int failed,
       @ApiDoc(value = NOTES, each = NOTE) List<String> notes) {}
 }

@@ -14,7 +14,9 @@ import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Collects a bounded number of errors, and the notes, of one list's import. */
+/**
+ * Collects the notes and a bounded number of errors from one list import.
+ */
 final class ListImportReport {
   private static final int MAX_FAULTS = 200;
 
@@ -47,9 +49,9 @@ final class ListImportReport {
     if (count > 0) {
       throw Problem.of(
               ProblemCode.LIST_FAULTY,
-              "Nothing of the list was taken. Its faults (%d%s) are listed with their lines: correct them, and send it again."
+              "Nothing was imported. The errors (%d%s) are listed by line. Correct them and send the list again."
                   .formatted(
-                      count, count > MAX_FAULTS ? ", the first " + MAX_FAULTS + " here" : ""))
+                      count, count > MAX_FAULTS ? ", first " + MAX_FAULTS + " shown" : ""))
           .with(faults)
           .thrown();
     }
@@ -75,7 +77,7 @@ final class ListImportReport {
     return refusal(
         "",
         ImportError.Code.UNCLEAR,
-        "Say which %s of the list is meant, as in %s=%s. It has %d."
+        "Specify which %s to import, as in %s=%s. The list has %d."
             .formatted(option, option, ExampleCollector.cut(offered.getFirst()), names.size()),
         new ListQuestion(
             code,

@@ -39,7 +39,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the codes that members have already, with what the lines say of each. */
+/**
+ * Reads members' existing codes, and the details of each, from the rows of a list.
+ */
 final class MemberCodeReader {
   static final int MAX_CODES = 50_000;
 
@@ -107,7 +109,7 @@ final class MemberCodeReader {
     if (list.has(CODE)) {
       list.leave(MEMBER);
     } else if (list.has(MEMBER)) {
-      report.note("The column \"" + list.header(MEMBER) + "\" has the codes.");
+      report.note("The column \"" + list.header(MEMBER) + "\" was used for the codes.");
     }
     for (SheetRow row : lines) {
       String code =
@@ -126,7 +128,7 @@ final class MemberCodeReader {
     report.requireNoFault();
     if (codes.isEmpty()) {
       throw ListImportReport.refusal(
-          "", ImportError.Code.MISSING_FIELD, "No line of the list has a code.", null);
+          "", ImportError.Code.MISSING_FIELD, "No row in the list has a code.", null);
     }
     tell();
     used.forEach(this::spellAsOrdersDo);
@@ -151,8 +153,7 @@ final class MemberCodeReader {
       throw ListImportReport.refusal(
           "line " + lines.getFirst().number(),
           ImportError.Code.MISSING_FIELD,
-          "No line says which column has the codes. Write headers such as Code, Name, Uses and"
-              + " Until above them.",
+          "No header row identifies the column with the codes. Add headers such as Code, Name, Uses and Until.",
           null);
     }
     boolean haveDigits =
@@ -160,7 +161,7 @@ final class MemberCodeReader {
     List<SheetRow> below = lines.stream().dropWhile(row -> haveDigits && !hasDigit(row)).toList();
     SheetRow first = below.getFirst();
     report.note(
-        "The list has no header Code: each line is one, from line %d (%s) on."
+        "The list has no Code header, so each row was read as a code, starting at line %d (%s)."
             .formatted(first.number(), ExampleCollector.cut(first.cell(first.width() - 1))));
     return below;
   }
@@ -176,16 +177,15 @@ final class MemberCodeReader {
       return spoiled;
     }
     if (SHORTENED.matcher(code).matches()) {
-      return "The spreadsheet has shortened this number. Format the column as text, and write it"
-          + " again.";
+      return "The spreadsheet has shortened this number. Format the column as text and enter it again.";
     }
     if (code.length() > SaleRequests.CODE
         || EventPromoCodes.plain(code).length() < SaleRequests.LEAST_CODE) {
-      return "A code has %d to %d characters, without blanks and dashes."
+      return "A code must have %d to %d characters, not counting spaces and hyphens."
           .formatted(SaleRequests.LEAST_CODE, SaleRequests.CODE);
     }
     String where = elsewhere.apply(code);
-    return where == null ? null : "The event has this code already, " + where + ".";
+    return where == null ? null : "The event already has this code, " + where + ".";
   }
 
   private void take(SheetRow row, String code) {
@@ -197,7 +197,7 @@ final class MemberCodeReader {
       throw ListImportReport.refusal(
           "",
           ImportError.Code.TOO_LARGE,
-          "A list has " + MAX_CODES + " codes at most. Make two lists of it.",
+          "A list can have at most " + MAX_CODES + " codes. Split it into two lists.",
           null);
     }
     String name = list.name(row);
@@ -206,7 +206,7 @@ final class MemberCodeReader {
           row.number(),
           name,
           ImportError.Code.BAD_VALUE,
-          "A name has " + CodeHolderStore.LONGEST_NAME + " characters at most.");
+          "A name can have at most " + CodeHolderStore.LONGEST_NAME + " characters.");
     } else if (before == null && !name.isEmpty()) {
       names.put(code, name);
     } else if (own.equals(before)) {
@@ -217,9 +217,8 @@ final class MemberCodeReader {
           code,
           ImportError.Code.DUPLICATE_LABEL,
           (before.code().equals(code)
-                  ? "Line %d has %s too, with other uses or dates. Keep one of them."
-                  : "Line %d has %s, which is the same without capitals, blanks and dashes. Add a"
-                      + " letter or zeros to one of them.")
+                  ? "Line %d also has %s, with different uses or dates. Keep only one of them."
+                  : "Line %d has %s, which is the same when case, spaces and hyphens are ignored. Add a letter or zeros to one of them.")
               .formatted(firstLines.get(plain), before.code()));
     }
   }
@@ -232,7 +231,7 @@ final class MemberCodeReader {
     Instant until = time(row, UNTIL);
     if (from != null && until != null && !until.isAfter(from)) {
       report.fault(
-          row.number(), "", ImportError.Code.BAD_VALUE, "The code would end before it begins.");
+          row.number(), "", ImportError.Code.BAD_VALUE, "The code's end time must be after its start time.");
     } else if (until != null && until.isBefore(time.instant())) {
       over.add(() -> "line " + row.number());
     }
@@ -254,14 +253,14 @@ final class MemberCodeReader {
   }
 
   private void tell() {
-    without.note(report::note, "Left out, because no code is in them");
-    repeated.note(report::note, "These codes stand twice, and count once");
-    over.note(report::note, "These codes have ended already");
+    without.note(report::note, "Skipped because they have no code");
+    repeated.note(report::note, "These codes are duplicates and count only once");
+    over.note(report::note, "These codes have already expired");
     if (list.has(FROM) || list.has(UNTIL)) {
       report.note(
-          "Days and times count in the time zone "
+          "Dates and times are in the time zone "
               + zone.getId()
-              + ". A code is valid on its last day.");
+              + ". A code is still valid on its last day.");
     }
     if (list.hasHeaders()) {
       list.tellUnread(report);

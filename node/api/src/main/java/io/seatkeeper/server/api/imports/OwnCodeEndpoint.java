@@ -32,7 +32,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 
-/** Takes the codes of a list from a spreadsheet, in place of those that it had. */
+/**
+ * Imports the codes of a promo code list from a spreadsheet, replacing its existing codes.
+ */
 final class OwnCodeEndpoint {
   /** What fits into one entry of the log, as nodes are usually set. */
   private static final int MAX_KEPT_BYTES = 1_000_000;
@@ -101,8 +103,7 @@ final class OwnCodeEndpoint {
     if (!list.isOwn()) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
-              "The codes of this list were made here, and stay. For your own, make a list with 0"
-                  + " codes.")
+              "The codes of this list were generated and cannot be replaced. To import your own, create a list with 0 codes.")
           .about("list")
           .thrown();
     }
@@ -121,7 +122,7 @@ final class OwnCodeEndpoint {
       throw ListImportReport.refusal(
           "",
           ImportError.Code.TOO_LARGE,
-          "The codes and their dates have more than 1 MB together. Make two lists of them.",
+          "The codes and their dates exceed 1 MB in total. Split them into two lists.",
           null);
     }
     return read;

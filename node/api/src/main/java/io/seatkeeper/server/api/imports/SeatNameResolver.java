@@ -14,7 +14,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Resolves the seats that a row's cells name, however another system wrote them. */
+/**
+ * Resolves the seats named in a row's cells, in whichever format another system wrote them.
+ */
 final class SeatNameResolver {
   private static final Pattern BETWEEN = Pattern.compile(" ?[,;/+&] ?| (?:and|und|et|y|e) ");
   private static final int NONE = -1;

@@ -100,8 +100,7 @@ final class UploadedList {
         throw ListImportReport.refusal(
             "",
             ImportError.Code.UNKNOWN_FORMAT,
-            "This is a document, a picture or JSON, and no table. Bring the list as .xlsx, .ods or"
-                + " CSV.",
+            "This file is a document, a picture or JSON, not a table. Send the list as .xlsx, .ods or CSV.",
             null);
       }
       return TableFile.read(bytes, SeatListQuery.encoding(exchange), _ -> RowInspector.NONE);
@@ -226,7 +225,7 @@ final class UploadedList {
           row.number(),
           cell,
           ImportError.Code.BAD_VALUE,
-          "Under %s write a whole number from 1 to %d, or nothing."
+          "In column %s, enter a whole number from 1 to %d, or leave it empty."
               .formatted(header(column), most));
     }
     return null;

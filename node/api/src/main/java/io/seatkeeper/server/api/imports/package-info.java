@@ -1,4 +1,6 @@
-/** Lists that a house brings from elsewhere: the codes of its members, its buyers and guests. */
+/**
+ * Imports of an organiser's existing lists: members' codes, buyers and guests.
+ */
 @NullMarked
 package io.seatkeeper.server.api.imports;
 

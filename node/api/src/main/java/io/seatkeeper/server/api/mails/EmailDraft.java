@@ -6,7 +6,7 @@ import io.vertx.core.buffer.Buffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The text of an email while it is composed.
+ * The text of an email being composed.
  *
  * @param paper a PDF that goes with them; null for none
  * @param told what they say of the order; null for nothing new

@@ -23,7 +23,9 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.Map;
 
-/** Reminds buyers some hours before their show, where the organiser wants that. */
+/**
+ * Sends buyers a reminder some hours before their event, if the organiser has enabled it.
+ */
 public final class EventReminders {
   private static final String KIND = "rules";
   private static final String KEY = "reminder";

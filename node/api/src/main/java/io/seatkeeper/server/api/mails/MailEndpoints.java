@@ -26,7 +26,9 @@ import io.seatkeeper.server.ticketing.ticket.TicketEligibility;
 import io.vertx.core.http.HttpMethod;
 import java.util.List;
 
-/** Mails to buyers that the organiser asks for. */
+/**
+ * Endpoints for emails to buyers that the organiser requests.
+ */
 public final class MailEndpoints {
   private static final String REMINDER = "/v1/mails/reminder";
   private static final String SHOW_REMINDER = "/v1/events/{event}/mails/reminder";
@@ -84,7 +86,7 @@ public final class MailEndpoints {
     if (!service.write(found, kind, leastNumber(metadata, kind))) {
       throw Problem.of(
               ProblemCode.MAIL_NOT_POSSIBLE,
-              "Nobody has said a mail address for order %s. Add one first."
+              "Order %s has no email address. Add one first."
                   .formatted(found.order().reference()))
           .thrown();
     }

@@ -2,7 +2,9 @@ package io.seatkeeper.server.api.mails;
 
 import io.seatkeeper.server.metrics.MetricRegistry;
 
-/** Metrics of the emails to buyers. */
+/**
+ * Metrics for emails to buyers.
+ */
 final class MailMetrics {
   private MailMetrics() {}
 

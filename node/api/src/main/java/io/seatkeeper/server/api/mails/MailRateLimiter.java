@@ -11,8 +11,9 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Counts the mails that anybody can cause, without the secret key: to one address, and about one
- * order. The node that sends keeps them in memory; when it begins, buyers' notes tell of most.
+ * Rate limits, per address and per order, for emails that can be triggered without the secret key.
+ * The sending node counts in memory; when it takes over, it recovers most counts from the buyers'
+ * records.
  */
 final class MailRateLimiter {
   /** Far more than somebody needs who orders for several groups. */

@@ -29,8 +29,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * Emails buyers the links to all their orders on request. Whoever asks is answered before anybody
- * looks whether there is such a buyer: so no answer tells, and none comes sooner.
+ * Emails buyers the links to all their orders on request. The response is sent before the buyer is
+ * looked up, so neither its content nor its timing reveals whether the buyer exists.
  */
 public final class OrderLinkRecovery {
   /** An address gets no second mail in that time, however often somebody asks. */

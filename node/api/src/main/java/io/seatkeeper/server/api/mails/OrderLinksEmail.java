@@ -16,8 +16,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the mail with the links to all orders of an address. Anybody can ask for it, and anybody
- * can have typed the address: so it has nothing else that somebody typed.
+ * Composes the email with links to all orders of an address. Anyone can request it, and anyone
+ * could have entered the address, so it contains no other user input.
  */
 public final class OrderLinksEmail {
   private final OrderLinkRecovery lost;

@@ -13,7 +13,10 @@ import java.time.Instant;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The one rule for which mail an order calls for, by its history and what its buyer was told. */
+/**
+ * The single rule that decides which email an order needs, from its history and what its buyer has
+ * already been sent.
+ */
 final class OrderNotificationRule {
   private OrderNotificationRule() {}
 

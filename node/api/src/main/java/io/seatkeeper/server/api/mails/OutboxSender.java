@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends queued emails to the mail server. What that does not take waits, for longer each time, and
- * holds up no other. Only what it took, or refused for good, ends to wait.
+ * Sends queued emails to the mail server. Retries failed emails with backoff, without blocking
+ * others. An email leaves the queue only when the server accepts or permanently rejects it.
  */
 public final class OutboxSender implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(OutboxSender.class);
@@ -206,10 +206,10 @@ public final class OutboxSender implements AutoCloseable {
               } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
               } catch (ShardException | ProblemException e) {
-                LOG.debug("A mail waits: {}", e.getMessage());
+                LOG.debug("Could not send an email; will retry: {}", e.getMessage());
               } catch (RuntimeException e) {
                 // Without its text, which may have an address in it.
-                LOG.warn("A mail waits: {}", e.getClass().getSimpleName());
+                LOG.warn("Could not send an email; will retry: {}", e.getClass().getSimpleName());
               } finally {
                 rests.put(name, after);
                 busyOrders.remove(orderOf(mail));
@@ -248,7 +248,7 @@ public final class OutboxSender implements AutoCloseable {
       }
       case AWAY -> pause(answer.reason());
       case LATER -> {
-        LOG.info("The mail server refuses a mail for now: {}", withoutAddress(answer.reason()));
+        LOG.info("The mail server temporarily rejected an email; will retry: {}", withoutAddress(answer.reason()));
         mailOutbox.putOff(mail, answer.reason());
         return before.afterRefusal(time.nanos());
       }
@@ -260,7 +260,7 @@ public final class OutboxSender implements AutoCloseable {
     if (all.isOver(time.nanos())) {
       all = all.next(time.nanos());
       LOG.warn(
-          "The mail server takes no mail, which waits for {} s: {}",
+          "The mail server is not accepting email; will retry in {} s: {}",
           all.pause.toSeconds(),
           withoutAddress(reason));
     }

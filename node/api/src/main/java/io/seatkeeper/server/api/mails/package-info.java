@@ -1,4 +1,6 @@
-/** Mails to buyers. */
+/**
+ * Emails to buyers.
+ */
 @NullMarked
 package io.seatkeeper.server.api.mails;
 

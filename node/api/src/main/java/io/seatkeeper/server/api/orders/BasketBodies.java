@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Baskets as the API takes and shows them. */
+/**
+ * The request and response bodies of baskets.
+ */
 public final class BasketBodies {
   private BasketBodies() {}
 
@@ -19,12 +21,11 @@ public final class BasketBodies {
   @Json
   @ApiDoc
   public record NewBasket(
-      @ApiDoc("The hold token that holds what is ordered.")
+      @ApiDoc("The hold token that holds the places to order.")
           @FieldLimits(least = 1, most = Requests.TOKEN)
           String holdToken,
       @ApiDoc(
-              "What is ordered; all that the token holds, as tickets of the first type, when left"
-                  + " out.")
+              "The tickets to order; defaults to everything that the token holds, with the first ticket type.")
           @FieldLimits(least = 1, most = 100)
           @Nullable List<BasketTicket> items,
       @ApiDoc(OrderBodies.PAY_MILLIS) @FieldLimits(least = 1000, most = Limits.LONGEST_HOLD_MILLIS)
@@ -41,9 +42,9 @@ public final class BasketBodies {
   public record BasketTicket(
       @ApiDoc("The event's key.") @FieldLimits(least = 1, most = 129) String event,
       @ApiDoc("The object's label.") @FieldLimits(least = 1, most = Requests.LABEL) String label,
-      @ApiDoc("How many people, in areas; 1 when left out.") @FieldLimits(least = 1)
+      @ApiDoc("For areas, the number of places; defaults to 1.") @FieldLimits(least = 1)
           @Nullable Integer quantity,
-      @ApiDoc("The ticket type's key; the event's first when left out.")
+      @ApiDoc("The ticket type's key; defaults to the event's first type.")
           @FieldLimits(least = 1, most = 64)
           @Nullable String ticketType) {}
 
@@ -56,7 +57,7 @@ public final class BasketBodies {
   @Json
   @ApiDoc
   public record BasketPayment(
-      @ApiDoc("Your own reference of the payment.")
+      @ApiDoc("Your own reference for the payment.")
           @FieldLimits(least = 1, most = OrderBodies.PAYMENT)
           String payment) {}
 
@@ -64,7 +65,7 @@ public final class BasketBodies {
   @Json
   @ApiDoc
   public record BasketRefund(
-      @ApiDoc("Your own reference of the refund.")
+      @ApiDoc("Your own reference for the refund.")
           @FieldLimits(least = 1, most = OrderBodies.PAYMENT)
           String refund) {}
 
@@ -72,14 +73,14 @@ public final class BasketBodies {
   @Json
   @ResponseSchema
   public record Basket(
-      @ApiDoc("Its name.") String basket,
-      @ApiDoc("The state of its orders that cost something, or mixed where they differ.")
+      @ApiDoc("The basket's name.") String basket,
+      @ApiDoc("The state of its orders that are not free, or mixed if they differ.")
           String state,
-      @ApiDoc("What all of them cost, in minor units.") long total,
-      @ApiDoc("ISO 4217; empty when all is free.") String currency,
-      @ApiDoc("Digits behind the point of an amount.") int currencyDigits,
-      @ApiDoc("Until its first order ends if it is not paid; 0 once one is not open.")
+      @ApiDoc("The total of all its orders, in minor units.") long total,
+      @ApiDoc("ISO 4217; empty if all tickets are free.") String currency,
+      @ApiDoc("The currency's number of decimal places.") int currencyDigits,
+      @ApiDoc("Time until its first order expires if unpaid; 0 once any order is no longer open.")
           long remainingMillis,
-      @ApiDoc("What is to be returned now, in minor units.") long refundDue,
-      @ApiDoc("One for each placement group.") List<Order> orders) {}
+      @ApiDoc("The refund currently due, in minor units.") long refundDue,
+      @ApiDoc("One order per placement group.") List<Order> orders) {}
 }

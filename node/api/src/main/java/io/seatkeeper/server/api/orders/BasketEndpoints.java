@@ -42,7 +42,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** One basket over several shows, for shops that take the money themselves. */
+/**
+ * Endpoints for a basket that spans several events, for shops that process payments themselves.
+ */
 final class BasketEndpoints {
   private static final JsonBody<NewBasket> NEW = JsonBody.of(NewBasket.class);
   private static final String ONE = "/v1/baskets/{basket}";
@@ -124,7 +126,7 @@ final class BasketEndpoints {
     if (orders.isEmpty()) {
       throw Problem.of(
               ProblemCode.BASKET_UNKNOWN,
-              "There is no such basket. Take its name from the answer that opened it.")
+              "There is no such basket. Use the name from the response that created it.")
           .thrown();
     }
     return orders;

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Applies the operations of an order to each order of a basket. The only rule of its own is that a
- * basket is booked as a whole or not at all.
+ * Applies order operations to each order in a basket. Its only additional rule is that a basket is
+ * booked entirely or not at all.
  */
 final class BasketOperations {
   private final OrderService orderService;

@@ -21,9 +21,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Baskets: orders in several logs that are booked together or not at all. Nothing is kept of a
- * basket but its name in its orders, and each step follows from where they stand: whoever asks
- * again, at any node, finishes what a node that died has begun.
+ * Manages baskets: orders in several logs that are booked together or not at all. A basket is
+ * stored only as a name in its orders, and each step follows from their states, so a retry on any
+ * node completes what a failed node started.
  */
 final class BasketService {
   private static final Pattern NAME = Pattern.compile("bsk_[0-9a-f]{32}");

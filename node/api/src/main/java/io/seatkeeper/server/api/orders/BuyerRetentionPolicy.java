@@ -21,8 +21,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The retention period of buyers' personal data: some days after their show, which the organiser
- * chooses.
+ * The retention period of buyers' personal data: a number of days after their event, chosen by the
+ * organiser.
  */
 public final class BuyerRetentionPolicy {
   /** Who has not bought is forgotten soon. */

@@ -8,7 +8,9 @@ import io.seatkeeper.server.json.ResponseSchema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Corrections of orders as the API takes and shows them. */
+/**
+ * The request and response bodies of order corrections.
+ */
 public final class CorrectionBodies {
   static final long MAX_MONEY = 1_000_000_000_000L;
 
@@ -18,39 +20,36 @@ public final class CorrectionBodies {
   @Json
   @ResponseSchema
   public record OtherDate(
-      @ApiDoc("Its key.") String event,
-      @ApiDoc("What it is called.") String name,
-      @ApiDoc(value = "When it begins, where somebody said so.", format = "date-time")
+      @ApiDoc("The event's key.") String event,
+      @ApiDoc("The event's name.") String name,
+      @ApiDoc(value = "The start time, if set.", format = "date-time")
           @Nullable String startsAt,
-      @ApiDoc("The venue's.") @Nullable String timeZone,
+      @ApiDoc("The venue's time zone.") @Nullable String timeZone,
       @ApiDoc(
-              "Why the order cannot have places there: over, called-off, other-group, stopped,"
-                  + " other-currency, or was-free (the order cost nothing, and tickets there do)."
-                  + " Missing where it can.")
+              "Why the order cannot be moved to this event: over, called-off, other-group, stopped, other-currency, or was-free (the order was free, but this event is not). Absent if it can be moved.")
           @Nullable String hindrance) {}
 
   /** All such events, by the time when they begin. */
   @Json
   @ResponseSchema
-  public record OtherDateList(@ApiDoc("By the time when they begin.") List<OtherDate> items) {}
+  public record OtherDateList(@ApiDoc("The events, sorted by start time.") List<OtherDate> items) {}
 
   /** A change of a part of a paid order. */
   @Json
   @ApiDoc
   public record Correction(
       @ApiDoc(
-              "How often the order was changed before, as its document says: whoever has not seen"
-                  + " the last change is refused. Left out: it does not matter.")
+              "The order's current number of corrections. The request is rejected if the order has changed since. Omit it to skip this check.")
           @FieldLimits(most = 50)
           @Nullable Integer corrections,
-      @ApiDoc("Places that it gives back.") @FieldLimits(least = 1, most = 100)
+      @ApiDoc("The places to return.") @FieldLimits(least = 1, most = 100)
           @Nullable List<ReturnedPlace> returned,
-      @ApiDoc("Places that it gets.") @FieldLimits(least = 1, most = 100)
+      @ApiDoc("The places to add.") @FieldLimits(least = 1, most = 100)
           @Nullable List<TakenPlace> taken,
-      @ApiDoc("How much of the price of the places given back is kept, in minor units.")
+      @ApiDoc("The amount to retain from the price of the returned places, in minor units.")
           @FieldLimits(most = MAX_MONEY)
           @Nullable Long kept,
-      @ApiDoc("By how much the order costs less besides, in minor units.")
+      @ApiDoc("An additional reduction of the order total, in minor units.")
           @FieldLimits(most = MAX_MONEY)
           @Nullable Long allowance) {}
 
@@ -59,11 +58,11 @@ public final class CorrectionBodies {
   @ApiDoc
   public record ReturnedPlace(
       @ApiDoc("The object's label.") @FieldLimits(least = 1, most = Requests.LABEL) String label,
-      @ApiDoc("The event's key; that of the path when left out.") @FieldLimits(least = 1, most = 64)
+      @ApiDoc("The event's key; defaults to the event in the path.") @FieldLimits(least = 1, most = 64)
           @Nullable String event,
-      @ApiDoc("How many people, in areas; 1 when left out.") @FieldLimits(least = 1)
+      @ApiDoc("For areas, the number of places; defaults to 1.") @FieldLimits(least = 1)
           @Nullable Integer quantity,
-      @ApiDoc("The ticket type's key; tickets of any type when left out.")
+      @ApiDoc("The ticket type's key; defaults to tickets of any type.")
           @FieldLimits(least = 1, most = 64)
           @Nullable String ticketType) {}
 
@@ -72,17 +71,16 @@ public final class CorrectionBodies {
   @ApiDoc
   public record TakenPlace(
       @ApiDoc("The object's label.") @FieldLimits(least = 1, most = Requests.LABEL) String label,
-      @ApiDoc("The event's key, of the same placement group; that of the path when left out.")
+      @ApiDoc("The key of an event in the same placement group; defaults to the event in the path.")
           @FieldLimits(least = 1, most = 64)
           @Nullable String event,
-      @ApiDoc("How many people, in areas; 1 when left out.") @FieldLimits(least = 1)
+      @ApiDoc("For areas, the number of places; defaults to 1.") @FieldLimits(least = 1)
           @Nullable Integer quantity,
-      @ApiDoc("The ticket type's key; the event's first when left out.")
+      @ApiDoc("The ticket type's key; defaults to the event's first type.")
           @FieldLimits(least = 1, most = 64)
           @Nullable String ticketType,
       @ApiDoc(
-              "The price of one ticket with all fees, in minor units; what the event asks now when"
-                  + " left out.")
+              "The price of one ticket including all fees, in minor units; defaults to the event's current price.")
           @FieldLimits(most = MAX_MONEY)
           @Nullable Long price) {}
 }

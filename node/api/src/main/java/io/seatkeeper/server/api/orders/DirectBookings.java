@@ -19,8 +19,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Places that a shop's server, or a clerk, has booked under a text of its own, without an order:
- * the event knows which they are, and its trail since when. Not for event loops.
+ * Places that a shop's server or a clerk booked under their own reference, without an order. The
+ * event records which places they are, and its audit log records when they were booked. Not for
+ * event loops.
  */
 public record DirectBookings(EventAuditLog trail) {
   private static final int PAGE = 1000;

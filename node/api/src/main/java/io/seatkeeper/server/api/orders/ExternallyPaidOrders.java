@@ -5,8 +5,8 @@ import io.seatkeeper.core.state.OrderView;
 import java.util.List;
 
 /**
- * Orders of guests, and of buyers who have paid in another system. They cost nothing here, so no
- * money is counted twice and none is returned that never came.
+ * Orders for guests, and for buyers who paid in another system. They are free here, so no revenue
+ * is counted twice and no money is refunded that was never received.
  */
 public final class ExternallyPaidOrders {
   /** No organiser's code has so short a name. */

@@ -11,20 +11,18 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Orders as the API takes and shows them. */
+/**
+ * The request and response bodies of orders.
+ */
 public final class OrderBodies {
   static final int KEY = 64;
   static final int PAYMENT = 128;
   static final String REFERENCE =
-      "Your own name for it, such as the number of your cart. No personal data: the log keeps it"
-          + " for ever. With a secret key only.";
+      "Your own reference, such as your cart number. Do not include personal data: the log keeps it permanently. Secret key only.";
   static final String METADATA =
-      "Texts of your own under names of 1 to 40 ASCII letters, digits, dots, _ and -: 2,048"
-          + " characters in all, written as JSON. No personal data: the log keeps it for ever. With"
-          + " a secret key only.";
+      "Your own key-value strings. Keys are 1 to 40 ASCII letters, digits, dots, _ and -. At most 2,048 characters in total, as JSON. Do not include personal data: the log keeps it permanently. Secret key only.";
   static final String PAY_MILLIS =
-      "How long it may be paid, at most the event's maxHoldMillis; ten minutes when left out. With"
-          + " a secret key only.";
+      "The time allowed for payment, at most the event's maxHoldMillis; defaults to ten minutes. Secret key only.";
 
   private OrderBodies() {}
 
@@ -40,10 +38,10 @@ public final class OrderBodies {
   @Json
   @ResponseSchema
   public record Order(
-      @ApiDoc("The reference, for people: XXXX-XXXX.") String order,
-      @ApiDoc("The key of the first of its events.") String event,
-      @ApiDoc("What people read.") String eventName,
-      @ApiDoc("Where it stands.")
+      @ApiDoc("The human-readable order reference: XXXX-XXXX.") String order,
+      @ApiDoc("The key of the order's first event.") String event,
+      @ApiDoc("The display name.") String eventName,
+      @ApiDoc("The order's state.")
           @FieldLimits(
               words = {
                 "open",
@@ -57,52 +55,49 @@ public final class OrderBodies {
                 "refunded"
               })
           String state,
-      @ApiDoc("Its tickets.") List<Line> lines,
+      @ApiDoc("The order's tickets.") List<Line> lines,
       @ApiDoc("Booking fee for the order, in minor units.") long orderFee,
-      @ApiDoc("What it costs, in minor units.") long total,
-      @ApiDoc("ISO 4217; empty when all is free.") String currency,
-      @ApiDoc("Digits behind the point of an amount.") int currencyDigits,
-      @ApiDoc("Until it ends if it is not paid; 0 once it is not open.") long remainingMillis,
-      @ApiDoc(value = "For display.", format = "date-time") String openedAt,
-      @ApiDoc(value = "When it came into its state, for display.", format = "date-time")
+      @ApiDoc("The order total, in minor units.") long total,
+      @ApiDoc("ISO 4217; empty if all tickets are free.") String currency,
+      @ApiDoc("The currency's number of decimal places.") int currencyDigits,
+      @ApiDoc("Time until the order expires if unpaid; 0 once it is no longer open.") long remainingMillis,
+      @ApiDoc(value = "When the order was opened, for display.", format = "date-time") String openedAt,
+      @ApiDoc(value = "When the order entered its current state, for display.", format = "date-time")
           String changedAt,
-      @ApiDoc("What is to be returned now, in minor units: also of a second payment.")
+      @ApiDoc("The refund currently due, in minor units, including any duplicate payment.")
           long refundDue,
-      @ApiDoc("What was returned, in minor units.") long refunded,
-      @ApiDoc("Shows the order to who has it; empty for the role reader.") String key,
-      @ApiDoc("The order's page, with the key, but for the role reader.") String link,
+      @ApiDoc("The amount refunded, in minor units.") long refunded,
+      @ApiDoc("The order key, which grants access to the order; empty for the reader role.") String key,
+      @ApiDoc("The order's page. Includes the key, except for the reader role.") String link,
       @ApiDoc(
-              "The order's page as a link that works anywhere: link, where buyers open the pages"
-                  + " (mail.pages of the configuration), else at the origin that was asked.")
+              "The absolute URL of the order's page: link, resolved against the address of the buyers' pages (mail.pages in the configuration), or otherwise against the request's origin.")
           String url,
-      @ApiDoc("The provider's reference, or the shop's own; with the secret key only.")
+      @ApiDoc("The provider's or the shop's own payment reference. Secret key only.")
           @Nullable String payment,
-      @ApiDoc("The reference of the refund that settled it; with the secret key only.")
+      @ApiDoc("The reference of the refund that settled the order. Secret key only.")
           @Nullable String refund,
-      @ApiDoc("The payments of which something is to be returned; with the secret key only.")
+      @ApiDoc("The payments with a refund due. Secret key only.")
           @Nullable List<DuePayment> paymentsDue,
-      @ApiDoc("Everything that was returned; with the secret key only.")
+      @ApiDoc("All refunds made. Secret key only.")
           @Nullable List<Refund> refunds,
-      @ApiDoc("The buyer's pseudonym; with the secret key only.") @Nullable String buyer,
-      @ApiDoc("Under which the provider is asked; with the secret key only.")
+      @ApiDoc("The buyer's pseudonym. Secret key only.") @Nullable String buyer,
+      @ApiDoc("The idempotency id used in requests to the payment provider. Secret key only.")
           @Nullable String idempotencyId,
       @Nullable AwaitedPayment awaited,
       @ApiDoc(
-              "Only in answers to a payment that the buyer must approve: the secret for the"
-                  + " provider's script.")
+              "The secret for the provider's script. Only in responses to a payment that the buyer must approve.")
           @Nullable String approval,
       @Nullable Corrected corrected,
       @ApiDoc(
-              "The references of refunds that came back from the buyer's bank; absent when there"
-                  + " are none. Secret key only.")
+              "The references of refunds that the buyer's bank sent back; absent if there are none. Secret key only.")
           @Nullable List<String> failedRefunds,
-      @ApiDoc("The code that it was opened with; absent for none, and for the role reader.")
+      @ApiDoc("The promo code used for the order; absent if there is none, and for the reader role.")
           @Nullable String code,
-      @ApiDoc("How much less it cost by the code, in minor units.") @Nullable Long saved,
-      @ApiDoc("The shop's own name for it; with the secret key only.") @Nullable String reference,
-      @ApiDoc("What else the shop said of it; with the secret key only.")
+      @ApiDoc("The discount from the promo code, in minor units.") @Nullable Long saved,
+      @ApiDoc("The shop's own reference. Secret key only.") @Nullable String reference,
+      @ApiDoc("The shop's own metadata. Secret key only.")
           @Nullable Map<String, String> metadata,
-      @ApiDoc("The basket that it was opened in; with the secret key only.")
+      @ApiDoc("The basket that the order belongs to. Secret key only.")
           @Nullable String basket,
       @Nullable PaymentLine paymentLine) {
     /** The same for who pays it now and has to approve that. */
@@ -156,21 +151,20 @@ public final class OrderBodies {
   /** The payments that come before an order's own, where so many pay at once that they wait. */
   @Json
   @ResponseSchema(
-      "The payments that come before the order's own, where so many people pay at once that they"
-          + " wait. The places stay kept meanwhile.")
+      "The order's position in the payment queue, when so many buyers pay at once that payments must wait. Its places stay reserved in the meantime.")
   public record PaymentLine(
-      @ApiDoc("How many they are.") int ahead,
-      @ApiDoc("About how long they take.") long waitSeconds,
-      @ApiDoc("Whether the order lasts until then: otherwise a payment is refused now.")
+      @ApiDoc("The number of payments ahead.") int ahead,
+      @ApiDoc("The estimated wait.") long waitSeconds,
+      @ApiDoc("Whether the order will still be open by then. If not, a payment is rejected immediately.")
           boolean inTime) {}
 
   /** Money that is to come until a time: by bank transfer, or at the counter. */
   @Json
   @ResponseSchema
   public record AwaitedPayment(
-      @ApiDoc("How it is to be paid.") @FieldLimits(words = {"transfer", "counter"}) String way,
+      @ApiDoc("The payment method.") @FieldLimits(words = {"transfer", "counter"}) String way,
       @ApiDoc(
-              value = "When the time to pay is over: the places are sold to others then.",
+              value = "The payment deadline, after which the places are released for sale.",
               format = "date-time")
           String until) {}
 
@@ -178,15 +172,15 @@ public final class OrderBodies {
   @Json
   @ResponseSchema
   public record DuePayment(
-      @ApiDoc("Its reference.") String payment,
-      @ApiDoc("What is to be returned of it, in minor units.") long amount) {}
+      @ApiDoc("The reference.") String payment,
+      @ApiDoc("The refund due on this payment, in minor units.") long amount) {}
 
   /** Money that was returned, and of which payment. */
   @Json
   @ResponseSchema(as = "OrderRefund")
   public record Refund(
-      @ApiDoc("Its reference.") String refund,
-      @ApiDoc("Of which payment.") String payment,
+      @ApiDoc("The reference.") String refund,
+      @ApiDoc("The refunded payment.") String payment,
       @ApiDoc("In minor units.") long amount) {}
 
   /** Tickets of an order that cost the same; empty names are those of events that are gone. */
@@ -196,61 +190,56 @@ public final class OrderBodies {
       @ApiDoc("The event's key.") String event,
       @ApiDoc("The object's label.") String label,
       @ApiDoc(
-              "The label that people read: the object's own, unless the drawing has another for"
-                  + " buyers.")
+              "The display label: the object's own label, unless the drawing defines another for buyers.")
           String displayedLabel,
-      @ApiDoc("What the object is: seat, table, booth or area.") String kind,
-      @ApiDoc("What people call the object's section; empty where there is none.") String section,
-      @ApiDoc("What people call a seat's row; empty where there is none.") String row,
-      @ApiDoc("Tickets.") int quantity,
+      @ApiDoc("The kind of object: seat, table, booth or area.") String kind,
+      @ApiDoc("The display name of the object's section; empty if there is none.") String section,
+      @ApiDoc("The display name of the seat's row; empty if there is none.") String row,
+      @ApiDoc("The number of tickets.") int quantity,
       @ApiDoc("The category's key.") String category,
-      @ApiDoc("What people read.") String categoryName,
-      @ApiDoc("The ticket type's key; empty in a free event.") String ticketType,
-      @ApiDoc("What people read.") String ticketTypeName,
-      @ApiDoc("Of one ticket, in minor units.") long price,
+      @ApiDoc("The display name.") String categoryName,
+      @ApiDoc("The ticket type's key; empty for a free event.") String ticketType,
+      @ApiDoc("The display name.") String ticketTypeName,
+      @ApiDoc("The price of one ticket, in minor units.") long price,
       @ApiDoc("Booking fee for one ticket, in minor units.") long fee,
-      @ApiDoc("Of the line, in minor units.") long total) {}
+      @ApiDoc("The line total, in minor units.") long total) {}
 
   /** A page of orders; {@code next} goes on from here, null at the end. */
   @Json
   @ResponseSchema
   public record OrderPage(
       @ApiDoc(
-              "An event's orders by reference, or the newest first; a workspace's by the time of"
-                  + " their last change; refunds that are due by placement group and reference.")
+              "The orders. An event's are sorted by reference or newest first; a workspace's by the time of their last change; those with refunds due by placement group and reference.")
           List<Order> items,
-      @ApiDoc("Send it as after for the next page; absent at the end.") @Nullable String next,
+      @ApiDoc("Pass it as after to get the next page; absent on the last page.") @Nullable String next,
       @ApiDoc(
-              "Who bought them, where a name is kept; absent for the role reader, and when none"
-                  + " is.")
+              "The buyers' names, where stored; absent for the reader role, and if there are none.")
           @Nullable List<BuyerName> names) {}
 
   /** Who bought an order. */
   @Json
   @ResponseSchema
   public record BuyerName(
-      @ApiDoc("The order's reference.") String order, @ApiDoc("As it was typed.") String name) {}
+      @ApiDoc("The order's reference.") String order, @ApiDoc("The name as entered.") String name) {}
 
   /** An order to open; nothing named stands for all that the token holds. */
   @Json
   @ApiDoc
   public record NewOrder(
-      @ApiDoc("The hold token that holds what is ordered.")
+      @ApiDoc("The hold token that holds the places to order.")
           @FieldLimits(least = 1, most = Requests.TOKEN)
           String holdToken,
       @ApiDoc(
-              "What is ordered; all that the token holds, as tickets of the first type, when left"
-                  + " out.")
+              "The tickets to order; defaults to everything that the token holds, with the first ticket type.")
           @FieldLimits(least = 1, most = 100)
           @Nullable List<Ticket> items,
       @ApiDoc(Requests.PRESALE_CODE) @FieldLimits(least = 1, most = SaleRequests.CODE)
           @Nullable String presaleCode,
       @ApiDoc(
-              "A code of the event that opens ticket types or makes tickets cheaper, typed in any"
-                  + " way that reads the same.")
+              "A promo code that unlocks ticket types or gives a discount. Matched after normalisation.")
           @FieldLimits(least = 1, most = SaleRequests.CODE)
           @Nullable String code,
-      @ApiDoc("Whether it has no booking fees, as at a counter; with a secret key only.")
+      @ApiDoc("Whether to waive booking fees, as at a counter. Secret key only.")
           @Nullable Boolean withoutFees,
       @ApiDoc(PAY_MILLIS) @FieldLimits(least = 1000, most = Limits.LONGEST_HOLD_MILLIS)
           @Nullable Long payMillis,
@@ -264,9 +253,9 @@ public final class OrderBodies {
   @ApiDoc
   public record Ticket(
       @ApiDoc("The object's label.") @FieldLimits(least = 1, most = Requests.LABEL) String label,
-      @ApiDoc("How many people, in areas; 1 when left out.") @FieldLimits(least = 1)
+      @ApiDoc("For areas, the number of places; defaults to 1.") @FieldLimits(least = 1)
           @Nullable Integer quantity,
-      @ApiDoc("The ticket type's key; the event's first when left out.")
+      @ApiDoc("The ticket type's key; defaults to the event's first type.")
           @FieldLimits(least = 1, most = 64)
           @Nullable String ticketType) {}
 
@@ -274,7 +263,7 @@ public final class OrderBodies {
   @Json
   @ApiDoc
   public record Shown(
-      @ApiDoc("The order's key; a shop that shows its secret key needs none.")
+      @ApiDoc("The order key; not needed with the shop's secret key.")
           @FieldLimits(least = 1, most = KEY)
           @Nullable String key) {}
 
@@ -282,14 +271,14 @@ public final class OrderBodies {
   @Json
   @ApiDoc
   public record NewPayment(
-      @ApiDoc("The order's key; a shop that shows its secret key needs none.")
+      @ApiDoc("The order key; not needed with the shop's secret key.")
           @FieldLimits(least = 1, most = KEY)
           @Nullable String key,
-      @ApiDoc("What is paid with; none for an order that is free.") @Nullable PaymentCard card,
-      @ApiDoc("How it is paid later instead: the places are booked at once.")
+      @ApiDoc("The card to pay with; omit it for a free order.") @Nullable PaymentCard card,
+      @ApiDoc("The method for paying later instead. The places are booked immediately.")
           @FieldLimits(words = {"transfer", "counter"})
           @Nullable String way,
-      @ApiDoc("The answer's approval, once the buyer has given it: the payment goes on at once.")
+      @ApiDoc("The approval from the earlier response, once the buyer has approved. The payment resumes immediately.")
           @FieldLimits(most = 255)
           @Nullable String approval) {}
 
@@ -311,7 +300,7 @@ public final class OrderBodies {
   @Json
   @ApiDoc
   public record OwnPayment(
-      @ApiDoc("Your own reference of the payment; empty for a free order.")
+      @ApiDoc("Your own reference for the payment; empty for a free order.")
           @FieldLimits(most = PAYMENT)
           String payment) {}
 
@@ -319,12 +308,11 @@ public final class OrderBodies {
   @Json
   @ApiDoc
   public record TakenPayment(
-      @ApiDoc("Your own reference of the payment: another one for each.")
+      @ApiDoc("Your own reference for the payment, unique to each payment.")
           @FieldLimits(least = 1, most = PAYMENT)
           String payment,
       @ApiDoc(
-              "How much was taken, in minor units: it counts for what a changed order costs, and"
-                  + " the rest is to be returned. Left out: the price that the order had at first.")
+              "The amount captured, in minor units. It counts towards the total of a changed order, and any excess is due for refund. Defaults to the order's original total.")
           @FieldLimits(least = 1, most = 1_000_000_000_000L)
           @Nullable Long amount) {}
 
@@ -337,25 +325,24 @@ public final class OrderBodies {
   @Json
   @ApiDoc
   public record OwnRefund(
-      @ApiDoc("Your own reference of the refund.") @FieldLimits(least = 1, most = PAYMENT)
+      @ApiDoc("Your own reference for the refund.") @FieldLimits(least = 1, most = PAYMENT)
           String refund,
-      @ApiDoc("Of which payment; the first in paymentsDue where it is not said.")
+      @ApiDoc("The payment to refund; defaults to the first in paymentsDue.")
           @FieldLimits(least = 1, most = PAYMENT)
           @Nullable String payment,
       @ApiDoc(
-              "How much was returned, in minor units; all that is due of the payment where it is"
-                  + " not said.")
+              "The amount refunded, in minor units; defaults to the full amount due on the payment.")
           @FieldLimits(least = 1)
           @Nullable Long amount) {}
 
   /** What became of parts of an order. */
   @Json
-  @ResponseSchema("What became of parts of an order; absent when it is as it was paid.")
+  @ResponseSchema("The corrections made to the order; absent if it is unchanged since payment.")
   public record Corrected(
-      @ApiDoc("How often it was changed: the next change names it as corrections.") int times,
-      @ApiDoc("Tickets that it gave back, with what they had cost.") List<Line> returned,
-      @ApiDoc("Kept of their price, in minor units.") long kept,
-      @ApiDoc("Given back without places, in minor units.") long allowance,
-      @ApiDoc("All that was taken for the order, in minor units.") long paid,
-      @ApiDoc("What its buyer still has to pay, in minor units.") long owed) {}
+      @ApiDoc("The number of corrections so far. Send it as corrections with the next one.") int times,
+      @ApiDoc("The returned tickets, with their original prices.") List<Line> returned,
+      @ApiDoc("The amount retained from their price, in minor units.") long kept,
+      @ApiDoc("Goodwill refunds, without returned places, in minor units.") long allowance,
+      @ApiDoc("The total captured for the order, in minor units.") long paid,
+      @ApiDoc("The amount that the buyer still owes, in minor units.") long owed) {}
 }

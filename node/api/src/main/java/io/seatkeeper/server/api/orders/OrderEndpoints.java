@@ -29,7 +29,9 @@ import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import java.util.List;
 
-/** Orders as buyers meet them: opened on a hold token, looked at, given up. */
+/**
+ * The buyer's endpoints for orders: open one with a hold token, read it, or cancel it.
+ */
 public final class OrderEndpoints {
   private static final JsonBody<NewOrder> NEW = JsonBody.of(NewOrder.class);
   private static final JsonBody<Shown> SHOWN = JsonBody.of(Shown.class);
@@ -98,7 +100,7 @@ public final class OrderEndpoints {
     if (given && !exchange.credential().secret()) {
       throw Problem.of(
               ProblemCode.SECRET_KEY_NEEDED,
-              "Only the organiser decides on " + field + ". Use a secret key, or leave it out.")
+              "Only the organiser can set " + field + ". Use a secret key, or omit it.")
           .at("/" + field)
           .thrown();
     }

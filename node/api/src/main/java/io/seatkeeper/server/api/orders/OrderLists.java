@@ -46,7 +46,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Many orders: an event's page by page or as a table, and a workspace's refunds that are due. */
+/**
+ * Lists an event's orders, paginated or as a table, and a workspace's refunds due.
+ */
 public final class OrderLists {
   private static final int PAGE = 100;
   private static final int LARGEST_PAGE = 1000;
@@ -132,7 +134,7 @@ public final class OrderLists {
   private static boolean isNewestFirst(@Nullable String direction) {
     if (direction != null && !direction.equals("newest")) {
       throw Problem.of(
-              ProblemCode.QUERY_INVALID, "The parameter direction must be newest, or left out.")
+              ProblemCode.QUERY_INVALID, "The parameter direction must be newest, or omitted.")
           .about("direction")
           .thrown();
     }

@@ -28,7 +28,7 @@ final class OrderMetadataMapper {
     if (json.length() > Limits.METADATA_CHARACTERS) {
       throw Problem.of(
               ProblemCode.OUT_OF_RANGE,
-              "The metadata has %d characters as JSON, and may have %d. Keep the rest in your own database."
+              "The metadata has %d characters as JSON; the maximum is %d. Store the rest in your own database."
                   .formatted(json.length(), Limits.METADATA_CHARACTERS))
           .at("/metadata")
           .thrown();

@@ -26,8 +26,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens an order on a hold token, under a reference that is the same whenever it is asked for
- * again.
+ * Opens an order on a hold token, with a reference that stays the same across retries.
  */
 final class OrderOpener {
   /** How long an order may be paid, where its event allows holds of that length. */
@@ -111,7 +110,7 @@ final class OrderOpener {
     if (wanted != null && wanted > most) {
       throw Problem.of(
               ProblemCode.OUT_OF_RANGE,
-              "Event %s keeps places for %d milliseconds at most. Ask for less, or raise its maxHoldMillis."
+              "Event %s holds places for at most %d milliseconds. Request less, or raise its maxHoldMillis."
                   .formatted(event.key(), most))
           .at("/payMillis")
           .thrown();

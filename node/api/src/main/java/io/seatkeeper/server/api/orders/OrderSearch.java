@@ -36,7 +36,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The orders of a workspace by the time of their last change, and by what their shop said of them.
+ * Searches a workspace's orders by the time of their last change, and by the shop's reference and
+ * metadata.
  */
 final class OrderSearch {
   private final ShardRouter shards;
@@ -140,7 +141,7 @@ final class OrderSearch {
       // A plus that was not encoded arrives as a blank.
       return time == null ? 0 : Instant.parse(time.replace(' ', '+')).toEpochMilli();
     } catch (DateTimeException | ArithmeticException _) {
-      throw invalid("changedSince", "a time as in ISO 8601, such as 2027-03-05T19:30:00Z");
+      throw invalid("changedSince", "an ISO 8601 time, such as 2027-03-05T19:30:00Z");
     }
   }
 

@@ -138,7 +138,7 @@ public final class OrderService implements OrderSteps {
         return new OrderKeys(each.tokenSecret().toArray());
       }
     }
-    throw new IllegalStateException("an event of no workspace: " + workspace);
+    throw new IllegalStateException("event belongs to an unknown workspace: " + workspace);
   }
 
   /** The same on a route that needs no key. */
@@ -171,8 +171,7 @@ public final class OrderService implements OrderSteps {
     }
     throw Problem.of(
             ProblemCode.ORDER_KEY_NEEDED,
-            "An order is for who has its key. Take it from the order's link or from the answer that"
-                + " opened it, and give it as key; a shop shows its secret key alone.")
+            "The order key is required. Take it from the order's link or from the response that opened the order, and send it as key. A shop needs only its secret key.")
         .about("key")
         .thrown();
   }

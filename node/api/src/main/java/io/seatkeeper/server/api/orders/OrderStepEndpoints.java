@@ -25,7 +25,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The steps of an order for shops that take the money themselves: with the secret key, one each.
+ * One endpoint per order step, for shops that process payments themselves. Requires the secret
+ * key.
  */
 public final class OrderStepEndpoints {
   private static final JsonBody<OwnPayment> PAYMENT = JsonBody.of(OwnPayment.class);

@@ -32,8 +32,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The orders of a workspace that are paid by bank transfer or at the counter: those that wait for
- * their money, and whatever somebody looks for who has money in front of them.
+ * Searches a workspace's orders that are paid by bank transfer or at the counter: those awaiting
+ * payment, and those that staff look up to match a payment they have received.
  */
 public final class UnpaidOrderSearch {
   private static final int PAGE = 100;

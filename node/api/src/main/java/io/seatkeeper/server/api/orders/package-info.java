@@ -1,4 +1,6 @@
-/** Orders: made, found, listed and corrected. */
+/**
+ * Endpoints that create, find, list and correct orders.
+ */
 @NullMarked
 package io.seatkeeper.server.api.orders;
 

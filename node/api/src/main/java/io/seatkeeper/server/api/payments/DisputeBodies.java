@@ -7,7 +7,9 @@ import io.seatkeeper.server.json.ResponseSchema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Disputes as they are kept, and as the API shows them. */
+/**
+ * The stored form and the response bodies of payment disputes.
+ */
 public final class DisputeBodies {
   private DisputeBodies() {}
 
@@ -45,13 +47,13 @@ public final class DisputeBodies {
       String order,
       String payment,
       @FieldLimits(words = {"open", "answered", "won", "lost"}) String state,
-      @ApiDoc("In the provider's words.") String reason,
+      @ApiDoc("The reason, as given by the provider.") String reason,
       @ApiDoc("In minor units.") long amount,
       String currency,
       int currencyDigits,
       @ApiDoc(format = "date-time") String openedAt,
       @ApiDoc(
-              value = "Until when it can be answered; absent when there is nothing to answer.",
+              value = "The deadline for responding; absent if no response is needed.",
               format = "date-time")
           @Nullable String answerBy) {}
 

@@ -38,8 +38,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores payment disputes (chargebacks). They stay when their event is deleted: some begin months
- * after the show. Nothing happens to the places by itself.
+ * Stores payment disputes (chargebacks). They outlive a deleted event, because some begin months
+ * after it. A dispute never releases seats automatically.
  */
 public final class DisputeStore implements DisputeDesk {
   private static final Logger LOG = LoggerFactory.getLogger(DisputeStore.class);
@@ -142,8 +142,7 @@ public final class DisputeStore implements DisputeDesk {
     String workspace = workspaceOf(order);
     if (workspace == null) {
       LOG.warn(
-          "A bank takes payment {} back, whose order {} never was here: answer dispute {} at the"
-              + " provider",
+          "Payment {} is disputed, but its order {} is unknown; respond to dispute {} at the provider",
           dispute.payment(),
           order,
           dispute.id());

@@ -25,7 +25,9 @@ import io.seatkeeper.server.json.JsonBody;
 import java.util.List;
 import java.util.Objects;
 
-/** The routes that cancel an event: all orders are cancelled, and their money goes back. */
+/**
+ * Endpoints that cancel an event, which cancels and refunds all its orders.
+ */
 public final class EventCancellationEndpoints {
   private static final String PATH = "/v1/events/{event}/calling-off";
   private static final JsonBody<CallOff> BODY = JsonBody.of(CallOff.class);

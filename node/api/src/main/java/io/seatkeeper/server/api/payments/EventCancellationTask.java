@@ -34,9 +34,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Cancels and refunds the orders of cancelled events. The node that leads a shard does so, for as
- * long as there is something left to do: the orders themselves say what, so another node can go on
- * at any moment.
+ * Cancels and refunds the orders of cancelled events. Runs on each shard's leader until nothing is
+ * left to do. The remaining work follows from the orders' states, so another node can take over at
+ * any time.
  */
 public final class EventCancellationTask {
   private static final Logger LOG = LoggerFactory.getLogger(EventCancellationTask.class);
@@ -160,9 +160,9 @@ public final class EventCancellationTask {
                 if (e.problem().status() < 500) {
                   rest(order, LONG_PAUSE);
                 }
-                LOG.debug("The money of {} is due: {}", order, e.getMessage());
+                LOG.debug("Could not refund {}; the refund remains due: {}", order, e.getMessage());
               } catch (ShardException e) {
-                LOG.debug("The money of {} is due for now: {}", order, e.getMessage());
+                LOG.debug("Could not refund {}; will retry: {}", order, e.getMessage());
               } finally {
                 slots.release();
               }

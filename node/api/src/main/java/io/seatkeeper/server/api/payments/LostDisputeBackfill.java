@@ -8,8 +8,8 @@ import io.seatkeeper.server.payment.PaymentNews;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 
 /**
- * Applies lost disputes to their orders once more: an earlier release kept the disputes and left
- * the money due. The node that leads the catalogue does so when it begins to.
+ * Reapplies lost disputes to their orders, because an earlier release stored the disputes but left
+ * the refunds due. Runs when a node becomes the catalogue's leader.
  */
 public final class LostDisputeBackfill {
   private static final long EVERY_MILLIS = 5000;

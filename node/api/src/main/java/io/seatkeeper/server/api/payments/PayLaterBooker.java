@@ -16,9 +16,8 @@ import io.seatkeeper.server.problem.ProblemCode;
 import java.time.Instant;
 
 /**
- * Books orders that are paid later, by bank transfer or at the counter. The end of the time to pay
- * follows from when the order was opened, by the log: every node that is asked makes the same
- * payment.
+ * Books orders that are paid later, by bank transfer or at the counter. The payment deadline is
+ * derived from the order's opening time in the log, so every node produces the same payment.
  */
 final class PayLaterBooker {
   private final OrderOperations operations;
@@ -49,8 +48,7 @@ final class PayLaterBooker {
     if (until == null) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
-              "This event cannot be paid that way now. Read its payment-ways for those that can be"
-                  + " chosen.")
+              "This payment method is not currently available for this event. Read its payment-ways for the available methods.")
           .at("/way")
           .thrown();
     }

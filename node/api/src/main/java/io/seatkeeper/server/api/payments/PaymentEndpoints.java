@@ -45,7 +45,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** Orders' money by way of the workspace's provider: paid by buyers, returned by the shop. */
+/**
+ * Endpoints for buyers' payments and shops' refunds through the workspace's payment provider.
+ */
 public final class PaymentEndpoints {
   /** How long a buyer's request waits for the payment; then the buyer looks at the order. */
   private static final long PATIENCE_MILLIS = 5_000;
@@ -132,8 +134,7 @@ public final class PaymentEndpoints {
       if (!exchange.credential().secret() && !methods.of(event).hasCard()) {
         throw Problem.of(
                 ProblemCode.VALUE_INVALID,
-                "This event is not paid by card. Read its payment-ways for those that can be"
-                    + " chosen.")
+                "This event does not accept cards. Read its payment-ways for the available methods.")
             .at("/card")
             .thrown();
       }
@@ -178,7 +179,7 @@ public final class PaymentEndpoints {
     }
     if (card == null) {
       throw Problem.of(
-              ProblemCode.FIELD_MISSING, "The order costs money. Say which card pays for it.")
+              ProblemCode.FIELD_MISSING, "The order is not free. Provide a card to pay with.")
           .at("/card")
           .thrown();
     }
@@ -222,8 +223,7 @@ public final class PaymentEndpoints {
     return problem.status() == 503
         ? Problem.of(
             ProblemCode.OUTCOME_UNKNOWN,
-            "The payment stands still: the money may have been taken, or not. Ask again with the"
-                + " same idempotency key: it is taken once.")
+            "The payment has stalled, and the card may or may not have been charged. Retry with the same idempotency key; it will be charged only once.")
         : problem;
   }
 

@@ -101,10 +101,10 @@ public final class PaymentMethodEndpoints {
     if (wanted.counter() != null
         && wanted.counter().hoursBefore() == null
         && wanted.counter().days() == null) {
-      throw wrong("/counter", "Say for how many days the places are kept, or until when.");
+      throw wrong("/counter", "Specify for how many days, or until when, the places are reserved.");
     }
     if (!wanted.hasCard() && wanted.transfer() == null && wanted.counter() == null) {
-      throw wrong("/card", "Nobody could pay. Leave one way at least.");
+      throw wrong("/card", "At least one payment method must be enabled.");
     }
     BankTransfer transfer = wanted.transfer();
     return transfer == null ? wanted : new Ways(wanted.card(), checked(transfer), wanted.counter());
@@ -114,14 +114,14 @@ public final class PaymentMethodEndpoints {
     String iban = transfer.iban() == null ? "" : Iban.plain(transfer.iban());
     boolean other = transfer.account() != null && !transfer.account().isBlank();
     if (transfer.holder().isBlank()) {
-      throw wrong("/transfer/holder", "Say whose account it is.");
+      throw wrong("/transfer/holder", "Enter the account holder.");
     }
     if (iban.isEmpty() && !other) {
-      throw wrong("/transfer/iban", "Give the account's IBAN, or another account.");
+      throw wrong("/transfer/iban", "Enter the account's IBAN, or other account details.");
     }
     if (!iban.isEmpty() && !Iban.isRight(iban)) {
       throw wrong(
-          "/transfer/iban", "This is no IBAN: a sign is wrong, missing or too many. Compare it.");
+          "/transfer/iban", "Invalid IBAN. Check for a wrong, missing or extra character.");
     }
     return new BankTransfer(
         transfer.days(),

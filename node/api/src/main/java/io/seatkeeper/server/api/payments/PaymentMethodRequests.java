@@ -18,9 +18,9 @@ public final class PaymentMethodRequests {
 
   /** How an event can be paid. */
   @Json
-  @ApiDoc("What is left out is not offered, but cards.")
+  @ApiDoc("Omitted payment methods are not offered, except cards.")
   public record Ways(
-      @ApiDoc("Whether the page takes cards, where the node does; yes when left out.")
+      @ApiDoc("Whether the page accepts cards, if the node does; defaults to true.")
           @Nullable Boolean card,
       @ApiDoc("By bank transfer.") @Nullable BankTransfer transfer,
       @ApiDoc("At the counter.") @Nullable Counter counter) {
@@ -36,28 +36,28 @@ public final class PaymentMethodRequests {
   @Json
   @ApiDoc
   public record BankTransfer(
-      @ApiDoc("Days until the money must be there; they end at midnight in the venue.")
+      @ApiDoc("Days until payment is due. The last day ends at midnight, venue time.")
           @FieldLimits(least = 1, most = MAX_DAYS)
           int days,
-      @ApiDoc("Whose account it is.") @FieldLimits(least = 1, most = HOLDER) String holder,
+      @ApiDoc("The account holder.") @FieldLimits(least = 1, most = HOLDER) String holder,
       @ApiDoc("The account's IBAN, with or without spaces.") @FieldLimits(most = 42)
           @Nullable String iban,
       @ApiDoc("The bank's BIC, if buyers need it.") @FieldLimits(most = 11) @Nullable String bic,
-      @ApiDoc("An account without an IBAN, as people read it; line by line.")
+      @ApiDoc("Details of an account without an IBAN, as multi-line text.")
           @FieldLimits(most = 400)
           @Nullable String account,
-      @ApiDoc("What else there is to say.") @FieldLimits(most = ShowRequests.NOTES)
+      @ApiDoc("Additional payment instructions.") @FieldLimits(most = ShowRequests.NOTES)
           @Nullable String text) {}
 
   /** Payment at the counter. */
   @Json
-  @ApiDoc("Say hours, days or both: the earlier end counts.")
+  @ApiDoc("Specify hours, days or both. The earlier deadline applies.")
   public record Counter(
-      @ApiDoc("The places are kept until so many hours before the show.") @FieldLimits(most = 1000)
+      @ApiDoc("Unpaid reservations are released this many hours before the event.") @FieldLimits(most = 1000)
           @Nullable Integer hoursBefore,
-      @ApiDoc("The places are kept for so many days.") @FieldLimits(least = 1, most = MAX_DAYS)
+      @ApiDoc("Unpaid reservations are released after this many days.") @FieldLimits(least = 1, most = MAX_DAYS)
           @Nullable Integer days,
-      @ApiDoc("Where and when people can pay.") @FieldLimits(most = ShowRequests.NOTES)
+      @ApiDoc("Where and when buyers can pay.") @FieldLimits(most = ShowRequests.NOTES)
           @Nullable String text) {}
 
   /**
@@ -69,13 +69,12 @@ public final class PaymentMethodRequests {
   @ResponseSchema
   public record KeptWays(
       @ApiDoc("The event's key.") String event,
-      @ApiDoc("Rises with each change; 0 when nobody has said anything.") long revision,
-      @ApiDoc("The ways from which buyers can choose now.") List<OfferedWay> offered,
-      @ApiDoc("The venue's.") String timeZone,
+      @ApiDoc("Increases with each change; 0 if never set.") long revision,
+      @ApiDoc("The payment methods currently available to buyers.") List<OfferedWay> offered,
+      @ApiDoc("The venue's time zone.") String timeZone,
       Seller seller,
       @ApiDoc(
-              "Whether the event's page sells only to who says a mail address: unless that is"
-                  + " optional, or the nodes send no mail.")
+              "Whether the event's page requires an email address. False if the address is optional or the nodes cannot send email.")
           boolean asksMail,
       @Nullable Ways ways) {}
 
@@ -83,8 +82,8 @@ public final class PaymentMethodRequests {
   @Json
   @ResponseSchema
   public record OfferedWay(
-      @ApiDoc("How it is paid.") @FieldLimits(words = {"card", "transfer", "counter"}) String way,
-      @ApiDoc(value = "When an order of this moment would have to be paid.", format = "date-time")
+      @ApiDoc("The payment method.") @FieldLimits(words = {"card", "transfer", "counter"}) String way,
+      @ApiDoc(value = "The payment deadline for an order placed now.", format = "date-time")
           @Nullable String until) {}
 
   /**
@@ -95,25 +94,25 @@ public final class PaymentMethodRequests {
   @Json
   @ResponseSchema
   public record Instructions(
-      @ApiDoc("How it is to be paid.") @FieldLimits(words = {"transfer", "counter"}) String way,
-      @ApiDoc(value = "When the time to pay is over.", format = "date-time") String until,
-      @ApiDoc("The venue's.") String timeZone,
-      @ApiDoc("What is to be paid, in minor units.") long amount,
+      @ApiDoc("The payment method.") @FieldLimits(words = {"transfer", "counter"}) String way,
+      @ApiDoc(value = "The payment deadline.", format = "date-time") String until,
+      @ApiDoc("The venue's time zone.") String timeZone,
+      @ApiDoc("The amount due, in minor units.") long amount,
       @ApiDoc("ISO 4217.") String currency,
-      @ApiDoc("Digits behind the point of an amount.") int currencyDigits,
-      @ApiDoc("The text that the money must come with.") String purpose,
-      @ApiDoc("Whose account it is.") @Nullable String holder,
-      @ApiDoc("The account, in groups of four.") @Nullable String iban,
-      @ApiDoc("The bank.") @Nullable String bic,
-      @ApiDoc("An account without an IBAN, line by line.") @Nullable String account,
-      @ApiDoc("What else the organiser has to say.") @Nullable String text,
+      @ApiDoc("The currency's number of decimal places.") int currencyDigits,
+      @ApiDoc("The payment reference to quote.") String purpose,
+      @ApiDoc("The account holder.") @Nullable String holder,
+      @ApiDoc("The IBAN, in groups of four.") @Nullable String iban,
+      @ApiDoc("The bank's BIC.") @Nullable String bic,
+      @ApiDoc("Details of an account without an IBAN, as multi-line text.") @Nullable String account,
+      @ApiDoc("The organiser's additional payment instructions.") @Nullable String text,
       @Nullable GiroCode giroCode) {}
 
   /** A QR code that fills in a transfer. */
   @Json
   @ResponseSchema
   public record GiroCode(
-      @ApiDoc("What the QR code says, as banks have it (EPC069-12).") String text,
-      @ApiDoc("Modules of a side, with the quiet zone.") int size,
+      @ApiDoc("The QR code's content (EPC069-12).") String text,
+      @ApiDoc("Modules per side, including the quiet zone.") int size,
       @ApiDoc("The dark modules, as an SVG path.") String path) {}
 }

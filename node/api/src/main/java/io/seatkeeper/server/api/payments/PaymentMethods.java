@@ -25,7 +25,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The payment methods of events: as their organisers want it, and as far as it is possible. */
+/**
+ * The payment methods of events: those that the organiser has enabled and that are currently
+ * available.
+ */
 public final class PaymentMethods {
   private static final String CARD = "card";
   private static final LocalTime LAST_MINUTE = LocalTime.of(23, 59);

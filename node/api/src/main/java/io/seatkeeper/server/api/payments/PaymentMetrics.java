@@ -10,7 +10,9 @@ import io.seatkeeper.server.metrics.MetricRegistry;
 import io.seatkeeper.server.payment.PaymentProcessor;
 import io.seatkeeper.server.payment.PaymentReconciler;
 
-/** Metrics of payments that need attention; each node tells the same. */
+/**
+ * Metrics for payments that need attention. Every node reports the same values.
+ */
 public final class PaymentMetrics {
   private PaymentMetrics() {}
 

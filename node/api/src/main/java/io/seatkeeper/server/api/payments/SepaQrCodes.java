@@ -12,7 +12,9 @@ import io.seatkeeper.server.api.payments.PaymentMethodRequests.GiroCode;
 import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
 
-/** QR codes with which banking apps fill in a transfer in euros: EPC069-12 of the banks. */
+/**
+ * Generates EPC069-12 QR codes, from which banking apps prefill a transfer in euros.
+ */
 final class SepaQrCodes {
   private static final String EURO = "EUR";
   private static final int MAX_BYTES = 331;
@@ -57,7 +59,7 @@ final class SepaQrCodes {
       String bytes = new String(text.getBytes(UTF_8), ISO_8859_1);
       modules = Encoder.encode(bytes, ErrorCorrectionLevel.M).getMatrix();
     } catch (WriterException e) {
-      throw new IllegalStateException("a short text has no code", e);
+      throw new IllegalStateException("could not encode a short text as a QR code", e);
     }
     StringBuilder path = new StringBuilder();
     for (int y = 0; y < modules.getHeight(); y++) {

@@ -38,7 +38,10 @@ import io.seatkeeper.server.problem.ProblemCode;
 import java.util.List;
 import java.util.Objects;
 
-/** Tills: opened with change in them, paid at, and closed with what was counted. */
+/**
+ * Endpoints that open a till with a float, record its payments, and close it with the counted
+ * cash.
+ */
 public final class TillEndpoints {
   private static final String PATH = "/v1/tills";
   private static final int ID = 8;
@@ -86,7 +89,7 @@ public final class TillEndpoints {
     }
     if (PriceBodies.digits(body.currency()) < 0) {
       throw Problem.of(
-              ProblemCode.VALUE_INVALID, "Give the currency as ISO 4217 has it, such as EUR.")
+              ProblemCode.VALUE_INVALID, "The currency must be an ISO 4217 code, such as EUR.")
           .at("/currency")
           .thrown();
     }

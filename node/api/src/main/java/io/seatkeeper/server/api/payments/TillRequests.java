@@ -8,7 +8,9 @@ import io.seatkeeper.server.json.ResponseSchema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The bodies about tills, and what is told of them. */
+/**
+ * The request and response bodies of tills.
+ */
 public final class TillRequests {
   static final int NAME = 60;
   static final long MAX_CASH = 1_000_000_000_000L;
@@ -19,17 +21,17 @@ public final class TillRequests {
   @Json
   @ApiDoc
   public record NewTill(
-      @ApiDoc("What people call it.") @FieldLimits(least = 1, most = NAME) String name,
-      @ApiDoc("The currency that it takes, ISO 4217.") @FieldLimits(least = 3, most = 3)
+      @ApiDoc("The till's name.") @FieldLimits(least = 1, most = NAME) String name,
+      @ApiDoc("The till's currency, ISO 4217.") @FieldLimits(least = 3, most = 3)
           String currency,
-      @ApiDoc("The change that is in it, in minor units.") @FieldLimits(most = MAX_CASH)
+      @ApiDoc("The opening float, in minor units.") @FieldLimits(most = MAX_CASH)
           long change) {}
 
   /** Money for an order that somebody at a till has taken. */
   @Json
   @ApiDoc
   public record TillPayment(
-      @ApiDoc("The key of an event of the order's.") @FieldLimits(least = 1, most = Requests.KEY)
+      @ApiDoc("The key of one of the order's events.") @FieldLimits(least = 1, most = Requests.KEY)
           String event,
       @ApiDoc("The order's reference.") @FieldLimits(least = 1, most = 20) String order,
       @ApiDoc("How it was paid: in cash, or with the till's own card terminal.")
@@ -38,12 +40,12 @@ public final class TillRequests {
 
   /** An order whose money somebody at a till has returned. */
   @Json
-  @ApiDoc("All that is due is returned.")
+  @ApiDoc("Refunds the full amount due.")
   public record TillRefund(
-      @ApiDoc("The key of an event of the order's.") @FieldLimits(least = 1, most = Requests.KEY)
+      @ApiDoc("The key of one of the order's events.") @FieldLimits(least = 1, most = Requests.KEY)
           String event,
       @ApiDoc("The order's reference.") @FieldLimits(least = 1, most = 20) String order,
-      @ApiDoc("How it was returned: in cash, or with the till's own card terminal.")
+      @ApiDoc("How it was refunded: in cash, or with the till's own card terminal.")
           @FieldLimits(words = {"cash", "terminal"})
           String way) {}
 
@@ -81,11 +83,11 @@ public final class TillRequests {
   @Json
   @ResponseSchema
   public record TillSums(
-      @ApiDoc("For how many orders it took money.") int orders,
+      @ApiDoc("The number of orders paid at the till.") int orders,
       @ApiDoc("Taken in cash, in minor units.") long cash,
       @ApiDoc("Taken with the card terminal.") long terminal,
-      @ApiDoc("Returned in cash.") long cashReturned,
-      @ApiDoc("Returned with the card terminal.") long terminalReturned) {
+      @ApiDoc("Refunded in cash.") long cashReturned,
+      @ApiDoc("Refunded with the card terminal.") long terminalReturned) {
     static final TillSums NONE = new TillSums(0, 0, 0, 0, 0);
 
     TillSums plus(TillSums other) {
@@ -102,18 +104,18 @@ public final class TillRequests {
   @Json
   @ResponseSchema
   public record Till(
-      @ApiDoc("Its id.") String till,
-      @ApiDoc("What people call it.") String name,
+      @ApiDoc("The till's id.") String till,
+      @ApiDoc("The till's name.") String name,
       @ApiDoc("ISO 4217.") String currency,
-      @ApiDoc("Digits behind the point of an amount.") int currencyDigits,
+      @ApiDoc("The currency's number of decimal places.") int currencyDigits,
       @ApiDoc(value = "When it was opened.", format = "date-time") String openedAt,
-      @ApiDoc(value = "When it was closed; left out while it is open.", format = "date-time")
+      @ApiDoc(value = "When it was closed; absent while it is open.", format = "date-time")
           @Nullable String closedAt,
-      @ApiDoc("The change that was in it at first, in minor units.") long change,
+      @ApiDoc("The opening float, in minor units.") long change,
       TillSums sums,
-      @ApiDoc("The cash that should be in it.") long expected,
-      @ApiDoc("The cash that was counted at the end.") @Nullable Long counted,
-      @ApiDoc("What was counted too much; less than 0 for too little.")
+      @ApiDoc("The expected cash.") long expected,
+      @ApiDoc("The cash counted at closing.") @Nullable Long counted,
+      @ApiDoc("Counted minus expected cash; negative for a shortfall.")
           @Nullable Long difference) {}
 
   /** The tills of a workspace, the latest first. */

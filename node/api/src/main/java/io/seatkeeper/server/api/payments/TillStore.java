@@ -32,7 +32,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The tills of workspaces, from their opening until they are counted. */
+/**
+ * Stores the tills of workspaces, from opening to cashing up.
+ */
 public final class TillStore implements EventAttachedData {
   private static final Duration CATCH_UP = Duration.ofSeconds(5);
 
@@ -132,9 +134,9 @@ public final class TillStore implements EventAttachedData {
               ProblemCode.VALUE_INVALID,
               "The till takes "
                   + kept.record().currency()
-                  + ", and the order is in "
+                  + ", but the order is in "
                   + currency
-                  + ". Open a till for that.")
+                  + ". Open a till in that currency.")
           .thrown();
     }
   }
@@ -163,7 +165,7 @@ public final class TillStore implements EventAttachedData {
                 ProblemCode.PAYMENT_ELSEWHERE,
                 "This order is being paid at the till "
                     + tills.of(workspace, first.record().till()).record().name()
-                    + ". Take no money for it here.")
+                    + ". Do not take payment for it here.")
             .thrown();
       }
       collected.store(workspace, order, first.revision(), wanted);
@@ -234,7 +236,7 @@ public final class TillStore implements EventAttachedData {
                 ProblemCode.TILL_OPEN,
                 "The till "
                     + kept.record().name()
-                    + " has money of this event in it. Count and close it first.")
+                    + " holds money from this event. Count and close it first.")
             .thrown();
       }
     }

@@ -15,7 +15,9 @@ import java.io.InputStream;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Takes what payment providers' services send by themselves; their signature is the key. */
+/**
+ * Receives webhooks from payment providers, authenticated by their signature.
+ */
 public final class WebhookEndpoint {
   private final Providers providers;
 

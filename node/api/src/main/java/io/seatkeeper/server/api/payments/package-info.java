@@ -1,4 +1,6 @@
-/** How orders are paid: by card, at the till or later; and how money goes back. */
+/**
+ * Payments (by card, at a till or later) and refunds.
+ */
 @NullMarked
 package io.seatkeeper.server.api.payments;
 

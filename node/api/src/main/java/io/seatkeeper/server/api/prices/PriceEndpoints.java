@@ -43,13 +43,15 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** What an event's tickets cost: shown to everybody, set by the organiser. */
+/**
+ * Endpoints for an event's ticket prices, which anyone can read and the organiser sets.
+ */
 public final class PriceEndpoints {
   private static final String PATH = "/v1/events/{event}/prices";
   private static final JsonBody<NewPriceList> NEW = JsonBody.of(NewPriceList.class);
   private static final JsonBody<TypedCode> TYPED = JsonBody.of(TypedCode.class);
   private static final List<String> ORDERS_KEEP_PRICES =
-      List.of("Orders that are open keep what they cost.");
+      List.of("Open orders keep their prices.");
 
   private final TimeSource time;
   private final EventDirectory events;
@@ -192,7 +194,7 @@ public final class PriceEndpoints {
     if (fault != null) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
-              "With the code " + code + " a ticket would cost too little: end it first. " + fault)
+              "With promo code " + code + ", a ticket would cost too little. End the code first. " + fault)
           .at("/prices")
           .thrown();
     }

@@ -44,8 +44,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * The routes for an event's promo codes: made, changed, ended, listed with their uses, handed out
- * as tables.
+ * Endpoints that create, update, end and export an event's promo codes, and list them with their
+ * usage.
  */
 public final class PromoCodeEndpoints {
   static final int MAX_CODES = 200;
@@ -118,11 +118,11 @@ public final class PromoCodeEndpoints {
     if (plain.length() < SaleRequests.LEAST_CODE || text.length() > SaleRequests.CODE) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
-              "A code has "
+              "A promo code must have "
                   + SaleRequests.LEAST_CODE
                   + " to "
                   + SaleRequests.CODE
-                  + " characters, without blanks and dashes.")
+                  + " characters, not counting spaces and hyphens.")
           .about("code")
           .thrown();
     }
@@ -131,7 +131,7 @@ public final class PromoCodeEndpoints {
     if (brought != null && !brought.ended()) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
-              "The list " + brought.name() + " has this code. Change it there, or choose another.")
+              "The list " + brought.name() + " already contains this code. Change it there, or choose another.")
           .about("code")
           .thrown();
     }
@@ -149,7 +149,7 @@ public final class PromoCodeEndpoints {
           requireSameNumbers(first, text);
           EventPromoCodes codes = kept.with(new KeptCode(first, plain, terms, false));
           if (codes.codes().size() > MAX_CODES) {
-            throw full("An event has " + MAX_CODES + " codes at most. For more, make a list.");
+            throw full("An event can have at most " + MAX_CODES + " promo codes. For more, create a list.");
           }
           return codes;
         });
@@ -161,10 +161,9 @@ public final class PromoCodeEndpoints {
     if (hasParts && !numbers(first).equals(numbers(text))) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
-              "The event has the code "
+              "The event already has the promo code "
                   + first
-                  + ", which is the same without blanks and dashes."
-                  + " To change it, write it so. For another code, add a letter or zeros.")
+                  + ", which is the same when spaces and hyphens are ignored. To change it, use that spelling. To create another code, add a letter or zeros.")
           .about("code")
           .thrown();
     }
@@ -188,9 +187,9 @@ public final class PromoCodeEndpoints {
           }
           throw Problem.of(
                   ProblemCode.CODE_UNKNOWN,
-                  "The event has no code "
+                  "The event has no promo code "
                       + exchange.param("code")
-                      + ". One of a list ends with it.")
+                      + ". To end a code from a list, end the list.")
               .thrown();
         });
   }
@@ -204,7 +203,7 @@ public final class PromoCodeEndpoints {
     if (!LIST_KEY.matcher(key).matches()) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
-              "A list's key has 1 to 64 letters, digits, dashes and underscores.")
+              "A list key must be 1 to 64 letters, digits, hyphens and underscores.")
           .about("list")
           .thrown();
     }
@@ -223,10 +222,10 @@ public final class PromoCodeEndpoints {
           throw Problem.of(
                   ProblemCode.VALUE_INVALID,
                   list.isOwn()
-                      ? "You bring the codes of this list: say 0."
+                      ? "The codes of this list are imported. Set codes to 0."
                       : "This list has "
                           + list.codes()
-                          + " codes, which stay. For others, make another list.")
+                          + " codes, which cannot be changed. For other codes, create another list.")
               .at("/codes")
               .thrown();
         }
@@ -237,11 +236,11 @@ public final class PromoCodeEndpoints {
     }
     if (kept.lists().size() >= MAX_LISTS || next + wanted.codes() > SignedPromoCodes.NUMBERS) {
       throw full(
-          "An event has "
+          "An event can have at most "
               + MAX_LISTS
-              + " lists at most, with "
+              + " lists, with "
               + SignedPromoCodes.NUMBERS
-              + " codes together.");
+              + " codes in total.");
     }
     int first = wanted.codes() == 0 ? KeptList.OWN : next;
     return new KeptList(key, wanted.name(), first, wanted.codes(), signing, wanted.terms(), false);

@@ -18,7 +18,10 @@ import io.seatkeeper.server.problem.ProblemCode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Refuses codes that could do nothing, or make tickets cost what nobody can pay. */
+/**
+ * Rejects promo codes that would have no effect, or would reduce a price to an amount that cannot
+ * be charged.
+ */
 final class PromoCodeTermsCheck {
   private final Providers providers;
 
@@ -39,7 +42,7 @@ final class PromoCodeTermsCheck {
     if (terms.opened().isEmpty() && !terms.takesOff()) {
       throw wrong(
           place + "/opens",
-          "This code does nothing. Say which ticket types it opens, or what it takes off.");
+          "This promo code has no effect. Specify the ticket types that it unlocks, or a discount.");
     }
     long from =
         terms.from() == null ? 0 : SaleScheduleBuilder.millis(terms.from(), place + "/from");
@@ -48,7 +51,7 @@ final class PromoCodeTermsCheck {
             ? Long.MAX_VALUE
             : SaleScheduleBuilder.millis(terms.until(), place + "/until");
     if (until <= from) {
-      throw wrong(place + "/until", "The code would end before it begins.");
+      throw wrong(place + "/until", "The code's end time must be after its start time.");
     }
     Prices prices = PromoCodeStore.pricesOf(metadata);
     requireTypes(prices, terms.opened(), place + "/opens/");
@@ -72,7 +75,7 @@ final class PromoCodeTermsCheck {
   private void requirePayable(
       EventMetadata metadata, Prices prices, CodeTerms terms, String place) {
     if (prices.isFree()) {
-      throw wrong(place, "Everything is free here: there is nothing to take off.");
+      throw wrong(place, "This event is free, so there is nothing to discount.");
     }
     String fault = fault(providers.of(metadata.mode()), prices, terms);
     if (fault != null) {

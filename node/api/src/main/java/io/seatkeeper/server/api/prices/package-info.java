@@ -1,4 +1,6 @@
-/** What organisers say of prices and codes. */
+/**
+ * Endpoints for ticket prices and promo codes.
+ */
 @NullMarked
 package io.seatkeeper.server.api.prices;
 

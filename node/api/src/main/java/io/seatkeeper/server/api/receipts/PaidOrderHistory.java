@@ -23,8 +23,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The revisions of orders since they were paid. Most are as they were paid and say so themselves;
- * for the others the trails of their events are read. Not for event loops.
+ * The revisions of orders since they were paid. Most orders are unchanged and need no lookup; for
+ * the rest, their events' audit logs are read. Not for event loops.
  *
  * @param booked the states in which an order has its places: when it comes into one of them, its
  *     past begins

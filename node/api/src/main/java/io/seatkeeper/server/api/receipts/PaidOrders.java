@@ -29,7 +29,9 @@ import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** The orders that bookkeepers ask about, also those of deleted events. Not for event loops. */
+/**
+ * Reads the orders needed for bookkeeping, including those of deleted events. Not for event loops.
+ */
 public final class PaidOrders {
   private final EventArchive archive;
   private final ShardRouter shards;

@@ -31,7 +31,9 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Receipts for who has the order's key, and to whom they are made out. */
+/**
+ * Endpoints that serve an order's receipts and set their recipient, for holders of the order key.
+ */
 public final class ReceiptEndpoints {
   private static final String PATH = "/v1/events/{event}/orders/{order}/receipt";
   private static final String CORRECTION = "correction";
@@ -100,11 +102,11 @@ public final class ReceiptEndpoints {
   private static String missing(Receipts found) {
     return switch (found.state()) {
       case "unpaid" ->
-          "Order %s is not paid yet. There is a receipt as soon as the money has come."
+          "Order %s is not paid yet. A receipt will be available once payment is received."
               .formatted(found.order());
       case "none" -> "Nothing was paid for order %s.".formatted(found.order());
       default ->
-          "Order %s has %d receipts with its corrections."
+          "Order %s has %d receipts, including corrections."
               .formatted(found.order(), found.receipts().size());
     };
   }

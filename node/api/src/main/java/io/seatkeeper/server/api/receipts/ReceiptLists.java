@@ -22,7 +22,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/** All receipts of an event, or of a month, for bookkeepers. */
+/**
+ * Lists all receipts of an event or a month, for bookkeeping.
+ */
 public final class ReceiptLists {
   private static final String MONTH = "month";
   private static final Pattern MONTHS = Pattern.compile("\\d{4}-(0[1-9]|1[0-2])");
@@ -79,7 +81,7 @@ public final class ReceiptLists {
     String month = Objects.requireNonNullElse(exchange.query(MONTH), "");
     if (!month.isEmpty() && !MONTHS.matcher(month).matches()) {
       throw Problem.of(
-              ProblemCode.QUERY_INVALID, "Give the month as year and month, such as 2027-03.")
+              ProblemCode.QUERY_INVALID, "Specify the month as year and month, such as 2027-03.")
           .about(MONTH)
           .thrown();
     }

@@ -12,10 +12,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The numbers of receipts: the event's key in capitals and a count, {@code GALA-2027-000123}. Keys
- * have small letters only, so no two events share one; an event that has got the key of a deleted
- * one says so: {@code GALA-2027/2-000001}. The engine counts, without gaps. It did not before
- * behaviour version 10: orders that were paid by then have their reference in place of a count.
+ * Receipt numbers: the event's key in upper case and a sequence number, {@code GALA-2027-000123}.
+ * Keys are lower case, so no two events share a prefix; an event that reuses a deleted event's key
+ * gets a suffix: {@code GALA-2027/2-000001}. The engine assigns sequence numbers without gaps.
+ * Orders paid before feature version 10 have none, and use their reference instead.
  */
 final class ReceiptNumbers {
   private final EventArchive archive;

@@ -36,8 +36,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps issued receipts as they read: before a command changes something that they name, the old
- * wording is stored for all receipts up to then (ADR 0043). Not for event loops.
+ * Preserves the wording of issued receipts. Before a command changes something that they mention,
+ * the old wording is stored for all receipts issued so far (ADR 0043). Not for event loops.
  */
 final class ReceiptWordingArchive implements CommandDispatcher.BeforeCommand {
   private static final String SELLER = "seller";

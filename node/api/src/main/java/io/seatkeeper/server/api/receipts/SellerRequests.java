@@ -6,26 +6,28 @@ import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import org.jspecify.annotations.Nullable;
 
-/** The bodies that say who sells. */
+/**
+ * The request bodies for the seller's details.
+ */
 public final class SellerRequests {
   private SellerRequests() {}
 
   /** From whom buyers buy. */
   @Json
-  @ApiDoc("Buyers read it before they pay. Everything may be left out.")
+  @ApiDoc("The seller's details, shown to buyers before they pay. All fields are optional.")
   public record Seller(
       @ApiDoc("The company or person.") @FieldLimits(most = ShowRequests.LINE)
           @Nullable String name,
-      @ApiDoc("The terms of sale, with https://.") @FieldLimits(most = ShowRequests.ADDRESS)
+      @ApiDoc("The URL of the terms of sale, with https://.") @FieldLimits(most = ShowRequests.ADDRESS)
           @Nullable String terms,
-      @ApiDoc("What becomes of personal data, with https://.")
+      @ApiDoc("The URL of the privacy policy, with https://.")
           @FieldLimits(most = ShowRequests.ADDRESS)
           @Nullable String privacy,
-      @ApiDoc("The legal notice, with https://.") @FieldLimits(most = ShowRequests.ADDRESS)
+      @ApiDoc("The URL of the legal notice, with https://.") @FieldLimits(most = ShowRequests.ADDRESS)
           @Nullable String imprint,
-      @ApiDoc("Street, town, country; line by line. Receipts have it.") @FieldLimits(most = 400)
+      @ApiDoc("Street, town and country, on separate lines. Printed on receipts.") @FieldLimits(most = 400)
           @Nullable String address,
-      @ApiDoc("The tax office's number of the seller, for receipts.") @FieldLimits(most = 40)
+      @ApiDoc("The seller's tax number, for receipts.") @FieldLimits(most = 40)
           @Nullable String taxNumber,
       @ApiDoc("The VAT number, for receipts.") @FieldLimits(most = 40) @Nullable String vatNumber) {
     /** Nothing is said. */

@@ -23,7 +23,10 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Which tax is in an event's prices: shown to everybody, told by the organiser. */
+/**
+ * Endpoints for the tax included in an event's prices, which anyone can read and the organiser
+ * sets.
+ */
 public final class TaxEndpoints {
   private static final String PATH = "/v1/events/{event}/taxes";
   private static final JsonBody<Taxes> BODY = JsonBody.of(Taxes.class);
@@ -79,7 +82,7 @@ public final class TaxEndpoints {
       if (!named.add(type.ticketType())) {
         throw Problem.of(
                 ProblemCode.VALUE_INVALID,
-                "The ticket type " + type.ticketType() + " has two rates. Give it one.")
+                "The ticket type " + type.ticketType() + " has two rates. Specify only one.")
             .at(place + "/ticketType")
             .thrown();
       }
@@ -90,15 +93,14 @@ public final class TaxEndpoints {
     if (!TaxRate.isPercent(percent)) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
-              "Give the rate in percent as a text with a point, such as 7 or 8.875; less than 100,"
-                  + " with at most three digits behind the point.")
+              "The rate must be a percentage below 100, as a string with at most three decimal places, such as 7 or 8.875.")
           .at(place + "/percent")
           .thrown();
     }
     if (TaxRate.isZero(percent) && (reason == null || reason.isBlank())) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
-              "Say why no tax is due, such as the law that exempts the ticket: receipts name it.")
+              "Specify why no tax is due, such as the law that exempts the ticket. The reason is printed on receipts.")
           .at(place + "/reason")
           .thrown();
     }

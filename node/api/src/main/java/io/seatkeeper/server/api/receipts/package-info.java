@@ -1,4 +1,6 @@
-/** Receipts, taxes and who sells. */
+/**
+ * Receipts, taxes and the seller's details.
+ */
 @NullMarked
 package io.seatkeeper.server.api.receipts;
 

@@ -14,8 +14,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Counts the wrong codes of an address, whatever they would be good for: who may not guess in one
- * place guesses in none. Safe on event loops.
+ * Rate limits invalid code attempts per IP address. All kinds of code share one limit, so an
+ * address that is blocked for one is blocked for all. Safe on event loops.
  */
 public final class CodeGuessLimiter {
   /** Wrong codes that an address may try in a minute: a whole school may be behind one. */
@@ -42,7 +42,7 @@ public final class CodeGuessLimiter {
     if (waitSeconds > 0) {
       throw Problem.of(
               ProblemCode.TOO_MANY_REQUESTS,
-              "Too many wrong codes came from your address. Try again in "
+              "Too many invalid codes from your IP address. Try again in "
                   + waitSeconds
                   + " seconds.")
           .at(place)

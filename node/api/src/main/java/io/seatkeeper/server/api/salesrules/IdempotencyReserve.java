@@ -9,8 +9,8 @@ import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.Problems;
 
 /**
- * Reserves the last tenth of a shard's idempotency cache for purchases in progress: when nobody may
- * hold more, those who hold something can still pay for it.
+ * Reserves the last tenth of a shard's idempotency cache for purchases in progress, so buyers with
+ * holds can still pay when new holds are rejected.
  */
 public final class IdempotencyReserve {
   private static final double OPEN_TO_ALL = 0.9;

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stored form of a list of imported codes: a paper has room for fifty thousand.
+ * The stored form of a list of imported codes. One document fits fifty thousand.
  *
  * @param codes as they were written, in the order of how they are compared
  * @param limits each that some of them have

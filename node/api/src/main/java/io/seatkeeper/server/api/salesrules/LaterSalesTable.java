@@ -14,7 +14,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The orders that a cluster loses which goes back to a moment, with their buyers, as CSV. */
+/**
+ * Writes a CSV of the orders, with their buyers, that a point-in-time recovery would lose.
+ */
 public final class LaterSalesTable {
   private static final String[] HEAD = {
     "event", "order", "places", "total", "currency", "payment", "opened", "name", "mail"

@@ -16,7 +16,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A presale's code as somebody typed it, of which nothing but a hash goes any further.
+ * A presale code as entered. Only its hash is passed on.
  *
  * @param hash SHA-256 of the code as people see it, hexadecimal; empty for no code
  * @param earlierHash what the code was announced with by builds that compared its characters
@@ -41,11 +41,11 @@ public record PresaleCode(String hash, String earlierHash) {
         || seen.isEmpty()) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
-              "A presale code has "
+              "A presale code must have "
                   + SaleRequests.LEAST_CODE
                   + " to "
                   + SaleRequests.CODE
-                  + " characters, without the blanks around it.")
+                  + " characters, not counting surrounding spaces.")
           .at(place)
           .thrown();
     }

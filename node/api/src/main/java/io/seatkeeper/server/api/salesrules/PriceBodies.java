@@ -46,19 +46,19 @@ public final class PriceBodies {
   @ResponseSchema
   public record PriceList(
       @ApiDoc("ISO 4217; empty for a free event.") String currency,
-      @ApiDoc("Digits behind the point of an amount.") int currencyDigits,
+      @ApiDoc("The currency's number of decimal places.") int currencyDigits,
       @ApiDoc("Booking fee for each ticket, in minor units.") long feePerTicket,
       @ApiDoc("Booking fee for each order, in minor units.") long feePerOrder,
-      @ApiDoc("The first is what a ticket is when nothing is said.") List<TypeOfTicket> ticketTypes,
-      @ApiDoc("What is not listed is not offered.") List<PriceOfTicket> prices,
+      @ApiDoc("The ticket types. The first is the default.") List<TypeOfTicket> ticketTypes,
+      @ApiDoc("The prices. Combinations that are not listed are not offered.") List<PriceOfTicket> prices,
       @ApiDoc(
-              value = "What to know of a change that was made with this request.",
+              value = "Notes on the change made by this request.",
               each = "A sentence.")
           @Nullable List<String> notes,
-      @ApiDoc("Whether there are codes that a buyer could type; absent for no.")
+      @ApiDoc("Whether the event has promo codes that a buyer could enter; absent if not.")
           @Nullable Boolean takesCodes,
-      @ApiDoc("The code that these prices are with.") @Nullable TakenCode code,
-      @ApiDoc("What the same costs without the code; absent where there is none.")
+      @ApiDoc("The promo code applied to these prices.") @Nullable TakenCode code,
+      @ApiDoc("The prices without the promo code; absent if no code is applied.")
           @Nullable List<PriceOfTicket> fullPrices) {
     /** The prices that everybody may see. */
     public static PriceList of(Prices prices, EventPromoCodes codes) {
@@ -145,10 +145,10 @@ public final class PriceBodies {
   /** A code that is valid now. */
   @io.avaje.jsonb.Json
   public record TakenCode(
-      @ApiDoc("As the organiser wrote it.") String code,
-      @ApiDoc("The ticket types that nobody sees without it.") List<String> opens,
-      @ApiDoc("How many orders may use it; absent for any number.") @Nullable Integer mostOrders,
-      @ApiDoc("How many tickets of an order it may be used for; absent for any number.")
+      @ApiDoc("The code as the organiser entered it.") String code,
+      @ApiDoc("The hidden ticket types that it unlocks.") List<String> opens,
+      @ApiDoc("The maximum number of orders that may use it; absent if unlimited.") @Nullable Integer mostOrders,
+      @ApiDoc("The maximum number of tickets per order that it applies to; absent if unlimited.")
           @Nullable Integer mostTickets) {}
 
   /** Prices to set. */
@@ -160,10 +160,10 @@ public final class PriceBodies {
           long feePerTicket,
       @ApiDoc("Booking fee for each order, in minor units.") @FieldLimits(most = Limits.AMOUNT)
           long feePerOrder,
-      @ApiDoc("The first is what a ticket is when nothing is said.")
+      @ApiDoc("The ticket types. The first is the default.")
           @FieldLimits(most = Limits.TICKET_TYPES)
           List<TypeOfTicket> ticketTypes,
-      @ApiDoc("What is not listed is not offered.") @FieldLimits(most = Limits.PRICES)
+      @ApiDoc("The prices. Combinations that are not listed are not offered.") @FieldLimits(most = Limits.PRICES)
           List<PriceOfTicket> prices) {
     /**
      * What the log is told.
@@ -174,10 +174,9 @@ public final class PriceBodies {
       if (!currency.isEmpty() && digits(currency) < 0) {
         throw Problem.of(
                 ProblemCode.VALUE_INVALID,
-                "Nobody pays in the currency "
+                "Unsupported currency "
                     + currency
-                    + ". Give the three capital letters of ISO 4217, such as EUR, or an empty text"
-                    + " for a free event.")
+                    + ". Use an ISO 4217 code of three capital letters, such as EUR, or an empty string for a free event.")
             .at("/currency")
             .thrown();
       }
@@ -196,11 +195,11 @@ public final class PriceBodies {
   @io.avaje.jsonb.Json
   @ApiDoc
   public record TypeOfTicket(
-      @ApiDoc("What requests call it.") @FieldLimits(least = 1, most = 64) String key,
-      @ApiDoc("What people read.")
+      @ApiDoc("The key used in requests.") @FieldLimits(least = 1, most = 64) String key,
+      @ApiDoc("The display name.")
           @FieldLimits(least = 1, most = Limits.TICKET_TYPE_NAME_CHARACTERS)
           String name,
-      @ApiDoc("Whether nobody sees it without a code that opens it; as before when left out.")
+      @ApiDoc("Whether it is hidden until a promo code unlocks it; unchanged if omitted.")
           @Nullable Boolean needsCode) {}
 
   /** What a ticket of a type costs in a category, in minor units. */
@@ -214,7 +213,7 @@ public final class PriceBodies {
   /** The currencies that prices may be in. */
   @io.avaje.jsonb.Json
   @ResponseSchema
-  public record CurrencyList(@ApiDoc("By their codes.") List<CurrencyDigits> items) {
+  public record CurrencyList(@ApiDoc("The currencies, sorted by code.") List<CurrencyDigits> items) {
     /** All of ISO 4217 that somebody can pay in, by their codes. */
     public static CurrencyList all() {
       return new CurrencyList(
@@ -231,7 +230,7 @@ public final class PriceBodies {
   @ResponseSchema
   public record CurrencyDigits(
       @ApiDoc("ISO 4217.") String currency,
-      @ApiDoc("Digits behind the point of an amount: 6500 is 65.00 with two.")
+      @ApiDoc("The currency's number of decimal places: with two, 6500 is 65.00.")
           int currencyDigits) {}
 
   /** Digits behind the point in a currency; 0 for none, -1 when there is no such money. */

@@ -14,15 +14,15 @@ import org.jspecify.annotations.Nullable;
 public final class PromoCodeRequests {
   static final int MAX_IN_LIST = 10_000;
   static final int LIST_NAME = 128;
-  static final String TYPED_CODE = "A code, typed in any way that reads the same.";
+  static final String TYPED_CODE = "A promo code. Matched after normalisation.";
 
   private PromoCodeRequests() {}
 
   /** What a code does, and for how long. */
   @Json
-  @ApiDoc("What is left out is not limited, and nothing is taken off.")
+  @ApiDoc("Omitted fields mean no limit and no discount.")
   public record CodeTerms(
-      @ApiDoc("The keys of ticket types that it opens: nobody sees them without it.")
+      @ApiDoc("The keys of the ticket types that it unlocks. They are hidden without it.")
           @FieldLimits(most = Limits.TICKET_TYPES, each = 64)
           @Nullable List<String> opens,
       @ApiDoc("Per cent off each ticket.") @FieldLimits(least = 1, most = 100)
@@ -30,17 +30,17 @@ public final class PromoCodeRequests {
       @ApiDoc("An amount off each ticket, in minor units.")
           @FieldLimits(least = 1, most = Limits.AMOUNT)
           @Nullable Long amount,
-      @ApiDoc("The keys of the ticket types that become cheaper; all when left out.")
+      @ApiDoc("The keys of the discounted ticket types; defaults to all.")
           @FieldLimits(most = Limits.TICKET_TYPES, each = 64)
           @Nullable List<String> ticketTypes,
-      @ApiDoc("How many orders may use it.") @FieldLimits(least = 1, most = Limits.ORDERS)
+      @ApiDoc("The maximum number of orders that may use it.") @FieldLimits(least = 1, most = Limits.ORDERS)
           @Nullable Integer mostOrders,
-      @ApiDoc("How many tickets of an order it may be used for.")
+      @ApiDoc("The maximum number of tickets per order that it applies to.")
           @FieldLimits(least = 1, most = Limits.OBJECTS_PER_TOKEN)
           @Nullable Integer mostTickets,
-      @ApiDoc("When it begins, in ISO 8601 with its offset.") @FieldLimits(most = 40)
+      @ApiDoc("When it becomes valid, in ISO 8601 with an offset.") @FieldLimits(most = 40)
           @Nullable String from,
-      @ApiDoc("When it ends.") @FieldLimits(most = 40) @Nullable String until) {
+      @ApiDoc("When it expires.") @FieldLimits(most = 40) @Nullable String until) {
     /** Those of a code that cannot be read. */
     static final CodeTerms NONE = new CodeTerms(null, null, null, null, null, null, null, null);
 
@@ -78,14 +78,13 @@ public final class PromoCodeRequests {
   @Json
   @ApiDoc
   public record NewCodeList(
-      @ApiDoc("What you call it; buyers do not see it.") @FieldLimits(least = 1, most = LIST_NAME)
+      @ApiDoc("The list's name; not shown to buyers.") @FieldLimits(least = 1, most = LIST_NAME)
           String name,
       @ApiDoc(
-              "How many codes to make; that cannot be changed later. 0 for a list whose codes you"
-                  + " bring.")
+              "The number of codes to generate; cannot be changed later. Use 0 for a list of imported codes.")
           @FieldLimits(least = 0, most = MAX_IN_LIST)
           int codes,
-      @ApiDoc("What each of them does.") CodeTerms terms) {}
+      @ApiDoc("The terms of each code.") CodeTerms terms) {}
 
   /** The code that somebody has typed. */
   @Json
@@ -97,33 +96,33 @@ public final class PromoCodeRequests {
   @Json
   @ResponseSchema
   public record Code(
-      @ApiDoc("As it was written at first.") String code,
+      @ApiDoc("The code as originally entered.") String code,
       CodeTerms terms,
       @ApiDoc("Whether you have ended it.") boolean ended,
-      @ApiDoc("Orders that use it now.") int orders,
-      @ApiDoc("How much less these cost, in minor units.") long saved,
-      @ApiDoc("The event's page with the code.") String url) {}
+      @ApiDoc("The number of orders currently using it.") int orders,
+      @ApiDoc("The total discount on those orders, in minor units.") long saved,
+      @ApiDoc("The URL of the event's page with the code applied.") String url) {}
 
   /** A list of codes; {@code used} is how many of them orders use. */
   @Json
   @ResponseSchema
   public record CodeList(
-      @ApiDoc("Your own key of it.") String list,
-      @ApiDoc("What you call it.") String name,
-      @ApiDoc("How many codes it has.") int codes,
-      @ApiDoc("Whether you bring its codes.") boolean own,
+      @ApiDoc("Your own key for the list.") String list,
+      @ApiDoc("The list's name.") String name,
+      @ApiDoc("The number of codes in the list.") int codes,
+      @ApiDoc("Whether its codes are imported.") boolean own,
       CodeTerms terms,
       @ApiDoc("Whether you have ended it.") boolean ended,
-      @ApiDoc("Codes that orders use now.") int used,
-      @ApiDoc("Orders that use one of them now.") int orders,
-      @ApiDoc("How much less these cost, in minor units.") long saved) {}
+      @ApiDoc("The number of codes currently used by orders.") int used,
+      @ApiDoc("The number of orders currently using one of its codes.") int orders,
+      @ApiDoc("The total discount on those orders, in minor units.") long saved) {}
 
   /** All codes of an event. */
   @Json
   @ResponseSchema
   public record Codes(
-      @ApiDoc("Codes with a text of your choice.") List<Code> items,
-      @ApiDoc("Codes that were made together.") List<CodeList> lists,
+      @ApiDoc("Individual codes with a text of your choice.") List<Code> items,
+      @ApiDoc("Lists of codes created in bulk.") List<CodeList> lists,
       @ApiDoc("ISO 4217; empty for a free event.") String currency,
-      @ApiDoc("Digits behind the point of an amount.") int currencyDigits) {}
+      @ApiDoc("The currency's number of decimal places.") int currencyDigits) {}
 }

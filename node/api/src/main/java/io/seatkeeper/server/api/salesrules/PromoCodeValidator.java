@@ -22,8 +22,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Validates the codes that buyers enter. How often one was used is the engine's to judge: an order
- * that comes a moment too late is refused there.
+ * Validates the promo codes that buyers enter. The engine enforces usage limits, and rejects an
+ * order that arrives just after a code is used up.
  */
 public final class PromoCodeValidator {
   private static final String PRESALE_CODE = "/presaleCode";
@@ -54,15 +54,15 @@ public final class PromoCodeValidator {
         limiter.wrong(exchange, event, typed);
       }
       throw refusal(
-          ProblemCode.CODE_UNKNOWN, "There is no such code for this event. Compare what you typed");
+          ProblemCode.CODE_UNKNOWN, "There is no such code for this event. Check the spelling");
     }
     CodeTerms terms = found.terms();
     Instant now = time.instant();
     if (found.ended() || terms.isOver(now)) {
-      throw refusal(ProblemCode.CODE_ENDED, "This code has ended. Buy without it");
+      throw refusal(ProblemCode.CODE_ENDED, "This code has expired. Order without it");
     }
     if (terms.from() != null && now.isBefore(Instant.parse(terms.from()))) {
-      throw refusal(ProblemCode.CODE_NOT_YET, "This code is valid from " + terms.from() + " on");
+      throw refusal(ProblemCode.CODE_NOT_YET, "This code is not valid until " + terms.from());
     }
     return found;
   }
@@ -99,8 +99,7 @@ public final class PromoCodeValidator {
     if (presaleCode != null) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
-              "Presale codes are for buyers, with the public key. With the secret key, name the"
-                  + " channels instead.")
+              "Presale codes are for buyers using the public key. With the secret key, specify the channels instead.")
           .at(PRESALE_CODE)
           .thrown();
     }
@@ -158,9 +157,9 @@ public final class PromoCodeValidator {
     if (terms.mostTickets() != null && tickets > terms.mostTickets()) {
       throw refusal(
           ProblemCode.CODE_FOR_FEWER_TICKETS,
-          "This code is for "
+          "This code applies to at most "
               + terms.mostTickets()
-              + " tickets of an order, and this one has "
+              + " tickets per order, but this order has "
               + tickets
               + ". Order the others without it");
     }
@@ -191,9 +190,9 @@ public final class PromoCodeValidator {
     if (hidden.contains(ticket.ticketType()) && !opened) {
       throw Problem.of(
               ProblemCode.TICKET_TYPE_NEEDS_CODE,
-              "Tickets of the type "
+              "The ticket type "
                   + ticket.ticketType()
-                  + " are for buyers with a code that opens it. Give the code, or another type.")
+                  + " requires a promo code that unlocks it. Provide the code, or choose another type.")
           .thrown();
     }
   }

@@ -18,7 +18,9 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The public status of events' sales: neither codes of presales nor their hashes. */
+/**
+ * The public status of an event's sale. Contains neither presale codes nor their hashes.
+ */
 public final class SaleBodies {
   /** The time zone of venues that name none. */
   public static final String UTC = "UTC";
@@ -41,24 +43,23 @@ public final class SaleBodies {
   @io.avaje.jsonb.Json
   @ResponseSchema(as = "EventSale", nulls = true)
   record Sale(
-      @ApiDoc("Whether buyers may take places.")
+      @ApiDoc("The state of the sale.")
           @FieldLimits(words = {"draft", "scheduled", "on-sale", "paused", "closed"})
           String state,
-      @ApiDoc("Whether it was ever open to everybody.") boolean opened,
+      @ApiDoc("Whether it has ever been on general sale.") boolean opened,
       @ApiDoc(
-              value = "When everybody may buy, or could; null when no time was announced.",
+              value = "When the general sale starts or started; null if no time is scheduled.",
               format = "date-time")
           @Nullable String onSaleAt,
-      @ApiDoc("What is left until it opens by itself; null when it does not.")
+      @ApiDoc("Time until it opens automatically; null if it will not.")
           @Nullable Long opensInMillis,
-      @ApiDoc("The venue's time zone, IANA.") String timeZone,
-      @ApiDoc("Who may buy with a code, and when.") List<Presale> presales,
-      @ApiDoc(value = "The node's time when it answered.", format = "date-time") String now,
-      @ApiDoc("Whether the shop's servers and the box office are stopped, too.") boolean stopped,
+      @ApiDoc("The venue's IANA time zone.") String timeZone,
+      @ApiDoc("The presales, which require a code.") List<Presale> presales,
+      @ApiDoc(value = "The node's time at this response.", format = "date-time") String now,
+      @ApiDoc("Whether sales are also stopped for the shop's servers and the box office.") boolean stopped,
       @ApiDoc(
               value =
-                  "What to know of a change that was made with this request, such as a presale"
-                      + " whose channel has no seats.",
+                  "Notes on the change made by this request, such as a presale whose channel has no seats.",
               each = "A sentence.")
           List<String> notes) {}
 
@@ -66,12 +67,12 @@ public final class SaleBodies {
   @io.avaje.jsonb.Json
   @ResponseSchema(as = "PresaleState")
   record Presale(
-      @ApiDoc("The channel that its code opens; empty for what belongs to none.") String channel,
-      @ApiDoc(value = "Its beginning.", format = "date-time") String from,
-      @ApiDoc(value = "Its end.", format = "date-time") String until,
-      @ApiDoc("Whether it is on now.") boolean running,
-      @ApiDoc("What is left until its beginning; 0 from then on.") long startsInMillis,
-      @ApiDoc("What is left until its end.") long endsInMillis) {}
+      @ApiDoc("The channel that its code unlocks; empty for seats without a channel.") String channel,
+      @ApiDoc(value = "When the presale starts.", format = "date-time") String from,
+      @ApiDoc(value = "When the presale ends.", format = "date-time") String until,
+      @ApiDoc("Whether it is running now.") boolean running,
+      @ApiDoc("Time until it starts; 0 once it has started.") long startsInMillis,
+      @ApiDoc("Time until it ends.") long endsInMillis) {}
 
   /**
    * What who watches an event is told of its sale: first of all, and whenever it changes, or what

@@ -30,8 +30,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The shared steps of requests that hold, book or release: fields they have in common, and the way
- * to the shard.
+ * The shared steps of hold, booking and release requests: their common fields, and dispatch to the
+ * shard.
  */
 public final class SaleRequestSupport {
   private final EventDirectory events;
@@ -169,7 +169,7 @@ public final class SaleRequestSupport {
   public static RuntimeException conflict(String field, String other) {
     return Problem.of(
             ProblemCode.FIELDS_IN_CONFLICT,
-            "The fields " + field + " and " + other + " exclude each other. Give one of them.")
+            "The fields " + field + " and " + other + " are mutually exclusive. Provide only one.")
         .at("/" + field)
         .thrown();
   }

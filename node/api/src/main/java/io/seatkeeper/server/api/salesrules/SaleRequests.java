@@ -6,7 +6,9 @@ import io.seatkeeper.server.json.FieldLimits;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The bodies that say when an event is on sale. */
+/**
+ * The request bodies that control when an event is on sale.
+ */
 public final class SaleRequests {
   public static final int TIME = 40;
   public static final int LEAST_CODE = 4;
@@ -16,14 +18,14 @@ public final class SaleRequests {
 
   /** An announcement, in place of the one before. */
   @Json
-  @ApiDoc(value = "A time, presales, or both.", as = "SaleSchedule")
+  @ApiDoc(value = "An on-sale time, presales, or both.", as = "SaleSchedule")
   public record Schedule(
-      @ApiDoc("When everybody may buy, ISO 8601; null when no time is announced.")
+      @ApiDoc("When the general sale starts, in ISO 8601; null if no time is scheduled.")
           @FieldLimits(least = 1, most = TIME)
           @Nullable String onSaleAt,
-      @ApiDoc("The venue's time zone by its IANA name; UTC when left out.") @FieldLimits(most = 64)
+      @ApiDoc("The venue's IANA time zone; defaults to UTC.") @FieldLimits(most = 64)
           @Nullable String timeZone,
-      @ApiDoc("Who may buy before; a presale may outlast the opening.") @FieldLimits(most = 32)
+      @ApiDoc("The presales. A presale may continue after the general sale starts.") @FieldLimits(most = 32)
           @Nullable List<Presale> presales) {}
 
   /**
@@ -34,20 +36,20 @@ public final class SaleRequests {
   @Json
   @ApiDoc(as = "SalePresale")
   public record Presale(
-      @ApiDoc("The channel that the code opens; empty for what belongs to none.")
+      @ApiDoc("The channel that the code unlocks; empty for seats without a channel.")
           @FieldLimits(most = 64)
           String channel,
-      @ApiDoc("What buyers type. Left out: the code that the channel's presale has already.")
+      @ApiDoc("The code that buyers enter; defaults to the code of the channel's existing presale.")
           @FieldLimits(least = LEAST_CODE, most = CODE)
           @Nullable String code,
-      @ApiDoc("Its beginning, ISO 8601.") @FieldLimits(least = 1, most = TIME) String from,
-      @ApiDoc("Its end.") @FieldLimits(least = 1, most = TIME) String until) {}
+      @ApiDoc("When the presale starts, in ISO 8601.") @FieldLimits(least = 1, most = TIME) String from,
+      @ApiDoc("When the presale ends.") @FieldLimits(least = 1, most = TIME) String until) {}
 
   /** A step of a sale. */
   @Json
   @ApiDoc(as = "SaleStep")
   public record State(
-      @ApiDoc("The next state. paused stops buyers, stopped stops everybody.")
+      @ApiDoc("The new state. paused stops buyers; stopped stops everyone.")
           @FieldLimits(words = {"draft", "scheduled", "on-sale", "paused", "stopped", "closed"})
           String state) {}
 }

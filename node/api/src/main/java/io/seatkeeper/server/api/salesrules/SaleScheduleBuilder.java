@@ -59,8 +59,7 @@ public final class SaleScheduleBuilder {
     }
     throw Problem.of(
             ProblemCode.VALUE_INVALID,
-            "Give the code of this presale: there is none, or more than one, that its channel has"
-                + " already.")
+            "This presale needs a code: its channel has no existing code, or more than one.")
         .at(place)
         .thrown();
   }
@@ -89,7 +88,7 @@ public final class SaleScheduleBuilder {
     }
     throw Problem.of(
             ProblemCode.VALUE_INVALID,
-            "Give the time in ISO 8601 with its offset, such as 2026-12-01T10:00:00Z, after 1970.")
+            "The time must be after 1970, in ISO 8601 with an offset, such as 2026-12-01T10:00:00Z.")
         .at(place)
         .thrown();
   }
@@ -106,7 +105,7 @@ public final class SaleScheduleBuilder {
     if (!ZoneId.getAvailableZoneIds().contains(name)) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
-              "Give the time zone by its IANA name, such as Europe/Zurich; leave it out for UTC.")
+              "The time zone must be an IANA name, such as Europe/Zurich. Omit it for UTC.")
           .at("/timeZone")
           .thrown();
     }

@@ -31,12 +31,11 @@ public final class SaleWarnings {
       emptyChannels(event).forEach(channel -> notes.add(emptyChannel(channel)));
       if (losesCode(before.schedule(), sale, now)) {
         notes.add(
-            "A code that was in use is not announced any more. Buyers who hold places with it"
-                + " cannot order them before the sale opens.");
+            "A presale code that was in use has been removed. Buyers who hold places with it cannot order them until the sale opens.");
       }
     } else if ((sale.state() == SaleState.PAUSED || sale.state() == SaleState.CLOSED)
         && event.counts().held() > 0) {
-      notes.add("Holds stay until their deadline, and open orders can be paid.");
+      notes.add("Holds remain until they expire, and open orders can still be paid.");
     }
     WaitingRoomView room = event.room();
     if (room != null && room.plan().on()) {
@@ -49,27 +48,25 @@ public final class SaleWarnings {
       WaitingRoomView room, EventSale sale, boolean announced, long now, List<String> notes) {
     if (sale.state() == SaleState.PAUSED && room.people() > 0) {
       notes.add(
-          "The pause holds up "
+          "The pause affects "
               + (room.people() - room.called())
-              + " people in line. They keep their places, and the clocks of those inside stand"
-              + " still.");
+              + " people in the queue. They keep their positions, and the timers of those already admitted are paused.");
     } else if (announced
         && !room.draw().closed()
         && room.drawClosesAtWallMillis(sale.opensAtWallMillis()) <= now) {
-      notes.add("The draw of the waiting room closes now. People who come later stand behind.");
+      notes.add("The waiting room's draw closes now. Later arrivals join the back of the queue.");
     } else if (announced && !room.draw().closed() && room.draws().size() > 1) {
       notes.add(
-          "People in line keep their places. Those who join from now on get a draw of their own,"
-              + " behind them.");
+          "People in the queue keep their positions. Those who join from now on enter a separate draw and queue behind them.");
     }
   }
 
   private static String emptyChannel(String channel) {
     return channel.isEmpty()
-        ? "Every seat belongs to a channel, so that the presale without a channel has none to sell."
+        ? "Every seat belongs to a channel, so the presale without a channel has nothing to sell."
         : "No seat belongs to the channel "
             + channel
-            + ", so that its presale has none to sell. Give it seats.";
+            + ", so its presale has nothing to sell. Assign seats to it.";
   }
 
   /** The channels with a presale that has nothing to sell. */

@@ -1,4 +1,6 @@
-/** On which terms places are sold: the sale itself, prices, and codes that people type. */
+/**
+ * The rules under which tickets are sold: sale schedules, prices, and presale and promo codes.
+ */
 @NullMarked
 package io.seatkeeper.server.api.salesrules;
 

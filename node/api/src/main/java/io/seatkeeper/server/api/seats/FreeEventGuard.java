@@ -18,8 +18,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Keeps public keys from booking what costs money. Which events are free is kept at the edge until
- * something happens to them, so that bookings need no read.
+ * Prevents public keys from booking tickets that cost money. Caches which events are free until
+ * they change, so bookings need no read.
  */
 public final class FreeEventGuard implements ChangeListener, AutoCloseable {
   private final Set<Integer> free = ConcurrentHashMap.newKeySet();
@@ -76,11 +76,9 @@ public final class FreeEventGuard implements ChangeListener, AutoCloseable {
     if (!prices.isFree()) {
       throw Problem.of(
               ProblemCode.ORDER_NEEDED,
-              "Tickets of event "
+              "Tickets for event "
                   + event.key()
-                  + " cost money: order what the hold token holds with POST"
-                  + " /v1/events/{event}/orders, and pay the order. Only the secret key books"
-                  + " directly.")
+                  + " cost money. Order the held places with POST /v1/events/{event}/orders, then pay for the order. Only the secret key can book directly.")
           .naming(List.of(event.key()))
           .thrown();
     }

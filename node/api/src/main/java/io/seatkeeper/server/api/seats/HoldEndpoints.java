@@ -31,7 +31,9 @@ import io.seatkeeper.server.problem.ProblemCode;
 import java.util.List;
 import java.util.function.Function;
 
-/** Holds: chosen objects, or the best there are. */
+/**
+ * Endpoints that hold specific objects or the best available.
+ */
 public final class HoldEndpoints {
   private static final JsonBody<SeatRequests.Hold> HOLD = JsonBody.of(SeatRequests.Hold.class);
   private static final JsonBody<SeatRequests.HoldAcross> HOLD_ACROSS =
@@ -80,7 +82,7 @@ public final class HoldEndpoints {
     }
     if (body.objects() == null) {
       throw Problem.of(
-              ProblemCode.FIELD_MISSING, "Name the objects, or say bestAvailable and how many.")
+              ProblemCode.FIELD_MISSING, "Provide objects, or bestAvailable with a count.")
           .at("/objects")
           .thrown();
     }

@@ -31,7 +31,9 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Hold tokens: made, looked at, ended. */
+/**
+ * Endpoints that create, read and end hold tokens.
+ */
 public final class HoldTokenEndpoints {
   private static final JsonBody<SeatRequests.NewHoldToken> NEW =
       JsonBody.of(SeatRequests.NewHoldToken.class);

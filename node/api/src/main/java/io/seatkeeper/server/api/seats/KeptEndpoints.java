@@ -32,11 +32,12 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What of an event is kept for others than who asks, so that no map offers it. Whom it is kept for
- * is not told.
+ * Endpoints that list the objects of an event that are reserved for others, so that maps do not
+ * offer them. They do not reveal for whom.
  *
- * <p>Every open map asks when the organiser has changed something: an answer is made at most once a
- * second for all who may take the same.
+ *
+ * <p>Every open map sends a request after the organiser changes something, so the response is
+ * computed at most once a second for all callers with the same access.
  */
 public final class KeptEndpoints {
   private static final JsonBody<SeatRequests.Means> MEANS = JsonBody.of(SeatRequests.Means.class);

@@ -32,7 +32,9 @@ import java.util.Locale;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Single objects: their details and their owners. */
+/**
+ * Endpoints for the details and owners of individual objects.
+ */
 public final class ObjectEndpoints {
   private static final int PAGE = 1000;
   private static final int LARGEST_PAGE = 10_000;

@@ -24,7 +24,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What the organiser has set aside of an event: channels and blocks, object by object. */
+/**
+ * Serves an event's allocations: its channels and blocks, object by object.
+ */
 public final class PlanEndpoint {
   private final EventDirectory events;
 

@@ -20,7 +20,9 @@ import io.seatkeeper.server.json.JsonBody;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Releases: what a token holds or an order booked becomes free. */
+/**
+ * Endpoints that release objects held by a token or booked by an order.
+ */
 public final class ReleaseEndpoints {
   private static final JsonBody<SeatRequests.Release> RELEASE =
       JsonBody.of(SeatRequests.Release.class);

@@ -10,12 +10,13 @@ import io.seatkeeper.server.json.FieldLimits;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Requests for places. */
+/**
+ * Request bodies for holding, booking, releasing and updating seats.
+ */
 public final class SeatRequests {
-  static final String SELECTIONS = "Objects by event; the events share a placement group.";
+  static final String SELECTIONS = "Objects by event. The events must share a placement group.";
   static final String CHANNELS =
-      "Channels whose objects may be taken besides those of none, with the secret key only;"
-          + " an area's allotments are used up in this order.";
+      "Channels whose objects may be taken, in addition to objects without a channel. An area's allotments are used in this order. Secret key only.";
   static final String IGNORE_CHANNELS = "Whether channels are ignored; secret key only.";
 
   private SeatRequests() {}
@@ -50,30 +51,29 @@ public final class SeatRequests {
   @ApiDoc
   public record Means(
       @ApiDoc(
-              value = "Channels whose objects the buyer may take besides those of none.",
+              value = "Channels whose objects the buyer may take, in addition to objects without a channel.",
               each = "A channel's key.")
           @FieldLimits(most = 32, each = Requests.CHANNEL)
           @Nullable List<String> channels,
-      @ApiDoc("The code of a presale.") @FieldLimits(least = 1, most = 64)
+      @ApiDoc("A presale code.") @FieldLimits(least = 1, most = 64)
           @Nullable String presaleCode) {}
 
   /** What the best places must be like. */
   @Json
   @ApiDoc
   public record BestAvailable(
-      @ApiDoc("How many people.") @FieldLimits(least = 1, most = 50) int count,
+      @ApiDoc("The number of places.") @FieldLimits(least = 1, most = 50) int count,
       @ApiDoc(
-              value = "Category keys in order of preference; any when left out.",
+              value = "Category keys in order of preference; defaults to any category.",
               each = "A category's key.")
           @FieldLimits(most = 64)
           @Nullable List<String> categories,
       @ApiDoc("Only this section.") @Nullable String section,
       @ApiDoc("Only this zone.") @Nullable String zone,
       @ApiDoc(
-              "True: only accessible places; otherwise none of them. Companions' seats are never"
-                  + " chosen.")
+              "If true, only accessible places; otherwise they are excluded. Companion seats are never chosen.")
           @Nullable Boolean accessible,
-      @ApiDoc("What is allowed when no neighbours are left.")
+      @ApiDoc("The fallbacks allowed when no adjacent seats are left.")
           @FieldLimits(
               most = 3,
               words = {"scattered", "acrossSections", "area"})
@@ -100,12 +100,11 @@ public final class SeatRequests {
   public record Book(
       @ApiDoc(Requests.OBJECTS) @FieldLimits(most = Limits.OBJECTS_PER_COMMAND, later = true)
           List<ObjectRef> objects,
-      @ApiDoc("Book what this token holds; without it, free objects are booked.")
+      @ApiDoc("Books objects held by this token. Without it, available objects are booked.")
           @FieldLimits(least = 1, most = Requests.TOKEN)
           @Nullable String holdToken,
       @ApiDoc(
-              "The order's reference. Booking the same objects under it again changes nothing, for"
-                  + " ever. Left out when booking: one derived from the idempotency key.")
+              "The order's reference. Booking the same objects with it again never has any effect. Defaults to a reference derived from the idempotency key.")
           @FieldLimits(least = 1, most = Requests.ORDER)
           @Nullable String order,
       @ApiDoc(
@@ -125,12 +124,11 @@ public final class SeatRequests {
   @ApiDoc
   public record BookAcross(
       @ApiDoc(SELECTIONS) @FieldLimits(most = 100) List<EventObjects> selections,
-      @ApiDoc("Book what this token holds; without it, free objects are booked.")
+      @ApiDoc("Books objects held by this token. Without it, available objects are booked.")
           @FieldLimits(least = 1, most = Requests.TOKEN)
           @Nullable String holdToken,
       @ApiDoc(
-              "The order's reference. Booking the same objects under it again changes nothing, for"
-                  + " ever. Left out when booking: one derived from the idempotency key.")
+              "The order's reference. Booking the same objects with it again never has any effect. Defaults to a reference derived from the idempotency key.")
           @FieldLimits(least = 1, most = Requests.ORDER)
           @Nullable String order,
       @ApiDoc(
@@ -148,8 +146,7 @@ public final class SeatRequests {
   /** Objects of one event to free. */
   @Json
   @ApiDoc(
-      "With neither token nor order, whoever has the object loses it (secret key); areas need one"
-          + " of the two.")
+      "Without a token or order, the object is released whoever has it (secret key only). Areas require one of the two.")
   public record Release(
       @ApiDoc(Requests.OBJECTS) @FieldLimits(most = Limits.OBJECTS_PER_COMMAND, later = true)
           List<ObjectRef> objects,
@@ -177,10 +174,10 @@ public final class SeatRequests {
       @ApiDoc("free or a custom status, [A-Za-z0-9_-]{1,32}; not held or booked.")
           @FieldLimits(least = 1, most = Requests.STATUS)
           String status,
-      @ApiDoc(value = "When not empty: refuse objects in any other status.", each = "A status.")
+      @ApiDoc(value = "If not empty, rejects objects in any other status.", each = "A status.")
           @FieldLimits(most = 64, each = Requests.STATUS)
           @Nullable List<String> allowedPrevious,
-      @ApiDoc(value = "Refuse objects in one of these.", each = "A status.")
+      @ApiDoc(value = "Rejects objects in any of these statuses.", each = "A status.")
           @FieldLimits(most = 64, each = Requests.STATUS)
           @Nullable List<String> rejectedPrevious) {}
 
@@ -192,10 +189,10 @@ public final class SeatRequests {
       @ApiDoc("free or a custom status, [A-Za-z0-9_-]{1,32}; not held or booked.")
           @FieldLimits(least = 1, most = Requests.STATUS)
           String status,
-      @ApiDoc(value = "When not empty: refuse objects in any other status.", each = "A status.")
+      @ApiDoc(value = "If not empty, rejects objects in any other status.", each = "A status.")
           @FieldLimits(most = 64, each = Requests.STATUS)
           @Nullable List<String> allowedPrevious,
-      @ApiDoc(value = "Refuse objects in one of these.", each = "A status.")
+      @ApiDoc(value = "Rejects objects in any of these statuses.", each = "A status.")
           @FieldLimits(most = 64, each = Requests.STATUS)
           @Nullable List<String> rejectedPrevious) {}
 
@@ -203,12 +200,11 @@ public final class SeatRequests {
   @Json
   @ApiDoc
   public record NewHoldToken(
-      @ApiDoc("How long it holds; 900000 when left out. With a public key an hour at most.")
+      @ApiDoc("The token's lifetime; defaults to 900000. At most an hour with a public key.")
           @FieldLimits(least = 1000, most = 86_400_000)
           @Nullable Long holdMillis,
       @ApiDoc(
-              "The shop's pseudonym for the buyer, counted against purchase limits; left out, the"
-                  + " token itself counts.")
+              "The shop's pseudonym for the buyer, counted against purchase limits. If omitted, limits apply to the token itself.")
           @FieldLimits(least = 1, most = 64)
           @Nullable String buyer,
       @ApiDoc(
@@ -222,7 +218,7 @@ public final class SeatRequests {
   @Json
   @ApiDoc
   public record Extension(
-      @ApiDoc("By how much; as long as the token was made for when left out.")
+      @ApiDoc("The duration to add; defaults to the token's original lifetime.")
           @FieldLimits(least = 1000, most = 86_400_000)
           @Nullable Long extendMillis) {}
 
@@ -230,23 +226,23 @@ public final class SeatRequests {
   @Json
   @ApiDoc
   public record ObjectsPatch(
-      @ApiDoc("One for each object.")
+      @ApiDoc("One update per object.")
           @FieldLimits(least = 1, most = Limits.OBJECTS_PER_COMMAND, later = true)
           List<ObjectPatch> updates) {}
 
   /** Properties of one object; what is left out stays as it is. */
   @Json
-  @ApiDoc("What is left out stays as it is.")
+  @ApiDoc("Omitted fields are unchanged.")
   public record ObjectPatch(
       @ApiDoc("An object's label, such as Stalls-A-1.")
           @FieldLimits(least = 1, most = Requests.LABEL)
           String label,
       @ApiDoc("Whether it may be held and booked.") @Nullable Boolean forSale,
-      @ApiDoc("Why it is taken off sale; empty to unblock.") @FieldLimits(most = 256)
+      @ApiDoc("The reason for blocking it; empty to unblock.") @FieldLimits(most = 256)
           @Nullable String blockReason,
       @ApiDoc("The channel it belongs to; empty for none; not for areas.") @FieldLimits(most = 64)
           @Nullable String channel,
-      @ApiDoc("An area's allotments, replacing all earlier ones.") @FieldLimits(most = 64)
+      @ApiDoc("An area's allotments, replacing all existing ones.") @FieldLimits(most = 64)
           @Nullable List<Allotment> channelCapacities,
       @ApiDoc("The organiser's own text, up to 1 KiB; empty to clear.")
           @Nullable String extraData) {}
@@ -256,5 +252,5 @@ public final class SeatRequests {
   @ApiDoc
   public record Allotment(
       @ApiDoc("The channel's key.") @FieldLimits(least = 1, most = 64) String channel,
-      @ApiDoc("People.") int capacity) {}
+      @ApiDoc("The number of places.") int capacity) {}
 }

@@ -17,7 +17,9 @@ import io.seatkeeper.server.json.JsonBody;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Status changes: free, or a status of the shop's own. */
+/**
+ * Endpoints that set objects to free or to a custom status.
+ */
 public final class StatusEndpoints {
   private static final JsonBody<SeatRequests.ChangeStatus> STATUS =
       JsonBody.of(SeatRequests.ChangeStatus.class);

@@ -1,4 +1,6 @@
-/** Places: held, booked, released, blocked, and read. */
+/**
+ * Endpoints that hold, book, release, block and read seats and standing places.
+ */
 @NullMarked
 package io.seatkeeper.server.api.seats;
 

@@ -34,12 +34,11 @@ record SeatsioBestAvailable(
     int number = request.number("number", 0);
     int accessible = request.number("accessibleSeats", 0);
     if (number < 1) {
-      throw SeatsioRequest.refusal("Say in number how many places are wanted.");
+      throw SeatsioRequest.refusal("Set number to the number of places wanted.");
     }
     if (accessible != 0 && accessible != number) {
       throw SeatsioRequest.refusal(
-          "Seatkeeper finds a group of accessible seats, or one without. Ask for each with a"
-              + " request of its own.");
+          "Seatkeeper cannot mix accessible and other seats in one best available request. Send a separate request for each.");
     }
     List<String> named = request.texts("categories");
     List<String> keys =

@@ -24,7 +24,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.ExecutionException;
 
-/** The chart routes of the Seats.io API: read, and published from the drawing table. */
+/**
+ * The chart routes of the Seats.io API: reading charts, and publishing drafts from the chart
+ * editor.
+ */
 final class SeatsioCharts {
   private final Shard catalogue;
   private final SeatsioEvents events;

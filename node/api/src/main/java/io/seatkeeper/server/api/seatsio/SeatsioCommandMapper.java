@@ -40,8 +40,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * Maps Seats.io status changes to engine commands: one for each request, so that it is all or
- * nothing.
+ * Maps Seats.io status changes to engine commands: one per request, so that the request is atomic.
  */
 final class SeatsioCommandMapper {
   private static final Pattern MADE_UP = Pattern.compile("o-[0-9a-f]{32}");
@@ -186,8 +185,7 @@ final class SeatsioCommandMapper {
           || its.tokenNumber() != change.tokenNumber()
           || !its.access().equals(change.access())) {
         throw SeatsioRequest.refusal(
-            "A batch that holds objects does nothing else, and has one token and the same channels."
-                + " Send the rest in another request.");
+            "A batch that holds objects must contain only holds, with one token and the same channels. Send the rest in another request.");
       }
       SeatsioObjectState now = SeatsioObjectState.of(target.event(), target.object());
       if ((!its.allowedPrevious().isEmpty() && !its.allowedPrevious().contains(now.status()))
@@ -258,7 +256,7 @@ final class SeatsioCommandMapper {
       throw refused.problem().status() == 503
           ? Problem.of(
                   ProblemCode.OUTCOME_UNKNOWN,
-                  "The objects are held, but without their extra data. Read them again.")
+                  "The objects are held, but their extra data may not have been saved. Read them again.")
               .thrown()
           : refused;
     }

@@ -31,7 +31,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-/** The event routes of the Seats.io API: created, read, renamed, deleted. */
+/**
+ * The event routes of the Seats.io API: create, read, rename and delete.
+ */
 final class SeatsioEventEndpoints {
   private static final int MAX_AT_ONCE = 100;
   private static final int KEY_CHARACTERS = 256;
@@ -94,7 +96,7 @@ final class SeatsioEventEndpoints {
             .map(item -> SeatsioRequest.of("Each of events", item))
             .toList();
     if (wanted.isEmpty() || wanted.size() > MAX_AT_ONCE) {
-      throw SeatsioRequest.refusal("Name 1 to " + MAX_AT_ONCE + " events.");
+      throw SeatsioRequest.refusal("Provide 1 to " + MAX_AT_ONCE + " events.");
     }
     return SeatsioRequest.answer(
         JsonObject.of("events", create(exchange, request.text("chartKey"), wanted)));
@@ -162,7 +164,7 @@ final class SeatsioEventEndpoints {
 
   private static void requireSupported(SeatsioRequest request) {
     request.refuse(
-        "Set channels and what is for sale with PATCH /v1/events/{event}/objects.",
+        "Set channels and for-sale status with PATCH /v1/events/{event}/objects.",
         "channels",
         "forSaleConfig");
     request.refuse(
@@ -172,13 +174,13 @@ final class SeatsioEventEndpoints {
     JsonObject tables = request.object("tableBookingConfig");
     if (tables != null && !"INHERIT".equals(tables.getValue("mode"))) {
       request.refuse(
-          "The chart says how tables are sold: import another one for this event.",
+          "The chart defines how tables are sold: import another one for this event.",
           "tableBookingConfig");
     }
     if (Math.max(request.text("eventKey").length(), request.text("name").length())
         > KEY_CHARACTERS) {
       throw SeatsioRequest.refusal(
-          "An event's key and name have " + KEY_CHARACTERS + " characters at most.");
+          "An event's key and name can have at most " + KEY_CHARACTERS + " characters.");
     }
   }
 
@@ -186,7 +188,7 @@ final class SeatsioEventEndpoints {
     try {
       return request.has("date") ? LocalDate.parse(request.text("date")).toString() : "";
     } catch (DateTimeException _) {
-      throw SeatsioRequest.refusal("Write the date as 2027-03-05.");
+      throw SeatsioRequest.refusal("The date must be in the format 2027-03-05.");
     }
   }
 
@@ -197,7 +199,7 @@ final class SeatsioEventEndpoints {
     requireSupported(request);
     if (request.has("eventKey") && !request.text("eventKey").equals(outer.key())) {
       throw SeatsioRequest.refusal(
-          "An event keeps its key: tickets and links have it. Change its name instead.");
+          "An event's key cannot be changed, because tickets and links contain it. Change its name instead.");
     }
     if (request.has("date")) {
       events.keep(metadata.workspace(), metadata.key(), new Outer(outer.key(), date(request)));

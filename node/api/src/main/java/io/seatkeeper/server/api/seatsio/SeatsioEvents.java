@@ -36,8 +36,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Events under the keys that Seats.io allows: any text, and one of a kind in its workspace only.
- * Those of a workspace are in one placement group, so that one request can change several.
+ * Events under the keys that Seats.io allows: any text, unique only within a workspace. A
+ * workspace's events share one placement group, so one request can change several.
  */
 final class SeatsioEvents {
   private static final Pattern PLAIN = Pattern.compile("[a-z0-9][a-z0-9_-]{0,63}");

@@ -5,7 +5,9 @@ import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.ApiFeature;
 import io.seatkeeper.server.api.events.EventsFeature;
 
-/** The API that is compatible with Seats.io. */
+/**
+ * The Seats.io-compatible API.
+ */
 public final class SeatsioFeature extends ApiFeature {
   public SeatsioFeature(ApiContext context, ChartsFeature houses, EventsFeature whole) {
     SeatsioEvents events = new SeatsioEvents(context);

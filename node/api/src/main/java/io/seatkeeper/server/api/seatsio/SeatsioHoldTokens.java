@@ -92,7 +92,7 @@ final class SeatsioHoldTokens {
             .min()
             .orElseGet(() -> token.lease().deadlineLogMillis() - tokenLeaseConverter.nowMillis());
     if (remaining <= 0 || lives.stream().anyMatch(HoldTokenState::ended)) {
-      throw Problem.of(ProblemCode.PATH_UNKNOWN, "The hold token has expired. Make a new one.")
+      throw Problem.of(ProblemCode.PATH_UNKNOWN, "The hold token has expired. Create a new one.")
           .thrown();
     }
     return remaining;

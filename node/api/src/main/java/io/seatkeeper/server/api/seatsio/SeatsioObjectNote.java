@@ -7,9 +7,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fields that Seats.io has on an object and the engine does not: it stands in the object's
- * extra data. A hold that ends takes no note away, so a note says which state it is about, and
- * counts only then.
+ * Object fields that Seats.io has and the engine does not, stored in the object's extra data. An
+ * expiring hold does not remove the note, so each note records the state it belongs to and applies
+ * only in that state.
  *
  * @param about the status, and its token or order; empty in areas
  * @param lease the deadline and the length in the text of the token that holds; empty for none

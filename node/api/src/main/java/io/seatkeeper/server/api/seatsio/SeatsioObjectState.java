@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A copy of one object's state: words are made of it outside the shard's lock.
+ * A copy of one object's state, so that it can be serialised outside the shard's lock.
  *
  * @param status the engine's
  * @param forSale and not blocked

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The event reports of the Seats.io API: its objects in groups, or how many places each group has.
+ * The event reports of the Seats.io API: objects by group, or the number of places in each group.
  */
 final class SeatsioReports {
   private static final String REPORT = "reports/events/{event}/{type}";
@@ -102,7 +102,7 @@ final class SeatsioReports {
     String type = exchange.param("type");
     if (!dimensions.containsKey(type)) {
       throw SeatsioRequest.refusal(
-          "A report is one of " + String.join(", ", dimensions.keySet()) + ".");
+          "The report type must be one of " + String.join(", ", dimensions.keySet()) + ".");
     }
     List<SeatsioObjectState> all =
         SeatsioEvents.read(
@@ -210,7 +210,7 @@ final class SeatsioReports {
 
   private static List<Lot> lots(Seen seen) {
     if (!isSummed(seen.type)) {
-      throw SeatsioRequest.refusal("There is no summary " + seen.type + ".");
+      throw SeatsioRequest.refusal("There is no summary report " + seen.type + ".");
     }
     List<Lot> lots = new ArrayList<>();
     seen.places.forEach(

@@ -22,8 +22,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A body, or an object in it, read as Seats.io does: what is unknown is passed over, and null is as
- * good as nothing.
+ * A request body, or an object in it, parsed as Seats.io does: unknown fields are ignored, and
+ * null counts as absent.
  */
 record SeatsioRequest(JsonObject json) {
   /** A route below the prefix. Some clients send a body with whatever is no GET. */
@@ -42,11 +42,11 @@ record SeatsioRequest(JsonObject json) {
       SeatsioRequest request =
           value == null ? new SeatsioRequest(new JsonObject()) : of("The body", value);
       if (!UTF_8.newEncoder().canEncode(request.json.encode())) {
-        throw refusal("A text in the body has half a surrogate pair. Send whole characters.");
+        throw refusal("A string in the body contains an unpaired surrogate. Send valid Unicode.");
       }
       return request;
     } catch (DecodeException _) {
-      throw refusal("The body is no JSON. Correct it.");
+      throw refusal("The body is not valid JSON.");
     }
   }
 
@@ -100,7 +100,7 @@ record SeatsioRequest(JsonObject json) {
   static String text(String what, @Nullable Object value) {
     return value instanceof Number number
         ? number.toString()
-        : as(String.class, "a text", what, value);
+        : as(String.class, "a string", what, value);
   }
 
   int number(String name, int otherwise) {
@@ -133,7 +133,7 @@ record SeatsioRequest(JsonObject json) {
       boolean empty =
           value == null || new JsonArray().equals(value) || new JsonObject().equals(value);
       if (!empty) {
-        throw refusal("Seatkeeper does not take " + name + " here. " + instead);
+        throw refusal("Seatkeeper does not support " + name + " here. " + instead);
       }
     }
   }

@@ -12,7 +12,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One status change as a shop asks for it.
+ * One status change requested by a shop.
  *
  * @param status the engine's word for it
  * @param token null for none
@@ -61,7 +61,7 @@ record SeatsioStatusChange(
     HoldToken token =
         request.has("holdToken") ? exchange.holdToken(request.text("holdToken")) : null;
     if (status.equals("held") && token == null) {
-      throw SeatsioRequest.refusal("Objects are held for a holdToken. Give one.");
+      throw SeatsioRequest.refusal("A holdToken is required to hold objects.");
     }
     List<String> channels =
         request.texts("channelKeys").stream().filter(key -> !key.equals("NO_CHANNEL")).toList();

@@ -1,5 +1,5 @@
 /**
- * The part of Seats.io's server API that most shops call, for their clients:
+ * The subset of the Seats.io server API that most shops use, so their existing clients work. See
  * docs/developers/migrating-from-seatsio.md.
  */
 @NullMarked

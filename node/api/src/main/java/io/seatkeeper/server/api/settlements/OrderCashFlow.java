@@ -12,8 +12,8 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * The payments and refunds that belong to each change of an order. An order knows its payments and
- * refunds in turn, but not their days: each goes with the change that it settles.
+ * The payments and refunds that belong to each change of an order. An order records their sequence
+ * but not their dates, so each is attributed to the change that it settles.
  */
 final class OrderCashFlow {
   private OrderCashFlow() {}

@@ -8,10 +8,12 @@ import io.seatkeeper.server.json.ResponseSchema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A settlement as the API shows it. All amounts are in minor units, with their tax. */
+/**
+ * The response bodies of settlements. All amounts are in minor units and include tax.
+ */
 public final class SettlementBodies {
   static final String WAY =
-      "How it was paid; `shop`: your server took the money. Empty for orders that cost nothing.";
+      "The payment method; `shop` means that your server took the payment. Empty for free orders.";
 
   private SettlementBodies() {}
 
@@ -19,53 +21,52 @@ public final class SettlementBodies {
   @Json
   @ResponseSchema(as = "Settlement")
   public record Books(
-      @ApiDoc("One for each currency.") List<BooksSheet> sheets,
-      @ApiDoc("For days: the tills that were open within them.") List<Till> tills) {}
+      @ApiDoc("One sheet per currency.") List<BooksSheet> sheets,
+      @ApiDoc("For a date range: the tills that were open during it.") List<Till> tills) {}
 
   /** All that is of one currency. */
   @Json
   @ResponseSchema(as = "SettlementSheet")
   public record BooksSheet(
       @ApiDoc("ISO 4217; empty for events without prices.") String currency,
-      @ApiDoc("Digits behind the point of an amount.") int currencyDigits,
-      @ApiDoc("By category, ticket type, price and way of payment; then what is of whole orders.")
+      @ApiDoc("The currency's number of decimal places.") int currencyDigits,
+      @ApiDoc("Rows by category, ticket type, price and payment method, followed by order-level amounts.")
           List<BooksRow> rows,
       BooksSums sums,
-      @ApiDoc("By rate, the highest first.") List<BooksTax> taxes,
-      @ApiDoc("By way. With toPay and otherDates, less toReturn, it comes to the total.")
+      @ApiDoc("Tax by rate, highest first.") List<BooksTax> taxes,
+      @ApiDoc("Amounts by payment method. Their sum plus toPay and otherDates, minus toReturn, equals the total.")
           List<BooksMoney> money,
-      @ApiDoc("What changed orders cost more, and nobody has paid yet.") long toPay,
-      @ApiDoc("What was given back, and nobody has returned yet.") long toReturn,
+      @ApiDoc("Additional charges on changed orders that are not paid yet.") long toPay,
+      @ApiDoc("Refunds that are due but not made yet.") long toReturn,
       @ApiDoc(
-              "For an evening: what was paid with orders of other dates; below 0 for the other way"
-                  + " round.")
+              "For a single event: the amount paid through orders for other dates; negative if this event's orders paid for other dates.")
           long otherDates,
-      @ApiDoc("By evening, the first one first.") List<BooksEvening> evenings) {}
+      @ApiDoc("Totals by event, earliest first.") List<BooksEvening> evenings) {}
 
   /** Tickets that are alike, or something of whole orders. */
   @Json
   @ResponseSchema(as = "SettlementRow")
   public record BooksRow(
-      @ApiDoc("`kept`: for places that were given back. `allowance`: money back without a place.")
+      @ApiDoc("`kept`: the amount retained for returned tickets. `allowance`: a goodwill refund without a returned ticket.")
           @FieldLimits(words = {"ticket", "order-fee", "kept", "allowance"})
           String kind,
-      @ApiDoc("What people call the category; empty for other kinds.") String category,
-      @ApiDoc("What people call the ticket type.") String ticketType,
+      @ApiDoc("The category's display name; empty for other kinds.") String category,
+      @ApiDoc("The ticket type's display name.") String ticketType,
       @ApiDoc(WAY) String paidBy,
-      @ApiDoc("Of one ticket.") long price,
+      @ApiDoc("The price of one ticket.") long price,
       BooksSums sums) {}
 
   /** The columns of a settlement. */
   @Json
   @ResponseSchema(as = "SettlementSums")
   public record BooksSums(
-      @ApiDoc("Tickets that were sold.") long sold,
-      @ApiDoc("Tickets that were given back.") long returned,
-      @ApiDoc("What the sold ones cost, without fees.") long sales,
+      @ApiDoc("Tickets sold.") long sold,
+      @ApiDoc("Tickets returned.") long returned,
+      @ApiDoc("Ticket sales, excluding fees.") long sales,
       @ApiDoc("Booking fees.") long fees,
-      @ApiDoc("Prices and fees that were given back.") long refunds,
-      @ApiDoc("Sales and fees less refunds.") long total,
-      @ApiDoc("The tax in the total.") long tax) {
+      @ApiDoc("Refunded prices and fees.") long refunds,
+      @ApiDoc("Sales plus fees minus refunds.") long total,
+      @ApiDoc("The tax included in the total.") long tax) {
     static final BooksSums NONE = new BooksSums(0, 0, 0, 0, 0, 0, 0);
 
     BooksSums plus(BooksSums other) {
@@ -99,8 +100,8 @@ public final class SettlementBodies {
   public record BooksEvening(
       @ApiDoc("The event's key.") String event,
       String name,
-      @ApiDoc(value = "When it begins.", format = "date-time") @Nullable String startsAt,
-      @ApiDoc("In which that time is told.") String timeZone,
-      @ApiDoc("Sold, less given back.") long tickets,
+      @ApiDoc(value = "The start time.", format = "date-time") @Nullable String startsAt,
+      @ApiDoc("The time zone for displaying the start time.") String timeZone,
+      @ApiDoc("Tickets sold minus tickets returned.") long tickets,
       long total) {}
 }

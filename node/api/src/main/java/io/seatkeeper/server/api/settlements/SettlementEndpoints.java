@@ -35,7 +35,9 @@ import java.util.concurrent.Semaphore;
 import java.util.function.IntPredicate;
 import java.util.function.LongPredicate;
 
-/** The settlement of an evening or of some days, as figures and as a workbook. */
+/**
+ * Endpoints for the settlement of an event or a date range, as JSON or as a workbook.
+ */
 final class SettlementEndpoints {
   private static final String OF_EVENT = "/v1/events/{event}/settlement";
   private static final String OF_DAYS = "/v1/settlement";
@@ -117,7 +119,7 @@ final class SettlementEndpoints {
     LocalDate until = day(exchange, UNTIL);
     ZoneId zone = zone(exchange);
     if (until.isBefore(from)) {
-      throw wrong(UNTIL, "The last day is before the first. Change them round.");
+      throw wrong(UNTIL, "The end date is before the start date. Swap them.");
     }
     String workspace = exchange.credential().workspace();
     Map<String, SettlementTotals> counts = new TreeMap<>();
@@ -171,7 +173,7 @@ final class SettlementEndpoints {
     try {
       return LocalDate.parse(Objects.requireNonNullElse(exchange.query(parameter), ""));
     } catch (DateTimeParseException _) {
-      throw wrong(parameter, "Give the parameter " + parameter + " as a day, such as 2027-03-31.");
+      throw wrong(parameter, "The parameter " + parameter + " must be a date, such as 2027-03-31.");
     }
   }
 
@@ -179,7 +181,7 @@ final class SettlementEndpoints {
     try {
       return ZoneId.of(Objects.requireNonNullElse(exchange.query(ZONE), "UTC"));
     } catch (DateTimeException _) {
-      throw wrong(ZONE, "Give the time zone by its IANA name, such as Europe/Berlin.");
+      throw wrong(ZONE, "The time zone must be an IANA name, such as Europe/Berlin.");
     }
   }
 

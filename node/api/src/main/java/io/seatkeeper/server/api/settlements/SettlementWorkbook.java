@@ -16,7 +16,9 @@ import java.util.Arrays;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** A settlement on one sheet of a workbook, table below table as its page has them. */
+/**
+ * Writes a settlement to one worksheet, with its tables in the same order as on its page.
+ */
 final class SettlementWorkbook {
   private static final int COLUMNS = 11;
 

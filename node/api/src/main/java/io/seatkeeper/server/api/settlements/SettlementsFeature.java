@@ -6,7 +6,9 @@ import io.seatkeeper.server.api.receipts.ReceiptsFeature;
 import io.seatkeeper.server.api.shows.ShowsFeature;
 import io.seatkeeper.server.api.texts.CustomTextsFeature;
 
-/** Settlements. */
+/**
+ * The routes for settlements.
+ */
 public final class SettlementsFeature extends ApiFeature {
   public SettlementsFeature(
       ShowsFeature shows,

@@ -1,4 +1,6 @@
-/** What bookkeepers get: the settlement of an evening or of a period. */
+/**
+ * Settlements of an event or a period, for bookkeeping.
+ */
 @NullMarked
 package io.seatkeeper.server.api.settlements;
 

@@ -42,7 +42,9 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The owner connects the nodes to a mail server, to Stripe, and to an address. */
+/**
+ * Endpoints with which the owner configures the mail server, Stripe and the public address.
+ */
 final class ConnectionEndpoints {
   static final String PATH = "/v1/connections";
   private static final JsonBody<MailAccount> MAIL = JsonBody.of(MailAccount.class);
@@ -91,22 +93,21 @@ final class ConnectionEndpoints {
     require(
         HOST.matcher(typed.host()).matches(),
         "/host",
-        "Give the server's name alone, such as smtp.example.org.");
-    String address = "Give one mail address, such as tickets@example.org.";
+        "Enter only the server's host name, such as smtp.example.org.");
+    String address = "Enter a single email address, such as tickets@example.org.";
     require(typed.from().matches(MailSettings.ADDRESS), "/from", address);
     String replyTo = ConnectionStore.text(typed.replyTo());
     require(replyTo.isEmpty() || replyTo.matches(MailSettings.ADDRESS), "/replyTo", address);
     require(
         ConnectionStore.text(typed.fromName()).matches(MailSettings.NAME),
         "/fromName",
-        "Write the name in one line, without < > ( ) @ and quotes.");
+        "Enter the name on one line, without < > ( ) @ or quotes.");
     MailAccount account = typed.password() == null ? typed.with(passwordFor(typed)) : typed;
     require(
         ConnectionStore.text(account.user()).isEmpty()
             == ConnectionStore.text(account.password()).isEmpty(),
         "/password",
-        "User and password go together: give both or none. Another server or user needs the"
-            + " password again.");
+        "Enter both user and password, or neither. Changing the server or user requires the password again.");
     requireUnfixed(context.mail().isFixed(), "mail");
     if (context.mail().pages().isEmpty()) {
       // Mails have links: they lead to where the owner is, until somebody says otherwise.
@@ -149,9 +150,8 @@ final class ConnectionEndpoints {
         keys.mode() == exchange.credential().mode(),
         "/secret",
         keys.mode() == Mode.LIVE
-            ? "These keys take real money, and this is a trial. Give them once you sell for real."
-            : "These are the keys of a sandbox, which takes no money. A real sale needs live"
-                + " keys.");
+            ? "These are live keys, but this workspace is in test mode. Add them after you go live."
+            : "These are sandbox keys, which cannot take real payments. A live workspace needs live keys.");
     return keepCards(exchange, typed);
   }
 
@@ -170,7 +170,7 @@ final class ConnectionEndpoints {
             ? AcmeSettings.nameOf(text)
             : UrlInput.origin(text.contains("://") ? text : "https://" + text);
     require(
-        address != null, "/address", "Give the name of a site alone, such as tickets.example.org.");
+        address != null, "/address", "Enter only the site's host name, such as tickets.example.org.");
     // Who names what the configuration names asks for another try.
     boolean again = typed.wantsCertificate() && acme.name().equals(address);
     requireUnfixed(!again && !acme.name().isEmpty(), "https");
@@ -203,9 +203,9 @@ final class ConnectionEndpoints {
     if (fixed) {
       throw Problem.of(
               ProblemCode.SET_IN_CONFIGURATION,
-              "The configuration file has '"
+              "The configuration file sets '"
                   + section
-                  + "', which goes first. Change it there, or take it out.")
+                  + "', which takes precedence. Change or remove it there.")
           .thrown();
     }
   }

@@ -27,8 +27,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The mail server, card keys, address and certificate that the owner has set, and how this node
- * comes to use them. All but the card keys hold for every workspace: the real one's go first.
+ * Stores the mail server, card keys, address and certificate that the owner has set, and applies
+ * them on this node. All but the card keys apply to every workspace, and the live workspace's
+ * settings take precedence.
  */
 final class ConnectionStore implements CertificateRenewer.Store {
   private static final String FOLDER = "connection/";

@@ -36,7 +36,9 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Tries the mail server and the card keys, before a buyer does. */
+/**
+ * Tests the mail server and the card keys before buyers depend on them.
+ */
 final class ConnectionTests {
   private static final JsonBody<TestMail> MAIL = JsonBody.of(TestMail.class);
   private static final JsonBody<TestPayment> PAYMENT = JsonBody.of(TestPayment.class);
@@ -77,7 +79,7 @@ final class ConnectionTests {
     MailSettings settings = context.mail().settings();
     if (settings == null) {
       throw Problem.of(
-              ProblemCode.MAIL_NOT_POSSIBLE, "There is no mail server yet. Name one first.")
+              ProblemCode.MAIL_NOT_POSSIBLE, "No mail server is configured. Set one up first.")
           .thrown();
     }
     EmailTexts emailTexts = new EmailTexts(texts, ConnectionStore.text(wanted.language()));
@@ -116,12 +118,12 @@ final class ConnectionTests {
     PaymentProvider provider = context.payments().providers().of(mode);
     if (provider == null) {
       throw Problem.of(
-              ProblemCode.NO_PAYMENT_PROVIDER, "There are no card keys yet. Give them first.")
+              ProblemCode.NO_PAYMENT_PROVIDER, "No card keys are configured. Add them first.")
           .thrown();
     }
     if (PriceBodies.digits(wanted.currency()) < 0) {
       throw Problem.of(
-              ProblemCode.VALUE_INVALID, "Give the currency as ISO 4217 has it, such as EUR.")
+              ProblemCode.VALUE_INVALID, "The currency must be an ISO 4217 code, such as EUR.")
           .at("/currency")
           .thrown();
     }

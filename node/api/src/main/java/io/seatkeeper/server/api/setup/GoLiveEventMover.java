@@ -22,7 +22,9 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Turns the events of a trial into drafts of the real workspace, under the keys that they have. */
+/**
+ * Turns the test workspace's events into drafts in the live workspace, keeping their keys.
+ */
 final class GoLiveEventMover {
   private static final Duration CATCH_UP = Duration.ofSeconds(5);
 

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The data that going live leaves in the trial, with the reasons. Every other kind of paper and of
- * personal data is copied, so a new kind comes along unless it is listed here.
+ * The data that stays in the test workspace on going live, with the reasons. Every other kind of
+ * document and personal data is copied, so a new kind is included unless it is listed here.
  */
 final class GoLiveExclusions {
   private GoLiveExclusions() {}

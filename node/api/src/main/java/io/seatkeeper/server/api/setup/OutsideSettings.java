@@ -4,7 +4,7 @@ import io.seatkeeper.server.certificate.AcmeSettings;
 import io.seatkeeper.server.webhook.WebhookUrlPolicy;
 
 /**
- * What the configuration says of the services that the owner connects in the box office.
+ * The configuration file's settings for the services that the owner can connect in the box office.
  *
  * @param stripeStandIn who answers in Stripe's place; empty for Stripe itself
  * @param acme how the nodes get a certificate

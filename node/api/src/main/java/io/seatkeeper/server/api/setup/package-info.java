@@ -1,4 +1,6 @@
-/** What the owner sets for a real sale: its workspace, the mail server, card keys, the address. */
+/**
+ * The owner's setup for going live: the live workspace, mail server, card keys and address.
+ */
 @NullMarked
 package io.seatkeeper.server.api.setup;
 

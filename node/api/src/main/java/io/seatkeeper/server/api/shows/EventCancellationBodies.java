@@ -14,13 +14,12 @@ public final class EventCancellationBodies {
 
   /** What an organiser says when a show is called off. */
   @Json
-  @ApiDoc("The show does not take place. This cannot be taken back.")
+  @ApiDoc("Cancels the event. This cannot be undone.")
   public record CallOff(
       @ApiDoc("Shown to buyers on the event's page.") @FieldLimits(most = NOTE)
           @Nullable String note,
       @ApiDoc(
-              "Whether the node's payment provider returns the money by itself; true when left out."
-                  + " Otherwise it is only listed as due.")
+              "Whether to refund automatically through the node's payment provider; defaults to true. Otherwise refunds are only listed as due.")
           @Nullable Boolean returnMoney) {}
 
   /**
@@ -35,11 +34,11 @@ public final class EventCancellationBodies {
   @Json
   @ResponseSchema
   public record CallOffProgress(
-      @ApiDoc("When the show was called off, in UTC.") @Nullable String at,
-      @ApiDoc("What buyers read on the event's page.") String note,
-      @ApiDoc("Whether the payment provider returns the money by itself.") boolean returnMoney,
+      @ApiDoc("When the event was cancelled, in UTC.") @Nullable String at,
+      @ApiDoc("The note shown to buyers on the event's page.") String note,
+      @ApiDoc("Whether refunds are made automatically through the payment provider.") boolean returnMoney,
       @ApiDoc("Orders that are still to be cancelled.") int left,
-      @ApiDoc("Cancelled orders of which no money was taken.") int cancelled,
-      @ApiDoc("Cancelled orders whose money is still to be returned.") int refundDue,
-      @ApiDoc("Orders whose money was returned.") int refunded) {}
+      @ApiDoc("Cancelled orders with no captured payment.") int cancelled,
+      @ApiDoc("Cancelled orders with a refund still due.") int refundDue,
+      @ApiDoc("Refunded orders.") int refunded) {}
 }

@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Caches the events that public pages list, for up to two seconds. An organiser who has just
- * changed a show or called it off sees that at once.
+ * changed or cancelled an event sees the change immediately.
  */
 public final class EventListingCache implements ShowList {
   private static final Logger LOG = LoggerFactory.getLogger(EventListingCache.class);
@@ -109,7 +109,7 @@ public final class EventListingCache implements ShowList {
         }
       } catch (ProblemException | ShardException e) {
         // Its event is deleted, or on its way to another shard.
-        LOG.debug("Show {} is not listed: {}", told.getKey(), e.getMessage());
+        LOG.debug("Omitting event {} from the listing: {}", told.getKey(), e.getMessage());
       }
     }
     shows.sort(NEXT_FIRST);

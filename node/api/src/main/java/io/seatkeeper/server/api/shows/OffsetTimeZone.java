@@ -8,8 +8,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The time zone of a show whose program told only an offset: tickets then have the time on them
- * that was written, and not that of another zone.
+ * The time zone of an event whose client sent only a UTC offset, so that tickets show the time as
+ * it was written and not in another zone.
  */
 public final class OffsetTimeZone {
   private static final int HOUR_SECONDS = 3600;

@@ -23,7 +23,9 @@ import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Stores organisers' public profiles: a paper for each workspace. */
+/**
+ * Stores organisers' public profiles, one document per workspace.
+ */
 public final class OrganiserProfileStore {
   private static final String PATH = "/v1/profile";
   private static final String NAME = "workspace";
@@ -85,7 +87,7 @@ public final class OrganiserProfileStore {
         && !List.of(Locale.getISOCountries()).contains(country)) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
-              "Give the country by the two capital letters of ISO 3166, such as DE.")
+              "The country must be an ISO 3166 code of two capital letters, such as DE.")
           .at(place)
           .thrown();
     }
@@ -94,18 +96,18 @@ public final class OrganiserProfileStore {
   private void checkLogo(String workspace, String logo) {
     Bytes bytes = pictures.has(workspace, logo) ? pictures.bytes(logo) : null;
     if (bytes == null) {
-      throw wrongLogo("There is no such picture. Send it to POST /v1/pictures first.");
+      throw wrongLogo("There is no such picture. Upload it with POST /v1/pictures first.");
     }
     PictureSize size =
         logo.endsWith(".png")
             ? PictureSize.ofPng(bytes.toArray())
             : logo.endsWith(".jpeg") ? PictureSize.ofJpeg(bytes.toArray()) : null;
     if (size == null) {
-      throw wrongLogo("Tickets can only have a JPEG or PNG picture. Save it as one of them.");
+      throw wrongLogo("Tickets support only JPEG and PNG pictures. Save it in one of these formats.");
     }
     if (bytes.length() > MAX_LOGO_BYTES
         || Math.max(size.width(), size.height()) > MAX_LOGO_POINTS) {
-      throw wrongLogo("A logo may have 200 KB, and 2,000 points a side. Make it smaller.");
+      throw wrongLogo("A logo can be at most 200 KB and 2,000 pixels per side. Make it smaller.");
     }
   }
 

@@ -14,7 +14,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 
-/** Pictures of shows: sent once, shown to everybody. */
+/**
+ * Endpoints that upload event pictures and serve them publicly.
+ */
 public final class PictureEndpoints {
   private final PictureStore pictures;
 

@@ -6,8 +6,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How many points a picture has, as its first bytes say: browsers need memory for each of them,
- * however few bytes the file has.
+ * A picture's size in pixels, read from its header. Browsers need memory for every pixel, however
+ * small the file.
  */
 record PictureSize(int width, int height) {
   /** About a hundred megabytes in a phone's memory. */

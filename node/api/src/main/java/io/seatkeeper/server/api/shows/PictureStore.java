@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pictures of shows, by names made of their content: one that is sent twice is kept once, and what
- * browsers keep of it never grows old.
+ * Stores event pictures under content-derived names, so duplicates are stored once and browser
+ * caches never go stale.
  */
 public final class PictureStore {
   /** The largest picture: the pages scale theirs down to a third of this. */
@@ -81,7 +81,7 @@ public final class PictureStore {
     if (kind == null) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
-              "This is no JPEG, PNG or WebP picture. Save it as one of them.")
+              "This is not a JPEG, PNG or WebP picture. Save it in one of these formats.")
           .thrown();
     }
     PictureSize size = kind.size(bytes);
@@ -90,8 +90,7 @@ public final class PictureStore {
               ProblemCode.VALUE_INVALID,
               "This picture has "
                   + size
-                  + " points, more than a phone can show. Make it smaller: it needs no more than"
-                  + " 2,000 from left to right.")
+                  + " pixels, more than a phone can display. Make it smaller: a width of 2,000 pixels is enough.")
           .thrown();
     }
     String hash = HexFormat.of().formatHex(WorkspaceKeys.sha256().digest(bytes), 0, NAME_BYTES);

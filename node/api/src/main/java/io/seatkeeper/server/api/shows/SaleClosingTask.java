@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Ends sales at the time that their shows name. The node that leads a shard does so, by the wall
- * time of its log: whoever leads next ends what is due by then.
+ * Closes sales at the end time set in their event details. Runs on each shard's leader, using the
+ * log's wall time; a new leader closes any that are overdue.
  */
 public final class SaleClosingTask {
   private static final long EVERY_MILLIS = 1000;

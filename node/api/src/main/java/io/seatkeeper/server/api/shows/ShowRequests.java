@@ -9,7 +9,9 @@ import io.seatkeeper.server.json.ResponseSchema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The bodies that say what a show is about. */
+/**
+ * The request and response bodies of event details.
+ */
 public final class ShowRequests {
   static final int TIME = SaleRequests.TIME;
   public static final int LINE = 200;
@@ -20,31 +22,30 @@ public final class ShowRequests {
 
   /** What people read of a show besides its name. */
   @Json
-  @ApiDoc("Everything may be left out.")
+  @ApiDoc("All fields are optional.")
   public record Show(
-      @ApiDoc("A line below the name.") @FieldLimits(most = LINE) @Nullable String subtitle,
-      @ApiDoc("When it begins, ISO 8601 with its offset.") @FieldLimits(least = 1, most = TIME)
+      @ApiDoc("The subtitle.") @FieldLimits(most = LINE) @Nullable String subtitle,
+      @ApiDoc("The start time, in ISO 8601 with an offset.") @FieldLimits(least = 1, most = TIME)
           @Nullable String startsAt,
-      @ApiDoc("When it ends.") @FieldLimits(least = 1, most = TIME) @Nullable String endsAt,
+      @ApiDoc("The end time.") @FieldLimits(least = 1, most = TIME) @Nullable String endsAt,
       @ApiDoc("When the doors open.") @FieldLimits(least = 1, most = TIME) @Nullable String doorsAt,
       @ApiDoc(
-              "The venue's time zone by its IANA name. When left out: that of the sale's schedule,"
-                  + " or the one that startsAt has.")
+              "The venue's IANA time zone; defaults to that of the sale schedule, or else to the offset of startsAt.")
           @FieldLimits(most = 64)
           @Nullable String timeZone,
       @Nullable Place place,
-      @ApiDoc("What it is about; an empty line begins a paragraph.") @Nullable String text,
-      @ApiDoc("Who organises it.") @FieldLimits(most = LINE) @Nullable String organiser,
-      @ApiDoc("The organiser's page, with https://.") @FieldLimits(most = ADDRESS)
+      @ApiDoc("The description. A blank line starts a new paragraph.") @Nullable String text,
+      @ApiDoc("The organiser's name.") @FieldLimits(most = LINE) @Nullable String organiser,
+      @ApiDoc("The organiser's website, with https://.") @FieldLimits(most = ADDRESS)
           @Nullable String website,
-      @ApiDoc("The youngest age that is let in.") @FieldLimits(most = 99)
+      @ApiDoc("The minimum age.") @FieldLimits(most = 99)
           @Nullable Integer ageLimit,
-      @ApiDoc("How people with disabilities get in, and whom they ask.") @FieldLimits(most = NOTES)
+      @ApiDoc("Access information and a contact for disabled visitors.") @FieldLimits(most = NOTES)
           @Nullable String access,
-      @ApiDoc("A picture, by the name that POST /v1/pictures gave it.") @FieldLimits(most = 80)
+      @ApiDoc("A picture name returned by POST /v1/pictures.") @FieldLimits(most = 80)
           @Nullable String picture,
-      @ApiDoc("Whether the page / lists it.") @Nullable Boolean listed,
-      @ApiDoc("When the sale ends by itself.") @FieldLimits(least = 1, most = TIME)
+      @ApiDoc("Whether the event is listed on the home page (/).") @Nullable Boolean listed,
+      @ApiDoc("When the sale ends automatically.") @FieldLimits(least = 1, most = TIME)
           @Nullable String saleEndsAt) {
     /** Nothing is said. */
     public static final Show NONE =
@@ -73,23 +74,23 @@ public final class ShowRequests {
   @Json
   @ApiDoc
   public record Place(
-      @ApiDoc("What the venue is called.") @FieldLimits(least = 1, most = LINE) String name,
+      @ApiDoc("The venue's name.") @FieldLimits(least = 1, most = LINE) String name,
       @ApiDoc("Street and number.") @FieldLimits(most = LINE) @Nullable String street,
       @ApiDoc("The postal code.") @FieldLimits(most = 20) @Nullable String postalCode,
       @ApiDoc("The town.") @FieldLimits(most = LINE) @Nullable String town,
-      @ApiDoc("The country's code of two letters, ISO 3166.") @FieldLimits(most = 2)
+      @ApiDoc("The two-letter ISO 3166 country code.") @FieldLimits(most = 2)
           @Nullable String country) {}
 
   /** What a house says of itself. */
   @Json
-  @ApiDoc("Everything may be left out.")
+  @ApiDoc("All fields are optional.")
   public record Profile(
-      @ApiDoc("What the house is called on lists, tickets and mails.") @FieldLimits(most = LINE)
+      @ApiDoc("The organiser's name in listings, tickets and emails.") @FieldLimits(most = LINE)
           @Nullable String name,
-      @ApiDoc("A JPEG or PNG of up to 200 KB, by the name that POST /v1/pictures gave it.")
+      @ApiDoc("A JPEG or PNG of up to 200 KB, by the name that POST /v1/pictures returned.")
           @FieldLimits(most = 80)
           @Nullable String logo,
-      @ApiDoc("The country's code of two letters, ISO 3166.") @FieldLimits(most = 2)
+      @ApiDoc("The two-letter ISO 3166 country code.") @FieldLimits(most = 2)
           @Nullable String country) {
     /** Nothing is said. */
     public static final Profile NONE = new Profile(null, null, null);
@@ -99,24 +100,22 @@ public final class ShowRequests {
   @Json
   @ApiDoc("Each date becomes an event with the same chart, prices, channels, blocks and rules.")
   public record Copies(
-      @ApiDoc("One event each, at most 100 in a request.") @FieldLimits(least = 1, most = 100)
+      @ApiDoc("One event per date, at most 100 per request.") @FieldLimits(least = 1, most = 100)
           List<CopyDate> dates,
       @ApiDoc(
-              "Whether they are on sale, or announced, as the event is that they are copied from;"
-                  + " drafts when left out.")
+              "Whether the copies are on sale or scheduled like the original event. By default they are drafts.")
           @Nullable Boolean sameSale,
       @ApiDoc(
-              "Whether they belong to the event's placement group, so that buyers can be moved from"
-                  + " date to date. One shard then sells them all.")
+              "Whether the copies join the event's placement group, so that buyers can be moved between dates. One shard then sells them all.")
           @Nullable Boolean sameGroup) {}
 
   /** A date of a show. */
   @Json
   @ApiDoc
   public record CopyDate(
-      @ApiDoc("When it begins, ISO 8601 with its offset.") @FieldLimits(least = 1, most = TIME)
+      @ApiDoc("The start time, in ISO 8601 with an offset.") @FieldLimits(least = 1, most = TIME)
           String startsAt,
-      @ApiDoc("The new event's key; made of the copied one's and the date when left out.")
+      @ApiDoc("The new event's key; defaults to one derived from the original key and the date.")
           @FieldLimits(least = 1, most = Requests.KEY)
           @Nullable String key) {}
 
@@ -126,16 +125,15 @@ public final class ShowRequests {
   public record KeptShow(
       @ApiDoc("The event's key.") String event,
       @ApiDoc("The event's name.") String name,
-      @ApiDoc("Rises with each change; 0 when nobody has said anything.") long revision,
+      @ApiDoc("Increases with each change; 0 if never set.") long revision,
       Show show,
       @ApiDoc(
-              "Only when the show does not take place: the organiser's word to buyers, which may be"
-                  + " empty.")
+              "The organiser's message to buyers, which may be empty. Present only if the event is cancelled.")
           @Nullable String calledOff,
-      @ApiDoc("What the house calls itself; absent where it has not said it.")
+      @ApiDoc("The name in the organiser's profile; absent if not set.")
           @Nullable String house,
-      @ApiDoc("The name of the house's logo among the pictures.") @Nullable String logo,
-      @ApiDoc("The listed shows of the same name that are to come; absent when there are none.")
+      @ApiDoc("The picture name of the organiser's logo.") @Nullable String logo,
+      @ApiDoc("Upcoming listed events with the same name; absent if there are none.")
           @Nullable List<FurtherDate> otherDates) {}
 
   /** Another evening of the same show. */
@@ -143,9 +141,9 @@ public final class ShowRequests {
   @ResponseSchema
   public record FurtherDate(
       @ApiDoc("The event's key.") String event,
-      @ApiDoc(value = "When it begins.", format = "date-time") String startsAt,
-      @ApiDoc("In which its time is told.") String timeZone,
-      @ApiDoc("Whether nothing is left.") boolean soldOut) {}
+      @ApiDoc(value = "The start time.", format = "date-time") String startsAt,
+      @ApiDoc("The time zone for displaying the start time.") String timeZone,
+      @ApiDoc("Whether it is sold out.") boolean soldOut) {}
 
   /** The events that were made of dates. */
   @Json
@@ -158,11 +156,11 @@ public final class ShowRequests {
   @ResponseSchema
   public record CopiedEvent(
       @ApiDoc("The new event's key.") String key,
-      @ApiDoc(value = "When it begins.", format = "date-time") String startsAt) {}
+      @ApiDoc(value = "The start time.", format = "date-time") String startsAt) {}
 
   /** A picture that was stored. */
   @Json
   @ResponseSchema
   public record StoredPicture(
-      @ApiDoc("The picture's name.") String picture, @ApiDoc("Its length.") int bytes) {}
+      @ApiDoc("The picture's name.") String picture, @ApiDoc("The file size.") int bytes) {}
 }

@@ -8,7 +8,10 @@ import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.shows.ShowRequests.Show;
 import java.util.Map;
 
-/** Stores the public details of events in the catalogue: it does not move with its event. */
+/**
+ * Stores the public details of events in the catalogue. They stay there when an event moves to
+ * another shard.
+ */
 public final class ShowStore implements EventAttachedData {
   /** What the names of its papers begin with. */
   public static final String FOLDER = "show/";

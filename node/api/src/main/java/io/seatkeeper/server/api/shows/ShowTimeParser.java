@@ -36,12 +36,12 @@ public record ShowTimeParser(
                     ? SaleBodies.UTC
                     : String.valueOf(show.timeZone())));
     if (parser.starts != null && parser.ends != null && parser.ends.isBefore(parser.starts)) {
-      throw Problem.of(ProblemCode.VALUE_INVALID, "The show ends before it begins.")
+      throw Problem.of(ProblemCode.VALUE_INVALID, "The event must not end before it starts.")
           .at("/endsAt")
           .thrown();
     }
     if (parser.starts != null && parser.doors != null && parser.doors.isAfter(parser.starts)) {
-      throw Problem.of(ProblemCode.VALUE_INVALID, "The doors open after the show has begun.")
+      throw Problem.of(ProblemCode.VALUE_INVALID, "The doors must not open after the event starts.")
           .at("/doorsAt")
           .thrown();
     }

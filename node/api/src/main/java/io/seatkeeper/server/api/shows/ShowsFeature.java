@@ -6,7 +6,9 @@ import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
 import io.seatkeeper.server.api.shows.ShowRequests.Profile;
 import io.seatkeeper.server.api.shows.ShowRequests.Show;
 
-/** Events' public details: when and where they are, and whether they take place. */
+/**
+ * Events' public details: time, venue and cancellation.
+ */
 public final class ShowsFeature extends ApiFeature {
   public final ShowStore book;
   public final EventCancellationStore calledOff;

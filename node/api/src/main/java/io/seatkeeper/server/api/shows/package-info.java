@@ -1,4 +1,6 @@
-/** The show of an event: its times, its place, its picture, whether it takes place. */
+/**
+ * An event's public details: its times, venue, picture and cancellation.
+ */
 @NullMarked
 package io.seatkeeper.server.api.shows;
 

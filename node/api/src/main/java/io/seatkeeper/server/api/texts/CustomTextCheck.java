@@ -52,23 +52,22 @@ final class CustomTextCheck {
     if (!forms.keySet().equals(original.keySet())) {
       throw refused(
           original.containsKey(TextFiles.ONLY)
-              ? "This text has one form only. Send it as \"text\", without \"one\" and \"other\"."
-              : "This text has a form for one thing. Send \"one\" and \"other\", without"
-                  + " \"text\".");
+              ? "This text has no plural forms. Send it as \"text\", without \"one\" and \"other\"."
+              : "This text has singular and plural forms. Send \"one\" and \"other\", without \"text\".");
     }
     if (forms.values().stream().anyMatch(String::isBlank)) {
-      throw refused("A text needs words. To go back to the original, delete your own.");
+      throw refused("The text must not be blank. To restore the original, delete your custom text.");
     }
     Set<String> known = places(original);
     for (String place : places(forms)) {
       if (!known.contains(place)) {
         throw refused(
-            "Nothing is known to fill in for "
+            "Unknown placeholder "
                 + place
                 + ". "
                 + (known.isEmpty()
                     ? "Write this text without braces."
-                    : "Here the page fills in " + String.join(", ", known) + "."));
+                    : "This text supports " + String.join(", ", known) + "."));
       }
     }
   }

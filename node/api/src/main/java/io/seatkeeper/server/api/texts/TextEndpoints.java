@@ -21,7 +21,9 @@ import java.util.Map;
 import java.util.NavigableMap;
 import org.jspecify.annotations.Nullable;
 
-/** What the buyers' pages say, and how an organiser says it otherwise. */
+/**
+ * Endpoints that list the texts of the buyers' pages and let an organiser override them.
+ */
 public final class TextEndpoints {
   private static final String PATH = "/v1/texts/{language}/{text}";
   private static final JsonBody<Wording> WORDING = JsonBody.of(Wording.class);
@@ -101,9 +103,9 @@ public final class TextEndpoints {
     if (!PageTexts.LANGUAGES.contains(language)) {
       throw Problem.of(
               ProblemCode.PATH_UNKNOWN,
-              "The pages do not speak "
+              "The pages are not available in "
                   + language
-                  + ". They speak "
+                  + ". Supported languages are "
                   + String.join(", ", PageTexts.LANGUAGES)
                   + ".")
           .thrown();

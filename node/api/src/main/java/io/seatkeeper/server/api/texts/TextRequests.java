@@ -7,7 +7,9 @@ import io.seatkeeper.server.json.ResponseSchema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The bodies that say a page's texts in an organiser's own words. */
+/**
+ * The request and response bodies of custom page texts.
+ */
 public final class TextRequests {
   static final int LONGEST = 2000;
 
@@ -15,12 +17,12 @@ public final class TextRequests {
 
   /** How something is said. */
   @Json
-  @ApiDoc("Either `text`, or `one` and `other` where the text has a form for one thing.")
+  @ApiDoc("Either `text`, or `one` and `other` if the text has singular and plural forms.")
   public record Wording(
       @ApiDoc("The text.") @FieldLimits(least = 1, most = LONGEST) @Nullable String text,
-      @ApiDoc("The text for one thing.") @FieldLimits(least = 1, most = LONGEST)
+      @ApiDoc("The singular form.") @FieldLimits(least = 1, most = LONGEST)
           @Nullable String one,
-      @ApiDoc("The text for any other number.") @FieldLimits(least = 1, most = LONGEST)
+      @ApiDoc("The form for any other number.") @FieldLimits(least = 1, most = LONGEST)
           @Nullable String other) {}
 
   /** A text of the pages, and what the organiser says instead. */
@@ -33,8 +35,8 @@ public final class TextRequests {
   @Json
   @ResponseSchema
   public record PageTextItems(
-      @ApiDoc("The language's two letters.") String language,
-      @ApiDoc("All texts, by name.") List<PageText> items) {}
+      @ApiDoc("The two-letter language code.") String language,
+      @ApiDoc("All texts, sorted by name.") List<PageText> items) {}
 
   /** An organiser's own texts in one language, as they are kept. */
   @Json

@@ -1,4 +1,6 @@
-/** What organisers say in their own words. */
+/**
+ * Organisers' custom texts for the buyers' pages.
+ */
 @NullMarked
 package io.seatkeeper.server.api.texts;
 

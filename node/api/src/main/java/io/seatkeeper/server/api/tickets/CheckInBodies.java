@@ -32,15 +32,14 @@ public final class CheckInBodies {
   @Json
   @ApiDoc
   public record NewDoorPass(
-      @ApiDoc(each = "The key of an event whose tickets are scanned there.")
+      @ApiDoc(each = "The key of an event whose tickets are scanned at this entrance.")
           @FieldLimits(least = 1, most = MAX_EVENTS, each = Requests.KEY)
           List<String> events,
       @ApiDoc(
-              "What people call the entrance. When the chart's sections have entrances and one of"
-                  + " them has this name, others' tickets are sent there.")
+              "The entrance's name. If it matches an entrance of the chart's sections, tickets for other entrances are redirected to theirs.")
           @FieldLimits(least = 1, most = ENTRANCE)
           String entrance,
-      @ApiDoc("When the pass ends, ISO 8601; some hours after the last show when left out.")
+      @ApiDoc("When the scanner token expires, in ISO 8601; defaults to some hours after the last event.")
           @FieldLimits(least = 1, most = SaleRequests.TIME)
           @Nullable String until) {}
 
@@ -48,19 +47,19 @@ public final class CheckInBodies {
   @Json
   @ResponseSchema
   record MadeDoorPass(
-      @ApiDoc("What the door's page shows; it is a secret of the staff.") String pass,
+      @ApiDoc("The scanner token that the check-in page sends. Share it only with staff.") String pass,
       String entrance,
-      @ApiDoc("When it ends.") String until,
-      @ApiDoc("The page, on this node.") String link,
-      @ApiDoc("The same with the node's address.") String url,
-      @ApiDoc("The address as a QR code: its dark squares as an SVG path.") String picture,
-      @ApiDoc("How many squares a side of the picture has.") int size) {}
+      @ApiDoc("When the scanner token expires.") String until,
+      @ApiDoc("The path of the check-in page on this node.") String link,
+      @ApiDoc("The same link, including the node's address.") String url,
+      @ApiDoc("The URL as a QR code: its dark modules as an SVG path.") String picture,
+      @ApiDoc("The QR code's modules per side.") int size) {}
 
   /** A phone that opens the page. */
   @Json
   @ApiDoc
   public record OpenDoor(
-      @ApiDoc("The pass, from the link that the box office shows.")
+      @ApiDoc("The scanner token, from the link shown in the box office.")
           @FieldLimits(least = 1, most = ScannerTokenSigner.MAX_CHARACTERS)
           String pass) {}
 
@@ -69,9 +68,9 @@ public final class CheckInBodies {
   @ResponseSchema
   record OpenedDoor(
       String entrance,
-      @ApiDoc("When the pass ends.") String until,
+      @ApiDoc("When the scanner token expires.") String until,
       @ApiDoc("The node's clock, in Unix milliseconds.") long now,
-      @ApiDoc("The public key that checks tickets: ECDSA on P-256, SPKI in base64.")
+      @ApiDoc("The public key that verifies tickets: ECDSA on P-256, SPKI in base64.")
           String ticketKey,
       List<DoorEvent> events) {}
 
@@ -79,21 +78,21 @@ public final class CheckInBodies {
   @Json
   @ResponseSchema
   record DoorEvent(
-      @ApiDoc("Its key.") String event,
+      @ApiDoc("The event's key.") String event,
       String name,
-      @ApiDoc("How the codes of its tickets name it.") long number,
-      @ApiDoc("When it begins; absent when nobody said.") @Nullable String startsAt) {}
+      @ApiDoc("The number that identifies the event in its tickets' barcodes.") long number,
+      @ApiDoc("The start time; absent if not set.") @Nullable String startsAt) {}
 
   /** A phone that asks who may come in. */
   @Json
   @ApiDoc
   public record AskPlaces(
-      @ApiDoc("The pass.") @FieldLimits(least = 1, most = ScannerTokenSigner.MAX_CHARACTERS)
+      @ApiDoc("The scanner token.") @FieldLimits(least = 1, most = ScannerTokenSigner.MAX_CHARACTERS)
           String pass,
       @ApiDoc("The event's key.") @FieldLimits(least = 1, most = Requests.KEY) String event,
-      @ApiDoc("The chart's version that the phone has; 0 when left out: it has none.")
+      @ApiDoc("The chart version that the scanner has; defaults to 0, meaning none.")
           @Nullable Integer chartVersion,
-      @ApiDoc(each = "The version of a part that the phone has, the first part's first.")
+      @ApiDoc(each = "The scanner's version of a part, in part order.")
           @FieldLimits(most = CheckInList.PARTS, each = 32)
           @Nullable List<String> versions) {}
 
@@ -106,16 +105,15 @@ public final class CheckInBodies {
   @ResponseSchema
   record Places(
       @ApiDoc(
-              "As of when, in Unix time: an older ticket that is not listed was cancelled, a newer"
-                  + " one was sold since.")
+              "The time of this list, in Unix time. An unlisted ticket is cancelled if it is older, and was sold since if it is newer.")
           long seconds,
-      @ApiDoc("How many may come in.") int people,
-      @ApiDoc("Their names.") List<String> ticketTypes,
+      @ApiDoc("The number of people who may be admitted.") int people,
+      @ApiDoc("The names of the ticket types.") List<String> ticketTypes,
       @Nullable House house,
-      @ApiDoc("Those that have changed. An order's number modulo 64 is the number of its part.")
+      @ApiDoc("The parts that have changed. An order's part is its number modulo 64.")
           List<PlacePart> parts,
       @ApiDoc(
-              value = "When phones forget the buyers' names; missing while they are not told.",
+              value = "When scanners must erase the buyers' names; absent while names are not provided.",
               format = "date-time")
           @Nullable String namesUntil) {}
 
@@ -124,35 +122,32 @@ public final class CheckInBodies {
   @ResponseSchema
   record PlacePart(
       int part,
-      @ApiDoc("To be sent with the next question.") String version,
-      @ApiDoc("As tickets name them; the lists have one entry for each line of an order.")
+      @ApiDoc("Send it with the next request.") String version,
+      @ApiDoc("Order numbers as they appear in tickets. Each list has one entry per order line.")
           List<Long> orders,
-      @ApiDoc("Places in house.labels.") List<Integer> objects,
-      @ApiDoc("How many come in with the line.") List<Integer> people,
-      @ApiDoc("Places in ticketTypes; 255 for none.") List<Integer> ticketTypes,
+      @ApiDoc("Indexes into house.labels.") List<Integer> objects,
+      @ApiDoc("The number of people that each order line admits.") List<Integer> people,
+      @ApiDoc("Indexes into ticketTypes; 255 for none.") List<Integer> ticketTypes,
       @ApiDoc(
-              "What the buyers are called, empty where nobody knows; missing when nobody is named."
-                  + " Told from a day before the show until the night is over.")
+              "The buyers' names, empty where unknown; absent if there are none. Provided from a day before the event until the end of that night.")
           @Nullable List<String> names,
       @ApiDoc(
-              "The first ticket's ordinal of each line, the others follow it. Missing when the"
-                  + " tickets of an order are simply counted in each object, from 0.")
+              "The ordinal of each order line's first ticket; the rest are consecutive. Absent if an order's tickets are simply numbered from 0 within each object.")
           @Nullable List<Integer> ordinals,
-      @ApiDoc("Tickets whose owners have another place by now; missing for none.")
+      @ApiDoc("Tickets whose holders have since moved to another place; absent if there are none.")
           @Nullable List<FormerTicket> former) {}
 
   /** A ticket whose owner has another place. */
   @Json
   @ResponseSchema
   record FormerTicket(
-      @ApiDoc("As tickets name it.") long order,
-      @ApiDoc("The place in house.labels that the ticket was for.") int object,
-      @ApiDoc("As the ticket has it.") int ordinal,
-      @ApiDoc("The new place; missing when it is at another event.") @Nullable Integer toObject,
+      @ApiDoc("The order number as it appears in tickets.") long order,
+      @ApiDoc("The ticket's original place, as an index into house.labels.") int object,
+      @ApiDoc("The ordinal in the ticket.") int ordinal,
+      @ApiDoc("The new place; absent if it is at another event.") @Nullable Integer toObject,
       @ApiDoc("The new ticket's ordinal.") @Nullable Integer toOrdinal,
       @ApiDoc(
-              "A ticket of this name that was made since then, in Unix time, is the new place's; 0"
-                  + " for none.")
+              "A ticket with the same identity issued since this Unix time is for the new place; 0 for none.")
           long reusedSeconds) {}
 
   /** What people call an event's places. */
@@ -160,9 +155,9 @@ public final class CheckInBodies {
   @ResponseSchema
   record House(
       int chartVersion,
-      @ApiDoc("What people call each object.") List<String> labels,
-      @ApiDoc("What people call each object's row; empty for none.") List<String> rows,
-      @ApiDoc("Each object's place in sections.") List<Integer> section,
+      @ApiDoc("The display label of each object.") List<String> labels,
+      @ApiDoc("The display name of each object's row; empty for none.") List<String> rows,
+      @ApiDoc("Each object's index into sections.") List<Integer> section,
       List<HouseSection> sections) {}
 
   /** A section, with the entrance that leads there; both may be empty. */
@@ -170,32 +165,32 @@ public final class CheckInBodies {
   @ResponseSchema
   record HouseSection(
       String name,
-      @ApiDoc("Which one leads there; empty when the chart names none.") String entrance) {}
+      @ApiDoc("The section's entrance; empty if the chart defines none.") String entrance) {}
 
   /** What a phone has noted, and what it has heard of others. */
   @Json
   @ApiDoc
   public record SendScans(
-      @ApiDoc("The pass.") @FieldLimits(least = 1, most = ScannerTokenSigner.MAX_CHARACTERS)
+      @ApiDoc("The scanner token.") @FieldLimits(least = 1, most = ScannerTokenSigner.MAX_CHARACTERS)
           String pass,
       @ApiDoc("The event's key.") @FieldLimits(least = 1, most = Requests.KEY) String event,
-      @ApiDoc("The phone's own random name: 12 of 0-9 and a-f.")
+      @ApiDoc("The scanner's own random id: 12 characters of 0-9 and a-f.")
           @FieldLimits(least = PHONE, most = PHONE)
           String phone,
-      @ApiDoc("How many scans of this event the phone made before these.")
+      @ApiDoc("The number of scans that the scanner made for this event before these.")
           @FieldLimits(most = 99_999)
           int from,
       @ApiDoc(each = "A scan: 15 bytes in base64url.")
           @FieldLimits(most = MAX_SCANS, each = Scan.CHARACTERS)
           List<String> scans,
-      @ApiDoc("What the phone has of others' scans.") @FieldLimits(most = 1000)
+      @ApiDoc("How many of the other scanners' scans this scanner already has.") @FieldLimits(most = 1000)
           List<Heard> heard) {}
 
   /** How many scans of a phone somebody has. */
   @Json
   @ApiDoc
   public record Heard(
-      @ApiDoc("The other phone.") @FieldLimits(least = PHONE, most = PHONE) String phone,
+      @ApiDoc("The other scanner.") @FieldLimits(least = PHONE, most = PHONE) String phone,
       @ApiDoc("How many of its scans are known.") @FieldLimits(most = 99_999) int count) {}
 
   /** What a phone had not heard. */
@@ -204,10 +199,9 @@ public final class CheckInBodies {
   record Scans(
       @ApiDoc("The node's clock, in Unix milliseconds.") long now,
       @ApiDoc(
-              "How many of the phone's scans are kept, from its first: it sends what comes after"
-                  + " them.")
+              "The number of this scanner's scans that are stored, counting from its first. It should send the rest.")
           int kept,
-      @ApiDoc("What the phone had not heard.") List<OtherScans> others) {}
+      @ApiDoc("Other scanners' scans that this scanner did not have yet.") List<OtherScans> others) {}
 
   /** Scans of another phone. */
   @Json
@@ -215,37 +209,37 @@ public final class CheckInBodies {
   record OtherScans(
       String phone,
       String entrance,
-      @ApiDoc("How many of the other phone's scans come before these.") int from,
+      @ApiDoc("The number of the other scanner's scans that precede these.") int from,
       List<String> scans) {}
 
   /** How the house fills. */
   @Json
   @ResponseSchema
   record DoorFigures(
-      @ApiDoc("People who may come in.") int expected,
-      @ApiDoc("People who are in.") int inside,
+      @ApiDoc("People who may be admitted.") int expected,
+      @ApiDoc("People who are inside.") int inside,
       List<EntranceFigures> entrances,
-      @ApiDoc("Tickets with which somebody came in who was in already.") List<TwiceIn> twice) {}
+      @ApiDoc("Tickets used to enter while their holder was already inside.") List<TwiceIn> twice) {}
 
   /** An entrance. */
   @Json
   @ResponseSchema
   record EntranceFigures(
-      @ApiDoc("What it is called.") String entrance,
-      @ApiDoc("How many phones have scanned there.") int phones,
-      @ApiDoc("How often somebody came in.") int in,
-      @ApiDoc("How often somebody went out.") int out,
-      @ApiDoc("How many came in without a scan, or against a refusal.") int byHand,
-      @ApiDoc("When somebody passed last.") @Nullable String lastAt) {}
+      @ApiDoc("The entrance's name.") String entrance,
+      @ApiDoc("The number of scanners used there.") int phones,
+      @ApiDoc("The number of entries.") int in,
+      @ApiDoc("The number of exits.") int out,
+      @ApiDoc("People admitted without a scan, or despite a rejection.") int byHand,
+      @ApiDoc("The time of the last entry or exit.") @Nullable String lastAt) {}
 
   /** A ticket with which somebody came in who was in already. */
   @Json
   @ResponseSchema
-  record TwiceIn(@ApiDoc("The place.") String label, Entered first, Entered second) {}
+  record TwiceIn(@ApiDoc("The seat or standing area.") String label, Entered first, Entered second) {}
 
   /** When and where somebody came in. */
   @Json
   @ResponseSchema
   record Entered(
-      String entrance, String at, @ApiDoc("Whether the phone's clock was wrong.") boolean unsure) {}
+      String entrance, String at, @ApiDoc("Whether the scanner's clock was wrong.") boolean unsure) {}
 }

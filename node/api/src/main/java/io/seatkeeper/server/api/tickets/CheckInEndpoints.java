@@ -210,7 +210,7 @@ public final class CheckInEndpoints {
     EventMetadata metadata = event(token, body.event());
     if (!PHONE.matcher(body.phone()).matches()) {
       throw Problem.of(
-              ProblemCode.VALUE_INVALID, "A phone's name has 12 characters of 0-9 and a-f.")
+              ProblemCode.VALUE_INVALID, "The phone id must be 12 characters of 0-9 and a-f.")
           .at("/phone")
           .thrown();
     }
@@ -220,8 +220,7 @@ public final class CheckInEndpoints {
       if (scan == null) {
         throw Problem.of(
                 ProblemCode.VALUE_INVALID,
-                "A scan has 20 characters of base64url, as docs/organisers/check-in.md describes"
-                    + " them.")
+                "A scan must be 20 characters of base64url, as described in docs/organisers/check-in.md.")
             .at("/scans/" + scans.size())
             .thrown();
       }

@@ -32,8 +32,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The places of an event whose people may come in, as of a moment, in parts by their order: a phone
- * that knows the versions of its parts gets only those that have changed.
+ * A point-in-time list of an event's valid tickets, partitioned by order. A scanner that sends the
+ * versions of its parts receives only those that have changed.
  *
  * @param seconds the moment, in Unix time
  * @param people how many may come in

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Caches the check-in lists of events. Many phones ask, and an event's orders are all read for it:
- * a list is made once in a while for all of them.
+ * Caches the check-in lists of events. Building a list reads all of an event's orders and many
+ * scanners request it, so it is rebuilt only occasionally and shared.
  */
 final class CheckInListCache {
   private static final long FRESH_NANOS = Duration.ofSeconds(2).toNanos();

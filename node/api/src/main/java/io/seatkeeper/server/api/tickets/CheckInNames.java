@@ -12,8 +12,8 @@ import java.time.Instant;
 import java.util.Set;
 
 /**
- * Gives check-in staff the names of buyers: on the days of the show only. A door works without
- * names, too.
+ * Provides buyers' names to check-in staff, only on the days of the event. Check-in also works
+ * without names.
  */
 public final class CheckInNames {
   private static final Duration BEFORE = Duration.ofDays(1);

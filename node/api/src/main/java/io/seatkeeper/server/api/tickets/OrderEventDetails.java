@@ -14,8 +14,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The details that emails give of the events in which an order has or had seats. Not for event
- * loops.
+ * The event details shown in emails, for the events in which an order has or had seats. Not for
+ * event loops.
  */
 public record OrderEventDetails(
     EventArchive past, ShowStore shows, EventCancellationStore calledOff) {

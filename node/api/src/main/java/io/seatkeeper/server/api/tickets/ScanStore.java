@@ -28,8 +28,8 @@ import java.util.TreeMap;
 
 /**
  * Stores an event's check-in scans in documents such as {@code scan/gala.P4f1c09ab37de.0001}. Each
- * phone has papers of its own and counts its scans: whatever is sent twice or out of turn is kept
- * once, in order.
+ * scanner has its own documents and numbers its scans, so duplicate or out-of-order scans are
+ * stored once, in order.
  */
 public final class ScanStore implements EventAttachedData {
   private static final String SCANS = "scan/";
@@ -140,9 +140,9 @@ public final class ScanStore implements EventAttachedData {
     if (catalogue.read(view -> view.papers(workspace, folder)).size() >= MAX_SHEETS) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
-              "An event has room for "
+              "This event has reached the maximum of "
                   + MAX_SHEETS * ScanChunk.MOST
-                  + " scans, and this one has as many. The phones go on without the node.")
+                  + " scans. Scanners continue to work offline.")
           .at("/scans")
           .thrown();
     }

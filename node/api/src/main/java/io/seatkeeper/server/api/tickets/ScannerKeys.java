@@ -23,7 +23,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Issues and revokes the scanner tokens of each workspace: with a key, or for an event. */
+/**
+ * Issues each workspace's scanner tokens, and revokes them along with their API key or for a whole
+ * event.
+ */
 public final class ScannerKeys {
   private final TimeSource time;
   private final Shard catalogue;

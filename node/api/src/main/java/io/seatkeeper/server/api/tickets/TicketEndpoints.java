@@ -21,7 +21,10 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
 
-/** Tickets for who has the order's key or a ticket's own, and the key that checks them. */
+/**
+ * Endpoints that serve tickets to holders of the order key or a ticket key, and the key that
+ * verifies them.
+ */
 public final class TicketEndpoints {
   private static final String ALGORITHM = "ECDSA P-256 SHA-256";
 
@@ -64,7 +67,7 @@ public final class TicketEndpoints {
       throw Problem.of(
               ProblemCode.TICKETS_NOT_READY,
               tickets.state().equals("unpaid")
-                  ? "Order %s is not paid yet. There are tickets as soon as the money has come."
+                  ? "Order %s is not paid yet. Tickets will be available once payment is received."
                       .formatted(tickets.order())
                   : "Nothing is booked under %s any more, so there is nothing to print."
                       .formatted(tickets.order()))

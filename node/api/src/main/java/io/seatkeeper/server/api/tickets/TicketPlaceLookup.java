@@ -19,8 +19,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The places of orders with the names of their tickets. For the few orders that were changed, the
- * trail says who had which place before. Not for event loops.
+ * Looks up the places of orders with their ticket identifiers. For the few orders that were
+ * changed, previous places come from the audit log. Not for event loops.
  */
 public final class TicketPlaceLookup {
   /** So many orders are remembered: the doors ask for the same ones every few seconds. */

@@ -1,4 +1,6 @@
-/** Tickets, and the doors that scan them. */
+/**
+ * Tickets and check-in.
+ */
 @NullMarked
 package io.seatkeeper.server.api.tickets;
 

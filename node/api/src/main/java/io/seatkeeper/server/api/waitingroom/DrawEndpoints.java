@@ -25,15 +25,17 @@ import java.util.List;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** All that anybody needs to do a draw again, and to see who was let in. */
+/**
+ * Endpoints that publish everything needed to reproduce a draw and verify who was admitted.
+ */
 public final class DrawEndpoints {
   private static final String PATH = "/v1/events/{event}/line";
   private static final long MAX_BATCHES = 10_000;
   private static final long MAX_ENTRIES = 1000;
   private static final String LIMIT = "limit";
-  static final String NEXT = "Send it as after for more; left out at the end.";
-  static final String MILESTONES = "64 hashes on the way to the seed, which is the last.";
-  static final String CLOSED = "When the draw closed, since 1970.";
+  static final String NEXT = "Pass it as after to get the next page; absent on the last page.";
+  static final String MILESTONES = "64 intermediate hashes of the chain. The last is the seed.";
+  static final String CLOSED = "When the draw closed, in Unix time.";
 
   private final TimeSource time;
   private final EventDirectory events;
@@ -58,30 +60,30 @@ public final class DrawEndpoints {
   @io.avaje.jsonb.Json
   @ResponseSchema
   record Draw(
-      @ApiDoc("With which the line's hash begins, in base64url.") String puzzle,
-      @ApiDoc("Steps from the line's hash to the seed.") long chainSteps,
+      @ApiDoc("The initial value of the queue's hash, in base64url.") String puzzle,
+      @ApiDoc("The number of steps from the queue's hash to the seed.") long chainSteps,
       @ApiDoc("How many batches joined.") int batches,
       @ApiDoc("How many people joined.") long people,
-      @ApiDoc("How many of the batches were in the draw; later ones stand behind.")
+      @ApiDoc("How many batches were in the draw. Later ones queue behind them.")
           @Nullable Integer drawnBatches,
       @ApiDoc("How many people were in the draw.") @Nullable Long drawnPeople,
-      @ApiDoc("The line's hash when the draw closed; left out until then.") @Nullable String line,
+      @ApiDoc("The queue's hash when the draw closed; absent until then.") @Nullable String line,
       @ApiDoc(MILESTONES) @Nullable String milestones,
-      @ApiDoc("Everybody in a place below it may come in.") long called,
-      @ApiDoc("Checks receipts: ECDSA on P-256, as SubjectPublicKeyInfo in base64url.") String key,
-      @ApiDoc("Whether people who join get into a draw that is still to close.") boolean open,
-      @ApiDoc("The one that is named for that draw.") @Nullable DrandBeacon beacon,
+      @ApiDoc("Everyone with a queue position below this number may enter.") long called,
+      @ApiDoc("The key that verifies receipts: ECDSA on P-256, as SubjectPublicKeyInfo in base64url.") String key,
+      @ApiDoc("Whether people who join now enter a draw that has not closed yet.") boolean open,
+      @ApiDoc("The beacon configured for that draw.") @Nullable DrandBeacon beacon,
       @ApiDoc(CLOSED) @Nullable Long closedAtMillis,
       @Nullable Mixed mixed,
-      @ApiDoc("Further draws, for those who joined after the sale was postponed.")
+      @ApiDoc("Additional draws for those who joined after the sale was postponed.")
           List<LaterDraw> later) {}
 
   /** What a beacon has added to a draw. */
   @io.avaje.jsonb.Json
   record Mixed(
-      @ApiDoc("The one that was named when the draw closed.") DrandBeacon beacon,
-      @ApiDoc("Its first round that is 10 s after the close, or later.") long round,
-      @ApiDoc("That round's signature, in base64url. A seed without it: the beacon was given up.")
+      @ApiDoc("The beacon that was configured when the draw closed.") DrandBeacon beacon,
+      @ApiDoc("Its first round at least 10 s after the draw closed.") long round,
+      @ApiDoc("That round's signature, in base64url. If there is a seed without it, the beacon was skipped.")
           @Nullable String value) {
 
     static @Nullable Mixed of(QueueDraw draw) {
@@ -95,9 +97,9 @@ public final class DrawEndpoints {
   /** A further draw, which is closed. */
   @io.avaje.jsonb.Json
   record LaterDraw(
-      @ApiDoc("People of earlier batches stand before.") int firstBatch,
-      @ApiDoc("How many batches had joined when it closed.") int drawnBatches,
-      @ApiDoc("How many people were in it.") long drawnPeople,
+      @ApiDoc("People in earlier batches are ahead in the queue.") int firstBatch,
+      @ApiDoc("How many batches had joined when the draw closed.") int drawnBatches,
+      @ApiDoc("How many people were in the draw.") long drawnPeople,
       @ApiDoc("The hash of all batches until then.") String line,
       @ApiDoc(MILESTONES) @Nullable String milestones,
       @ApiDoc(CLOSED) long closedAtMillis,
@@ -159,8 +161,8 @@ public final class DrawEndpoints {
   record Batches(
       List<Batch> items,
       @ApiDoc(NEXT) @Nullable Long next,
-      @ApiDoc("When this page was signed, since 1970.") long atMillis,
-      @ApiDoc("The receipt for this page, by the key of the draw.") String signature) {}
+      @ApiDoc("When this page was signed, in Unix time.") long atMillis,
+      @ApiDoc("This page's signature, made with the draw's key.") String signature) {}
 
   private ApiResponse batches(Exchange exchange) {
     Window window = Window.asked(exchange, MAX_BATCHES);

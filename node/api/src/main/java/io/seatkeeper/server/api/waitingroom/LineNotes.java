@@ -4,7 +4,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What an organiser has said of an event's line, beside its waiting room.
+ * The organiser's additional settings for an event's queue, stored separately from its waiting
+ * room.
  *
  * @param message for all who wait; empty for none
  * @param byMail whether people register by a link in a mail

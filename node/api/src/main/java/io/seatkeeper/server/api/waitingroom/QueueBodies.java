@@ -23,7 +23,9 @@ import java.util.List;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** The public status of an event's queue: the same for all who ask. */
+/**
+ * The public status of an event's queue, which is the same for every caller.
+ */
 public final class QueueBodies {
   private static final int MAX_RANGES = 20;
 
@@ -34,8 +36,7 @@ public final class QueueBodies {
   @ResponseSchema
   record Line(
       @ApiDoc(
-              "soon: nobody can join yet. open: people who join now are in a draw. drawn: the sale"
-                  + " opens soon.")
+              "soon: the queue is not open yet. open: people who join now enter a draw. drawn: the sale opens soon.")
           @FieldLimits(
               words = {
                 "off",
@@ -49,33 +50,31 @@ public final class QueueBodies {
                 "over"
               })
           String state,
-      @ApiDoc("How many have joined.") long people,
-      @ApiDoc("Everybody in a place below it may come in.") long called,
-      @ApiDoc("Until people can join.") @Nullable Long opensInMillis,
-      @ApiDoc("Until the draw closes.") @Nullable Long drawInMillis,
-      @ApiDoc("Until the sale opens.") @Nullable Long doorsInMillis,
+      @ApiDoc("How many people have joined.") long people,
+      @ApiDoc("Everyone with a queue position below this number may enter.") long called,
+      @ApiDoc("Time until the queue opens.") @Nullable Long opensInMillis,
+      @ApiDoc("Time until the draw closes.") @Nullable Long drawInMillis,
+      @ApiDoc("Time until the sale opens.") @Nullable Long doorsInMillis,
       @ApiDoc(
-              "What joining takes: as many numbers as answers says, each of which makes SHA-256 of"
-                  + " value, slip, its index (a byte) and itself (8 bytes) begin with so many zero"
-                  + " bits.")
+              "The proof of work needed to join. Find as many numbers as answers specifies, such that for each, the SHA-256 of value, slip, its index (one byte) and the number (8 bytes) begins with the given number of zero bits.")
           @Nullable PuzzleToSolve puzzle,
-      @ApiDoc("From the close of the draw on. Of later batches nobody was in it.")
+      @ApiDoc("Present once the draw has closed. Later batches were not in it.")
           @Nullable Draw draw,
-      @ApiDoc("Places called in a minute, from and to.") QueueSpeedEstimator.@Nullable Range pace,
-      @ApiDoc("Places that anybody may take.") long free,
+      @ApiDoc("The range of people admitted per minute.") QueueSpeedEstimator.@Nullable Range pace,
+      @ApiDoc("Places available to everyone.") long free,
       String currency,
-      @ApiDoc("The same by category; empty when there are more than 20.") List<Left> left,
-      @ApiDoc("Places that others hold or pay for: they may come back.") long held,
-      @ApiDoc("The event's.") String name,
-      @ApiDoc("Further draws, for those who joined after the sale was postponed.")
+      @ApiDoc("Available places by category; empty if there are more than 20 categories.") List<Left> left,
+      @ApiDoc("Places that are held or being paid for, and may become available again.") long held,
+      @ApiDoc("The event's name.") String name,
+      @ApiDoc("Additional draws for those who joined after the sale was postponed.")
           @Nullable List<Draw> laterDraws,
-      @ApiDoc("What the organiser says to all who wait.") @Nullable String message,
-      @ApiDoc("What the organiser said when the show was called off; it may be empty.")
+      @ApiDoc("The organiser's message to everyone waiting.") @Nullable String message,
+      @ApiDoc("The organiser's cancellation message, if the event is cancelled; may be empty.")
           @Nullable String calledOff,
-      @ApiDoc("Whether a presale runs or is to come: its code leads past the line.")
+      @ApiDoc("Whether a presale is running or upcoming. Its code bypasses the queue.")
           boolean presale,
       @ApiDoc(
-              value = "How people register; left out where anybody may join.",
+              value = "The registration methods; absent if anyone may join.",
               each = "mail, phone or code.")
           @Nullable List<String> registration) {}
 
@@ -94,17 +93,17 @@ public final class QueueBodies {
   /** A draw. */
   @Json
   record Draw(
-      @ApiDoc("How many were in it.") long people,
-      @ApiDoc("People of later batches stand behind.") int batches,
-      @ApiDoc("SHA-256 of all who were in it, hexadecimal.") String line,
-      @ApiDoc("Hexadecimal; left out until it is worked out.") @Nullable String seed,
-      @ApiDoc("People of earlier batches stand before.") int firstBatch,
-      @ApiDoc("How many stand before all who were in it.") long before) {}
+      @ApiDoc("How many people were in the draw.") long people,
+      @ApiDoc("People in later batches queue behind.") int batches,
+      @ApiDoc("The SHA-256 of all entries in the draw, in hexadecimal.") String line,
+      @ApiDoc("The seed, in hexadecimal; absent until it has been computed.") @Nullable String seed,
+      @ApiDoc("People in earlier batches are ahead in the queue.") int firstBatch,
+      @ApiDoc("How many people are ahead of everyone in this draw.") long before) {}
 
   /** Places of a category. */
   @Json
   record Left(
-      String category, @ApiDoc("The lowest, in minor units.") @Nullable Long price, long free) {}
+      String category, @ApiDoc("The lowest price, in minor units.") @Nullable Long price, long free) {}
 
   /**
    * The line of an event as it stands.

@@ -28,8 +28,8 @@ import java.security.SecureRandom;
 import java.util.List;
 
 /**
- * The routes that read an event's queue, and that enter the sale from it: read by everybody, and
- * left through the door.
+ * Endpoints that serve the public status of an event's queue, and admit buyers from it to the
+ * sale.
  */
 public final class QueueEndpoints {
   private static final String PATH = "/v1/events/{event}/line";
@@ -70,9 +70,9 @@ public final class QueueEndpoints {
   @io.avaje.jsonb.Json
   @ResponseSchema
   record LetIn(
-      @ApiDoc("Holds places of the event.") String holdToken,
-      @ApiDoc("How long it holds.") long remainingMillis,
-      @ApiDoc("A JSON Web Token that says the same to your own pages.") String pass) {
+      @ApiDoc("A hold token for the event.") String holdToken,
+      @ApiDoc("Time until the token expires.") long remainingMillis,
+      @ApiDoc("A JSON Web Token that proves the admission to your own pages.") String pass) {
     static LetIn of(
         Credential credential, String event, HoldToken token, long leftMillis, long nowMillis) {
       long until = Math.ceilDiv(nowMillis + leftMillis, 1000);

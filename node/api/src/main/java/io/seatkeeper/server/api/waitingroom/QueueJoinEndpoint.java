@@ -71,11 +71,11 @@ public final class QueueJoinEndpoint {
       int batch,
       int leaf,
       String path,
-      @ApiDoc("How many had joined before the batch.") long before,
-      @ApiDoc("Whether the draw was closed: the place is then before and leaf together.")
+      @ApiDoc("How many people had joined before the batch.") long before,
+      @ApiDoc("Whether the draw had already closed. If so, the queue position is before plus leaf.")
           boolean late,
-      @ApiDoc("Of a signed or registered buyer; needed to come in.") @Nullable String secret,
-      @ApiDoc("Keep it: it proves that you joined.") PlaceInLine.Receipt receipt) {}
+      @ApiDoc("The secret of a signed or registered buyer; required for admission.") @Nullable String secret,
+      @ApiDoc("Proof that you joined. Keep it.") PlaceInLine.Receipt receipt) {}
 
   private void join(Exchange exchange) {
     QueueRequests.Join body = exchange.body(JOIN);
@@ -128,7 +128,7 @@ public final class QueueJoinEndpoint {
     if (notice.registrations().buyerOf(secret) == null) {
       throw Problem.of(
               ProblemCode.REGISTRATION_NEEDED,
-              "This is no registration for this event. Open the whole link, or register again.")
+              "This registration is not valid for this event. Open the full link, or register again.")
           .at("/registration")
           .thrown();
     }
@@ -141,7 +141,7 @@ public final class QueueJoinEndpoint {
       @Nullable String secret,
       @Nullable Throwable why) {
     if (given == null) {
-      exchange.refuse(why == null ? new IllegalStateException("no place") : why);
+      exchange.refuse(why == null ? new IllegalStateException("no queue position") : why);
       return;
     }
     PlaceInLine place = given.get();
@@ -181,7 +181,7 @@ public final class QueueJoinEndpoint {
     }
     if (body.slip() == null) {
       throw Problem.of(
-              ProblemCode.FIELD_MISSING, "Send a slip, or a buyer whom your shop has signed.")
+              ProblemCode.FIELD_MISSING, "Send a slip, or a buyer signed by your shop.")
           .at("/slip")
           .thrown();
     }
@@ -190,8 +190,7 @@ public final class QueueJoinEndpoint {
     if (!ProofOfWork.isSolved(notice.plan(), slip, answers)) {
       throw Problem.of(
               ProblemCode.PUZZLE_NOT_SOLVED,
-              "These answers do not solve the puzzle of the line for this slip. Read the puzzle"
-                  + " again and work it out.")
+              "These answers are not a valid proof of work for this slip. Read the queue's puzzle again and solve it.")
           .at("/answers")
           .thrown();
     }
@@ -205,8 +204,7 @@ public final class QueueJoinEndpoint {
   private static RuntimeException closing(long leftMillis) {
     return Problem.of(
             ProblemCode.DRAW_CLOSING,
-            "The draw closes in a moment. Join right after it: you stand behind those who are"
-                + " in it.")
+            "The draw is about to close. Retry once it has closed; you will queue behind those in the draw.")
         .retryAfter((int) Math.ceilDiv(leftMillis, 1000) + 1)
         .thrown();
   }

@@ -7,7 +7,7 @@ import io.seatkeeper.server.api.context.EventMetadata;
 import java.util.function.UnaryOperator;
 
 /**
- * Stores the notes of events' queues. A further date has a line of its own, and begins without any.
+ * Stores the notes of events' queues. An added date has its own queue, and starts without notes.
  */
 final class QueueNotesStore implements EventAttachedData {
 

@@ -21,7 +21,7 @@ public final class QueueRequests {
   static final long MONTH_MILLIS = 30L * 24 * 60 * 60 * 1000;
 
   static final String BUYER =
-      "The buyer's pseudonym, which your shop gives. A buyer has one place in each line.";
+      "Your shop's pseudonym for the buyer. A buyer has one position in each queue.";
   static final String SIGNATURE = "Your shop's signature of the pseudonym.";
 
   private QueueRequests() {}
@@ -31,7 +31,7 @@ public final class QueueRequests {
     try {
       return Base64.getUrlDecoder().decode(text.getBytes(UTF_8));
     } catch (IllegalArgumentException e) {
-      throw Problem.of(ProblemCode.VALUE_INVALID, "This is no base64url. Send it as it was given.")
+      throw Problem.of(ProblemCode.VALUE_INVALID, "The value is not valid base64url. Send it exactly as you received it.")
           .at(at)
           .thrown();
     }
@@ -39,37 +39,36 @@ public final class QueueRequests {
 
   /** How a waiting room is to work. */
   @Json
-  @ApiDoc("What is left out has its default.")
+  @ApiDoc("Omitted fields take their defaults.")
   public record WaitingRoom(
-      @ApiDoc("Whether buyers must come in through it.") boolean on,
-      @ApiDoc("How long before the sale people can join; an hour when left out.")
+      @ApiDoc("Whether buyers must go through the waiting room.") boolean on,
+      @ApiDoc("How long before the sale the queue opens; defaults to an hour.")
           @FieldLimits(most = MONTH_MILLIS)
           @Nullable Long opensBeforeMillis,
-      @ApiDoc("How long before the sale the draw closes; two minutes when left out.")
+      @ApiDoc("How long before the sale the draw closes; defaults to two minutes.")
           @FieldLimits(most = MONTH_MILLIS)
           @Nullable Long drawBeforeMillis,
-      @ApiDoc("How long people may choose places once they are let in; ten minutes when left out.")
+      @ApiDoc("How long admitted buyers have to choose places; defaults to ten minutes.")
           @FieldLimits(least = 10_000, most = 86_400_000)
           @Nullable Long insideMillis,
-      @ApiDoc("How hard the puzzle is that joining takes: one more doubles it. 0 for none.")
+      @ApiDoc("The difficulty of the proof of work needed to join. Each additional bit doubles it; 0 for none.")
           @FieldLimits(most = 24)
           @Nullable Integer puzzleBits,
-      @ApiDoc("A public source of chance that is mixed into the seed; none when left out.")
+      @ApiDoc("A public randomness beacon that is mixed into the seed; none by default.")
           @Nullable BeaconWish beacon) {}
 
   /** A beacon. */
   @Json
   @ApiDoc(
-      "A drand network of the scheme bls-unchained-g1-rfc9380. What is left out is that of"
-          + " quicknet.")
+      "A drand network with the scheme bls-unchained-g1-rfc9380. Omitted fields default to those of quicknet.")
   public record BeaconWish(
-      @ApiDoc("Where its rounds are, without /public/ and the number.")
+      @ApiDoc("The base URL of its rounds, without /public/ and the round number.")
           @FieldLimits(least = 1, most = 500)
           @Nullable String url,
       @ApiDoc("Hexadecimal.") @FieldLimits(least = 192, most = 192) @Nullable String publicKey,
-      @ApiDoc("When its first round was, since 1970.") @FieldLimits(most = 10_000_000_000L)
+      @ApiDoc("The time of its first round, in Unix time.") @FieldLimits(most = 10_000_000_000L)
           @Nullable Long genesisSeconds,
-      @ApiDoc("From one round to the next.") @FieldLimits(least = 1, most = 60)
+      @ApiDoc("The interval between rounds.") @FieldLimits(least = 1, most = 60)
           @Nullable Integer periodSeconds) {}
 
   /** A word to all who wait. */
@@ -82,48 +81,45 @@ public final class QueueRequests {
   @Json
   @ApiDoc
   public record MoreTime(
-      @ApiDoc("How much.") @FieldLimits(least = 1000, most = 86_400_000) long millis) {}
+      @ApiDoc("The time to add.") @FieldLimits(least = 1000, most = 86_400_000) long millis) {}
 
   /** Lets more people in. */
   @Json
   @ApiDoc
   public record MorePeople(
-      @ApiDoc("How many are called.") @FieldLimits(least = 1, most = 100_000) int people) {}
+      @ApiDoc("The number of people to admit.") @FieldLimits(least = 1, most = 100_000) int people) {}
 
   /** How people register. */
   @Json
   @ApiDoc(
-      "With any way, only registered and signed buyers join. With none, anybody does. What is left"
-          + " out stays.")
+      "If any method is enabled, only registered and signed buyers can join; otherwise anyone can. Omitted fields are unchanged.")
   public record RegistrationWays(
-      @ApiDoc("By a link in a mail.") @Nullable Boolean mail,
-      @ApiDoc("By a link in a text message, which this address of yours sends; empty for none.")
+      @ApiDoc("Registration by a link in an email.") @Nullable Boolean mail,
+      @ApiDoc("Registration by a link in a text message, sent by your service at this URL; empty to disable.")
           @FieldLimits(most = 500)
           @Nullable String smsUrl,
-      @ApiDoc("With a code that you hand out.") @Nullable Boolean code) {}
+      @ApiDoc("Registration with a code that you distribute.") @Nullable Boolean code) {}
 
   /** More codes for a line. */
   @Json
   @ApiDoc
   public record NewLineCodes(
-      @ApiDoc("How many.") @FieldLimits(least = 1, most = 100_000) int count) {}
+      @ApiDoc("The number of codes.") @FieldLimits(least = 1, most = 100_000) int count) {}
 
   /** Registers for a line. */
   @Json
   @ApiDoc("One of mail, phone and code.")
   public record Registering(
-      @ApiDoc("The address that gets the link.") @FieldLimits(least = 1, most = 254)
+      @ApiDoc("The email address to send the link to.") @FieldLimits(least = 1, most = 254)
           @Nullable String mail,
-      @ApiDoc("The number that gets the link, with its country: +49 170 1234567.")
+      @ApiDoc("The phone number to send the link to, with its country code: +49 170 1234567.")
           @FieldLimits(least = 1, most = 40)
           @Nullable String phone,
-      @ApiDoc("A code of the organiser's.") @FieldLimits(least = 1, most = 40)
+      @ApiDoc("A registration code from the organiser.") @FieldLimits(least = 1, most = 40)
           @Nullable String code,
-      @ApiDoc("Of the message, by two letters.") @FieldLimits(most = 35) @Nullable String language,
+      @ApiDoc("The two-letter language code for the message.") @FieldLimits(most = 35) @Nullable String language,
       @ApiDoc(
-              "The shop's page to which the link is to lead after the line. Ignored unless"
-                  + " http.allowed-origins lists its origin; above 200 characters only the origin"
-                  + " is kept.")
+              "The shop page that the link leads to after the queue. Ignored unless http.allowed-origins lists its origin; above 200 characters, only the origin is kept.")
           @FieldLimits(most = 1000)
           @Nullable String shop) {}
 
@@ -131,44 +127,42 @@ public final class QueueRequests {
   @Json
   @ApiDoc
   public record Door(
-      @ApiDoc("Whether nobody is called now.") boolean paused,
-      @ApiDoc("How many are called in a minute at most; as many as the sale serves when left out.")
+      @ApiDoc("Whether admission is paused.") boolean paused,
+      @ApiDoc("The maximum number of people admitted per minute; defaults to as many as the sale can serve.")
           @FieldLimits(least = 1, most = 1_000_000)
           @Nullable Integer perMinute) {}
 
   /** Joins a line. */
   @Json
   @ApiDoc(
-      "A slip with the answers to the puzzle, a buyer whom your shop has signed, or a"
-          + " registration.")
+      "A slip with its proof of work, a buyer signed by your shop, or a registration.")
   public record Join(
       @ApiDoc(
-              "SHA-256 of the line \"seatkeeper slip\", the line of the event's key, and 16 bytes"
-                  + " that only you know, in base64url.")
+              "The hashed queue entry, in base64url: the SHA-256 of the line \"seatkeeper slip\", a line with the event's key, and 16 bytes that only you know.")
           @FieldLimits(least = HASH, most = HASH)
           @Nullable String slip,
-      @ApiDoc(value = "What solves the puzzle.", each = "A number.")
+      @ApiDoc(value = "The solutions to the proof of work.", each = "A number.")
           @FieldLimits(most = ProofOfWork.ANSWERS)
           @Nullable List<Long> answers,
-      @ApiDoc("Whether the slip was sent before and the answer was lost.") @Nullable Boolean again,
+      @ApiDoc("Whether this is a retry of a slip whose response was lost.") @Nullable Boolean again,
       @ApiDoc(BUYER) @FieldLimits(least = 1, most = 64) @Nullable String buyer,
       @ApiDoc(SIGNATURE)
           @FieldLimits(least = BuyerSignatures.CHARACTERS, most = BuyerSignatures.CHARACTERS)
           @Nullable String buyerSignature,
-      @ApiDoc("The secret of somebody who has registered.")
+      @ApiDoc("The secret of a registered buyer.")
           @FieldLimits(least = SECRET, most = SECRET)
           @Nullable String registration) {}
 
   /** Comes in. */
   @Json
-  @ApiDoc("The place as it was given, with the secret behind its slip.")
+  @ApiDoc("The queue entry as returned on joining, with the secret behind its slip.")
   public record Entry(
       @ApiDoc("The 16 bytes behind the slip, in base64url.")
           @FieldLimits(least = SECRET, most = SECRET)
           String secret,
-      @ApiDoc("The place's batch.") int batch,
-      @ApiDoc("The place's leaf.") int leaf,
-      @ApiDoc("The place's path.") @FieldLimits(most = PATH) String path,
+      @ApiDoc("The entry's batch.") int batch,
+      @ApiDoc("The entry's leaf.") int leaf,
+      @ApiDoc("The entry's Merkle path.") @FieldLimits(most = PATH) String path,
       @ApiDoc(BUYER) @FieldLimits(least = 1, most = 64) @Nullable String buyer,
       @ApiDoc(SIGNATURE)
           @FieldLimits(least = BuyerSignatures.CHARACTERS, most = BuyerSignatures.CHARACTERS)

@@ -25,8 +25,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches the public status of waiting room queues, renewed at most once a second for each event: so
- * that a million people who look cost one of them.
+ * Caches the public status of waiting room queues, refreshed at most once a second per event, so a
+ * million pollers cost no more than one.
  */
 public final class QueueStatusCache {
   private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -135,7 +135,7 @@ public final class QueueStatusCache {
     try {
       if (made == null) {
         slots.remove(key);
-        exchange.refuse(failure == null ? new IllegalStateException("no line") : failure);
+        exchange.refuse(failure == null ? new IllegalStateException("no queue status") : failure);
       } else {
         then.accept(made);
       }

@@ -35,7 +35,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One place for each person: who must register before joining a line, and how they do. */
+/**
+ * Endpoints for queue registration, which limits each person to one position: its settings, and
+ * registering.
+ */
 public final class RegistrationEndpoints {
 
   private static final String ROOM = "/v1/events/{event}/waiting-room";
@@ -91,12 +94,12 @@ public final class RegistrationEndpoints {
   @ResponseSchema(as = "RegistrationState")
   record Ways(
       boolean mail,
-      @ApiDoc("Whether links go to phones.") boolean phone,
-      @ApiDoc("Where they go; only in the answer to a change.") @Nullable String smsUrl,
-      @ApiDoc("Signs what goes there, as Standard Webhooks says; only in the answer to a change.")
+      @ApiDoc("Whether links are sent by text message.") boolean phone,
+      @ApiDoc("The URL that sends the text messages; only in the response to an update.") @Nullable String smsUrl,
+      @ApiDoc("The Standard Webhooks signing secret for requests to that URL; only in the response to an update.")
           @Nullable String smsSecret,
       boolean code,
-      @ApiDoc("How many codes were made.") int codes) {
+      @ApiDoc("The number of codes generated.") int codes) {
 
     static Ways of(LineNotes notes, @Nullable String smsSecret) {
       boolean phone = !notes.smsUrl().isEmpty();
@@ -161,7 +164,7 @@ public final class RegistrationEndpoints {
   @io.avaje.jsonb.Json
   @ResponseSchema
   record LineCodes(
-      @ApiDoc(value = "Each is one place in line. They are not shown again.", each = "A code.")
+      @ApiDoc(value = "Each code is valid for one queue position. The codes are not shown again.", each = "A code.")
           List<String> codes) {}
 
   private ApiResponse makeCodes(Exchange exchange) throws InterruptedException {
@@ -182,7 +185,7 @@ public final class RegistrationEndpoints {
     if (more > left) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
-              "This line can have " + left + " more codes. Ask for no more.")
+              "This queue can have at most " + left + " more codes. Request fewer.")
           .at("/count")
           .thrown();
     }
@@ -199,14 +202,14 @@ public final class RegistrationEndpoints {
   @io.avaje.jsonb.Json
   @ResponseSchema
   record Registered(
-      @ApiDoc("For a code: what joins the line. A link has it behind #registration=.")
+      @ApiDoc("When registering with a code: the value to join the queue with. A link carries it after #registration=.")
           @Nullable String registration) {}
 
   private ApiResponse register(Exchange exchange) throws InterruptedException {
     QueueRequests.Registering person = exchange.body(PERSON);
     if (Stream.of(person.mail(), person.phone(), person.code()).filter(Objects::nonNull).count()
         != 1) {
-      throw Problem.of(ProblemCode.FIELDS_IN_CONFLICT, "Give exactly one of mail, phone and code.")
+      throw Problem.of(ProblemCode.FIELDS_IN_CONFLICT, "Provide exactly one of mail, phone and code.")
           .at("/mail")
           .thrown();
     }
@@ -219,7 +222,7 @@ public final class RegistrationEndpoints {
     if (!notes.ways().contains(way)) {
       throw Problem.of(
               ProblemCode.REGISTRATION_NOT_OFFERED,
-              "Nobody registers by " + way + " here. The line says how people do.")
+              "Registration by " + way + " is not enabled. The queue's status lists the available methods.")
           .at("/" + way)
           .thrown();
     }
@@ -257,7 +260,7 @@ public final class RegistrationEndpoints {
     if (waitSeconds > 0) {
       throw Problem.of(
               ProblemCode.TOO_MANY_REQUESTS,
-              "Too many have registered from your address. Try again in "
+              "Too many registrations from your IP address. Try again in "
                   + waitSeconds
                   + " seconds.")
           .retryAfter(waitSeconds)
@@ -272,7 +275,7 @@ public final class RegistrationEndpoints {
     if (number < 0 || number >= notes.codes() || !registrations.codes().isCode(plain)) {
       limiter.wrong(caller, context.time().nanos());
       throw Problem.of(
-              ProblemCode.CODE_UNKNOWN, "This line has no such code. Check how it is written.")
+              ProblemCode.CODE_UNKNOWN, "This queue has no such code. Check the spelling.")
           .at("/code")
           .thrown();
     }
@@ -300,7 +303,7 @@ public final class RegistrationEndpoints {
     if (!PHONE.matcher(phone).matches()) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
-              "Write the number with its country, such as +49 170 1234567.")
+              "Enter the number with its country code, such as +49 170 1234567.")
           .at("/phone")
           .thrown();
     }

@@ -30,8 +30,8 @@ import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends those who register for a line their link, while they wait: nothing is kept of them but, for
- * some minutes, that they got it.
+ * Sends queue registration links synchronously. Nothing is stored about the recipients except, for
+ * a few minutes, that they were sent a link.
  */
 final class RegistrationLinkSender implements AutoCloseable {
 
@@ -99,8 +99,7 @@ final class RegistrationLinkSender implements AutoCloseable {
     if (activeMailServer.pages().isEmpty()) {
       throw Problem.of(
               ProblemCode.REGISTRATION_NOT_OFFERED,
-              "A link needs the address of your pages. Name it in the box office's settings, or as"
-                  + " mail.pages in the configuration.")
+              "A link needs the address of your pages. Set it in the box office's settings, or as mail.pages in the configuration.")
           .thrown();
     }
     return activeMailServer.pages();
@@ -109,13 +108,13 @@ final class RegistrationLinkSender implements AutoCloseable {
   /** Refuses what needs a mail server, where there is none. */
   MailSettings requireMail(String workspace) {
     if (!activeMailServer.serves(workspace)) {
-      throw Problem.of(ProblemCode.MAIL_NOT_POSSIBLE, "The trial has ended and sends no mail.")
+      throw Problem.of(ProblemCode.MAIL_NOT_POSSIBLE, "This test workspace has ended and no longer sends email.")
           .thrown();
     }
     MailSettings now = activeMailServer.settings();
     if (now == null) {
       throw Problem.of(
-              ProblemCode.MAIL_NOT_POSSIBLE, "There is no mail server yet. Name one first.")
+              ProblemCode.MAIL_NOT_POSSIBLE, "No mail server is configured. Set one up first.")
           .thrown();
     }
     return now;
@@ -177,7 +176,7 @@ final class RegistrationLinkSender implements AutoCloseable {
 
   static RuntimeException noAddress() {
     return Problem.of(
-            ProblemCode.VALUE_INVALID, "No mail reaches this address. Check how it is written.")
+            ProblemCode.VALUE_INVALID, "Email cannot be delivered to this address. Check the spelling.")
         .at("/mail")
         .thrown();
   }

@@ -127,13 +127,13 @@ public final class WaitingRoomEndpoints {
       long insideMillis,
       int puzzleBits,
       boolean paused,
-      @ApiDoc("Left out: as many as the sale serves.") @Nullable Integer perMinute,
+      @ApiDoc("If absent, as many as the sale can serve.") @Nullable Integer perMinute,
       boolean drawn,
       @Nullable WaitingRoomFigures figures,
-      @ApiDoc("Whether people who join get into a draw that is still to close.") boolean drawOpen,
-      @ApiDoc("How long one core of this node works for a seed.") long seedMillis,
+      @ApiDoc("Whether people who join now enter a draw that has not closed yet.") boolean drawOpen,
+      @ApiDoc("How long one core of this node takes to compute a seed.") long seedMillis,
       @Nullable DrandBeacon beacon,
-      @ApiDoc("What all who wait are told; empty for nothing.") String message,
+      @ApiDoc("The message shown to everyone waiting; empty for none.") String message,
       RegistrationEndpoints.Ways registration) {
     static Room of(
         WaitingRoomView room, WaitingRoomFigures figures, LineNotes notes, long stepsAMilli) {
@@ -229,7 +229,7 @@ public final class WaitingRoomEndpoints {
     if (!beacon.hasKey()) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
-              "This is no key of such a network. Take public_key from its /info.")
+              "This is not a valid public key for such a drand network. Use public_key from its /info.")
           .at("/beacon/publicKey")
           .thrown();
     }

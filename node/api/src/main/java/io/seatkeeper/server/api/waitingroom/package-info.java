@@ -1,4 +1,6 @@
-/** The waiting room and its draw, as buyers and organisers reach them. */
+/**
+ * Buyer and organiser endpoints for the waiting room and its draw.
+ */
 @NullMarked
 package io.seatkeeper.server.api.waitingroom;
 
