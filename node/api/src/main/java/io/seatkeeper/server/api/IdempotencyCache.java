@@ -189,7 +189,7 @@ final class IdempotencyCache {
     Bytes sealed = Bytes.copyOf(EncryptedResponse.seal(kept, slot.secret.toArray()));
     try {
       apiContext
-          .sender()
+          .dispatcher()
           .sendAndWait(
               catalogue,
               null,

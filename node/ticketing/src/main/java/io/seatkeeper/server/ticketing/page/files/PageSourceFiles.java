@@ -1,5 +1,8 @@
 package io.seatkeeper.server.ticketing.page.files;
 
+import java.util.Objects;
+import java.net.JarURLConnection;
+import java.net.URL;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
@@ -33,20 +36,21 @@ public final class PageSourceFiles {
   /** What reads QR codes comes from a module of its own. */
   private static final String PICTURE_READER = "picture-reader.js";
 
+  /** Locates the pages' jar or folder on the class path. */
+  private static final String ANCHOR = "page/text/languages/en.json";
+
   private PageSourceFiles() {}
 
   /** What browsers load besides the documents, by its path. */
   public static Map<String, PageFile> all() {
     try {
-      Path classes =
-          Path.of(
-              PageSourceFiles.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-      if (Files.isDirectory(classes)) {
-        return read(classes);
+      URL anchor = Objects.requireNonNull(PageSourceFiles.class.getResource("/" + ANCHOR), "the pages are not on the class path");
+      if (anchor.openConnection() instanceof JarURLConnection inJar) {
+        try (FileSystem jar = FileSystems.newFileSystem(Path.of(inJar.getJarFileURL().toURI()))) {
+          return read(jar.getPath("/"));
+        }
       }
-      try (FileSystem jar = FileSystems.newFileSystem(classes)) {
-        return read(jar.getPath("/"));
-      }
+      return read(Path.of(anchor.toURI().resolve("../../..")));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (URISyntaxException e) {
