@@ -70,7 +70,7 @@ describe('a purchase', () => {
     await browser.wait(HOLD_MILLIS + 1000);
 
     assert.equal(tab.state, 'looking');
-    assert.match(tab.said.at(-1), /time/);
+    assert.match(tab.said.at(-1), /Time has run out/);
   });
 
   it('should give the seats back with the order', async () => {
@@ -270,7 +270,7 @@ describe('a dead network', () => {
     await withNetwork('dead', buyer, (shop) => shop.hold());
 
     assert.deepEqual([buyer.tab.state, buyer.tab.shop.busy], ['choosing', false]);
-    assert.match(buyer.tab.said.at(-1), /cannot be reached/);
+    assert.match(buyer.tab.said.at(-1), /can’t reach the server/);
   });
 
   it('should show the seats that were held without an answer', async () => {

@@ -113,7 +113,7 @@ class ReceiptPageTest {
       clerk.awaitText("Buyers pay €54.44");
       clerk.show("office-taxes");
       clerk.click("#save");
-      clerk.awaitText("Saved. New orders cost this");
+      clerk.awaitText("Saved. New orders use these prices");
       clerk.assertContent();
     }
 

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 class ReturningNodeTest {
   private static final Duration ANSWER = Duration.ofSeconds(2);
   private static final Duration PATIENCE = Duration.ofSeconds(60);
-  private static final String FORGOTTEN = "the node joins its cluster again as a new one";
+  private static final String FORGOTTEN = "so it rejoins its cluster as a new node";
   private static final TestHouse HOUSE = new TestHouse(2, 10, 0, 0, 0);
   private static final int TRIES = 5;
 

@@ -51,7 +51,7 @@ class SaleDoorsTest {
       assertThat(buyer.find(".doors").textContent()).contains("Europe/Zurich");
       Accessibility.assertWell(buyer.page(), "closed doors");
       buyer.clickSeat("S-A-1");
-      buyer.awaitText("The doors are not open yet.");
+      buyer.awaitText("Sales have not opened yet.");
 
       pages.advanceTo(opening.minus(LAST_SECONDS), buyer);
 
@@ -122,7 +122,7 @@ class SaleDoorsTest {
       Accessibility.assertWell(buyer.page(), "a presale's door");
       buyer.find("#code").fill("guessed");
       buyer.click("#presale");
-      buyer.awaitText("This code opens nothing just now.");
+      buyer.awaitText("This code does not unlock any tickets right now.");
       Accessibility.assertWell(buyer.page(), "a wrong code");
 
       buyer.find("#code").fill("sesame");
@@ -146,27 +146,27 @@ class SaleDoorsTest {
         "{'onSaleAt':'%s','presales':[{'channel':'fanclub','code':'SESAME','from':'%s','until':'%s'}]}"
             .formatted(now.plusSeconds(7200), now.minusSeconds(60), now.plusSeconds(3600)));
     try (PageVisitor buyer = show.visit(Look.DARK)) {
-      buyer.awaitMap(statusOf("S-A-5") + " === 'kept for others'");
-      assertThat(buyer.askMap(statusOf("S-A-6"))).isEqualTo("free");
+      buyer.awaitMap(statusOf("S-A-5") + " === 'reserved for others'");
+      assertThat(buyer.askMap(statusOf("S-A-6"))).isEqualTo("available");
 
       buyer.find("#code").fill("sesame");
       buyer.click("#presale");
-      buyer.awaitMap(statusOf("S-A-5") + " === 'free'");
-      assertThat(buyer.askMap(statusOf("S-A-6"))).isEqualTo("kept for others");
+      buyer.awaitMap(statusOf("S-A-5") + " === 'available'");
+      assertThat(buyer.askMap(statusOf("S-A-6"))).isEqualTo("reserved for others");
       buyer.clickSeat("S-A-6");
-      buyer.awaitHeard("Section S, row A, seat 6 is kept for others.");
+      buyer.awaitHeard("Section S, row A, seat 6 is reserved for others.");
       buyer.clickSeat("S-A-5");
       buyer.click("#hold");
       buyer.awaitHeard("Held for you: Section S, row A, seat 5.");
 
-      buyer.awaitText("All seats of this presale are taken.");
+      buyer.awaitText("This presale is sold out.");
       buyer.find("#doors").waitFor();
       Accessibility.assertWell(buyer.page(), "a presale whose seats are taken");
       Object asked = buyer.askMap("map.shop.keptSeats.asked");
       show.put("/sale/state", "{'state':'on-sale'}");
       buyer.awaitMap("map.sale.state === 'on-sale'");
       assertThat(buyer.askMap("map.shop.keptSeats.asked")).isNotEqualTo(asked);
-      buyer.awaitMap(statusOf("S-A-6") + " === 'free'");
+      buyer.awaitMap(statusOf("S-A-6") + " === 'available'");
       buyer.awaitGone(".doors");
       buyer.assertContent();
     }
@@ -185,7 +185,7 @@ class SaleDoorsTest {
         "{'presales':[{'channel':'fanclub','code':'SESAME','from':'%s','until':'%s'}]}"
             .formatted(now.minusSeconds(60), now.plusSeconds(3600)));
     try (PageVisitor buyer = show.visit(Look.PHONE)) {
-      buyer.find(".kinds").getByText("kept for a presale").waitFor();
+      buyer.find(".kinds").getByText("presale only").waitFor();
       buyer.click(".presale summary");
       buyer.find("#code").fill("sesame");
       buyer.click("#presale");
@@ -200,16 +200,16 @@ class SaleDoorsTest {
     Show show = pages.show("'purchaseLimit':20");
     try (PageVisitor buyer = show.visit(Look.DARK)) {
       show.updateObjects("{'label':'S-A-5','channel':'sponsor'}");
-      buyer.awaitMap(statusOf("S-A-5") + " === 'kept for others'");
+      buyer.awaitMap(statusOf("S-A-5") + " === 'reserved for others'");
 
       buyer.clickSeat("S-A-5");
-      buyer.awaitHeard("Section S, row A, seat 5 is kept for others.");
+      buyer.awaitHeard("Section S, row A, seat 5 is reserved for others.");
       buyer.click("#list");
-      buyer.awaitText("79 places free");
+      buyer.awaitText("79 tickets available");
       buyer.find("seatkeeper-list #scroll").focus();
       buyer.type("ArrowDown", "ArrowRight", "ArrowRight", "ArrowRight", "ArrowRight");
       buyer.type("ArrowDown", "ArrowDown", "ArrowDown", "ArrowDown", "Enter");
-      buyer.find("seatkeeper-list .here[aria-label$='kept for others']").waitFor();
+      buyer.find("seatkeeper-list .here[aria-label$='reserved for others']").waitFor();
       assertThat(buyer.askMap("map.selection.length")).isEqualTo(0);
       buyer.assertContent();
     }
@@ -225,13 +225,13 @@ class SaleDoorsTest {
       buyer.find("#checkout").waitFor();
 
       show.put("/sale/state", "{'state':'paused'}");
-      buyer.awaitText("The sale is paused.");
-      other.awaitText("The sale is paused.");
+      buyer.awaitText("Sales are paused.");
+      other.awaitText("Sales are paused.");
       Accessibility.assertWell(other.page(), "a pause");
       assertThat(other.find("#best").isDisabled()).isTrue();
 
       show.put("/sale/state", "{'state':'on-sale'}");
-      buyer.awaitHeard("The sale goes on.");
+      buyer.awaitHeard("Sales have resumed.");
       buyer.click("#checkout");
       buyer.click("#pay");
       buyer.awaitHeard("Booked. Enjoy the show!");
@@ -244,7 +244,7 @@ class SaleDoorsTest {
     try (PageVisitor buyer = show.visit(Look.DARK)) {
       show.put("/sale/state", "{'state':'closed'}");
 
-      buyer.awaitText("The sale is closed.");
+      buyer.awaitText("Sales have closed.");
       assertThat(buyer.find("#best").isDisabled()).isTrue();
       Accessibility.assertWell(buyer.page(), "a closed sale");
       buyer.assertContent();
@@ -272,7 +272,7 @@ class SaleDoorsTest {
       show.change("'purchaseLimit':2");
       buyer.click("#hold");
 
-      buyer.awaitHeard("A buyer may take at most 2 places of this event.");
+      buyer.awaitHeard("This event has a limit of 2 tickets per customer.");
       buyer.awaitMap("map.shop.selected.get(map.chart.indexOf('2')) === 3");
     }
   }

@@ -80,9 +80,9 @@ class SeatListTest {
   @Test
   void shouldChooseHoldAndBookByKeyboardAlone() {
     openRowA();
-    assertThat(here()).isEqualTo("Section S, row A, seat 1, Stalls, free");
+    assertThat(here()).isEqualTo("Section S, row A, seat 1, Stalls, available");
     visitor.type("ArrowDown", "Enter", "ArrowDown", "Enter");
-    assertThat(here()).isEqualTo("Section S, row A, seat 3, Stalls, chosen");
+    assertThat(here()).isEqualTo("Section S, row A, seat 3, Stalls, selected");
 
     visitor.tabTo("hold");
     visitor.type("Enter");
@@ -102,10 +102,10 @@ class SeatListTest {
     visitor.type("Tab", "Enter");
     visitor.find("seatkeeper-list").waitFor();
     visitor.page().waitForFunction("() => " + ACTIVE + " === 'scroll'");
-    assertThat(here()).isEqualTo("Floor, Floor, 50 places left");
+    assertThat(here()).isEqualTo("Floor, Floor, 50 tickets left");
 
     visitor.type("+", "+", "+", "-");
-    assertThat(here()).isEqualTo("Floor, Floor, 2 chosen");
+    assertThat(here()).isEqualTo("Floor, Floor, 2 selected");
     visitor.tabTo("hold");
     visitor.type("Enter");
     visitor.awaitHeard("Held for you: Floor.");
@@ -116,7 +116,7 @@ class SeatListTest {
   void shouldSayWhatBecomesOfSeatsMeanwhile() {
     openRowA();
     visitor.type("PageDown", "ArrowUp");
-    assertThat(here()).isEqualTo("Section S, row A, seat 10, Stalls, wheelchair place, free");
+    assertThat(here()).isEqualTo("Section S, row A, seat 10, Stalls, wheelchair space, available");
     house.post("/v1/events/" + event + "/bookings", "{'objects':['S-A-1']}");
     visitor.awaitStatus("S-A-1", "booked", PATIENCE);
 
@@ -130,11 +130,11 @@ class SeatListTest {
     visitor.find("seatkeeper-list #free").check();
     visitor.find("seatkeeper-list #scroll").focus();
     visitor.type("ArrowDown", "ArrowDown");
-    assertThat(here()).isEqualTo("Section S, row A, seat 3, Stalls, free");
+    assertThat(here()).isEqualTo("Section S, row A, seat 3, Stalls, available");
 
     house.post("/v1/events/" + event + "/bookings", "{'objects':['S-A-3']}");
 
-    awaitHere("Section S, row A, seat 4, Stalls, free");
+    awaitHere("Section S, row A, seat 4, Stalls, available");
   }
 
   @Test
@@ -166,14 +166,14 @@ class SeatListTest {
   void shouldTellWhatIsAtTheMapsCursor() {
     visitor.find("seatkeeper-map").focus();
     visitor.type("ArrowDown", "ArrowLeft");
-    visitor.awaitMap(VOICE + ".match(/Section S, row [ABC], seat \\d+, Stalls, free/)");
+    visitor.awaitMap(VOICE + ".match(/Section S, row [ABC], seat \\d+, Stalls, available/)");
 
     visitor.type("Enter");
     visitor.awaitMap("map.shop.selected.size === 1");
-    visitor.awaitMap(VOICE + ".match(/Section S, row [ABC], seat \\d+, Stalls, chosen/)");
+    visitor.awaitMap(VOICE + ".match(/Section S, row [ABC], seat \\d+, Stalls, selected/)");
     visitor.askMap("map.showCursor(map.chart.indexOf('Floor'))");
     visitor.type("Enter", "Enter");
-    visitor.awaitMap(VOICE + " === 'Floor, Floor, 2 chosen'");
+    visitor.awaitMap(VOICE + " === 'Floor, Floor, 2 selected'");
     visitor.find("#hold").click();
     visitor.find("#countdown").waitFor();
     visitor.awaitMap("map.marks.held.size > 0");

@@ -70,7 +70,7 @@ class ServeOnAFullDiskTest {
           .filteredOn(line -> line.startsWith("seatkeeper: "))
           .singleElement()
           .asString()
-          .contains("No space left", "Make room");
+          .contains("No space left", "Free up disk space");
 
       Files.delete(filler());
       node.killAndRestart();

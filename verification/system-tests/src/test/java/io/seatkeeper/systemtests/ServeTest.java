@@ -92,7 +92,7 @@ class ServeTest {
     Path config = Files.writeString(folder.resolve("node.yaml"), "log:\n  tick-milis: 5\n");
 
     assertThat(refused(2, "--config", config.toString()))
-        .contains("node.yaml, line 2: there is no setting 'log.tick-milis'. Known here: ");
+        .contains("node.yaml, line 2: there is no setting 'log.tick-milis'. Valid settings here: ");
   }
 
   /** Starts a node that does not start; the one line for the operator. */

@@ -83,7 +83,7 @@ class ShopLineTest {
   private static PageVisitor wait(Look look) {
     PageVisitor buyer = new PageVisitor(browser, look);
     buyer.page().navigate(shop.url("/gala"));
-    buyer.awaitText("The line stands still");
+    buyer.awaitText("The queue is paused");
     return buyer;
   }
 
@@ -110,7 +110,7 @@ class ShopLineTest {
   void shouldLeadFromTheLineToTheShopWhoseMapHolds() {
     try (PageVisitor buyer = wait(PHONE)) {
       assertThat(buyer.page().url()).startsWith(house.url("/e/gala?shop="));
-      buyer.awaitText("Then this page takes you to 127.0.0.1:");
+      buyer.awaitText("We’ll then take you to 127.0.0.1:");
       show(buyer, "line-shop-phone");
 
       pauseLine(false);
@@ -208,7 +208,7 @@ class ShopLineTest {
                           .setHeaders(Map.of("location", house.url("/e/gala?shop=" + deaf)))));
       pauseLine(false);
 
-      buyer.awaitText("The shop has sent you back");
+      buyer.awaitText("The shop sent you back here");
       show(buyer, "line-shop-returned");
     }
   }
@@ -240,7 +240,7 @@ class ShopLineTest {
     try (PageVisitor buyer = new PageVisitor(browser, Look.LIGHT)) {
       buyer.page().navigate(house.url("/e/past?shop=" + shop.url("/gala")));
 
-      buyer.awaitText("The sale is over");
+      buyer.awaitText("Sales have closed");
       show(buyer, "line-shop-over");
     }
   }

@@ -60,7 +60,7 @@ class ShowPageTest {
       // Drafts are on no list.
       clerk.click("#same");
       clerk.click("#make");
-      clerk.awaitText("14 dates are there.");
+      clerk.awaitText("14 dates added.");
 
       Accessibility.assertWell(clerk.page(), "a show and its dates");
     }

@@ -123,7 +123,7 @@ class TicketPageTest {
       assertThat(scan(friend.find("ticket-card"))).containsExactly(paid.codes().getLast());
       paid.show.post("/orders/" + paid.order + "/cancellation", "{}");
       friend.page().reload();
-      friend.awaitText("This ticket is cancelled");
+      friend.awaitText("This ticket has been cancelled");
       friend.awaitGone("ticket-card figure");
     }
   }
@@ -134,7 +134,7 @@ class TicketPageTest {
     try (PageVisitor buyer = show.newcomer(Look.PHONE)) {
       buyer.page().navigate(show.orderUrl("'S-B-4'"));
 
-      buyer.awaitText("There are tickets as soon as the money has arrived.");
+      buyer.awaitText("Your tickets will appear here automatically once we receive your payment.");
       buyer.assertContent();
     }
   }

@@ -80,7 +80,7 @@ class TillTest {
     clerk.fill("#counted", "289.50");
     clerk.show("till-counting");
     clerk.click("#close-till");
-    clerk.awaitText("The difference is -€0.50");
+    clerk.awaitText("Till closed with a difference of -€0.50");
     JsonObject till = new JsonObject(house.get("/v1/tills")).getJsonArray("items").getJsonObject(0);
     assertThat(till.getLong("expected")).isEqualTo(29_000);
     clerk.assertContent();
@@ -121,7 +121,7 @@ class TillTest {
     clerk.find("#to-return").waitFor();
     clerk.show("till-refund");
     clerk.click("#found #cash");
-    clerk.awaitText("The money for " + order + " was returned.");
+    clerk.awaitText(order + " has been refunded.");
 
     assertThat(house.get(show.path("/orders/" + order))).contains("\"refunded\"");
     JsonObject till = new JsonObject(house.get("/v1/tills")).getJsonArray("items").getJsonObject(0);
@@ -138,7 +138,7 @@ class TillTest {
     clerk.find("#found #terminal").waitFor();
     clerk.show("till-order");
     clerk.click("#found #terminal");
-    clerk.awaitText(order + " is paid.");
+    clerk.awaitText(order + " is marked as paid.");
 
     JsonObject till = new JsonObject(house.get("/v1/tills")).getJsonArray("items").getJsonObject(0);
     assertThat(till.getJsonObject("sums").getLong("terminal")).isEqualTo(4650);

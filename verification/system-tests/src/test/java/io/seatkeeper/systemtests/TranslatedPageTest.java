@@ -65,7 +65,7 @@ class TranslatedPageTest {
       buyer.page().evaluate(TRANSLATE);
       String clock = buyer.find("#countdown").innerText();
 
-      buyer.page().getByLabel("Ticket type of Section S, row B, seat 4").selectOption("child");
+      buyer.page().getByLabel("Ticket type for Section S, row B, seat 4").selectOption("child");
       buyer.find("#total").getByText("€41.50").waitFor();
       buyer
           .page()

@@ -120,16 +120,16 @@ class WaitingEveningTest {
     allRead(early, "You are in the draw", "12 people");
     room(2900);
     opensIn(2800);
-    allRead(early, "You have your place");
+    allRead(early, "You have a place in the queue");
     List<Integer> drawn = places(early);
     assertThat(drawn).allMatch(place -> place <= EARLY);
 
     room(4);
     opensIn(86_400);
-    allRead(early, "The sale is postponed", "You keep your place.");
+    allRead(early, "The sale has been postponed", "You will keep your place.");
     early.getFirst().picture("line-postponed-phone");
     List<PageVisitor> newcomers = come(NEWCOMERS);
-    allRead(newcomers, "The sale is postponed", "until the line opens", "must be awake");
+    allRead(newcomers, "The sale has been postponed", "until the queue opens", "device awake");
     assertThat(figure("people")).isEqualTo(EARLY);
     opensIn(3000);
     allRead(newcomers, "You are in the draw", "8 people");
@@ -142,7 +142,7 @@ class WaitingEveningTest {
             cluster.url(cluster.leaderAmong(cluster.others(killed))), cluster.secretKey());
     turn("on-sale");
     List<PageVisitor> fans = Stream.concat(early.stream(), newcomers.stream()).toList();
-    allRead(fans, "The line stands still", "Your place");
+    allRead(fans, "The queue is paused", "Your place");
     assertThat(places(early)).isEqualTo(drawn);
     assertThat(places(newcomers)).allMatch(place -> place > EARLY && place <= EARLY + NEWCOMERS);
 
@@ -155,13 +155,13 @@ class WaitingEveningTest {
         EVENT + "/waiting-room/calls", "{'people':" + Math.max(last, first.size()) + "}");
     Until.holds("the first are inside", PATIENCE, () -> figure("came") == first.size());
     turn("paused");
-    allRead(first, "your time stands still during the pause");
+    allRead(first, "timer stopped while sales are paused");
     outlastTheTimeInside(first.getFirst());
     turn("on-sale");
     first.forEach(fan -> buy(fan, fans.indexOf(fan)));
 
     organiser.put(EVENT + "/waiting-room/door", "{'paused':false}");
-    allRead(others, "Your turn waits for you.");
+    allRead(others, "We’re holding your turn.");
     assertThat(figure("came")).isEqualTo(first.size());
     for (PageVisitor fan : others) {
       fan.lookAway(false);

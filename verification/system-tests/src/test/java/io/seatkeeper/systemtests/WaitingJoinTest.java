@@ -47,10 +47,10 @@ class WaitingJoinTest {
     try (PageVisitor buyer = show.newcomer(Look.PHONE)) {
       show.put("/sale/schedule", "{'onSaleAt':'" + Instant.now().plusSeconds(127) + "'}");
       buyer.page().navigate(show.url());
-      buyer.awaitText("The draw closes in a moment");
+      buyer.awaitText("The draw is about to close");
 
       buyer.find(HAS_PLACE).waitFor();
-      buyer.awaitText("You have your place");
+      buyer.awaitText("You have a place in the queue");
     } finally {
       // The draw's seed would keep a processor busy for minutes.
       show.put("/waiting-room", "{'on':false}");
@@ -113,7 +113,7 @@ class WaitingJoinTest {
             .formatted(now.plusSeconds(7200), now.minusSeconds(60), now.plusSeconds(3600)));
     try (PageVisitor buyer = show.newcomer(Look.DARK)) {
       buyer.page().navigate(show.url());
-      buyer.awaitText("The line is not open yet");
+      buyer.awaitText("The queue is not open yet");
       buyer.find("waiting-line #presale").click();
       buyer.find("#code").fill("sesame");
       buyer.find("seat-page #presale").click();

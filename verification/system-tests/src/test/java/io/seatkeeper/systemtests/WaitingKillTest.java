@@ -59,7 +59,7 @@ class WaitingKillTest {
   private PageVisitor wait(Look look) {
     PageVisitor buyer = new PageVisitor(browser, look);
     buyer.page().navigate(node.url() + "/e/" + event);
-    buyer.awaitText("The line stands still");
+    buyer.awaitText("The queue is paused");
     return buyer;
   }
 

@@ -75,7 +75,7 @@ class WaitingPageTest {
   }
 
   private static void awaitPlace(PageVisitor visitor) {
-    visitor.awaitText("Your place is kept in this browser.");
+    visitor.awaitText("Your place is saved in this browser.");
     visitor.awaitText("Your place");
     visitor.find("dt:text-is('Your place')").waitFor();
   }
@@ -188,7 +188,7 @@ class WaitingPageTest {
       show.pauseLine(false);
 
       buyer.page().waitForFunction("() => document.title === '● It is your turn'");
-      buyer.awaitText("Your turn waits for you.");
+      buyer.awaitText("We’re holding your turn.");
       assertThat(show.get("/waiting-room")).contains("\"came\":0");
 
       buyer.lookAway(false);
@@ -223,7 +223,7 @@ class WaitingPageTest {
     try (PageVisitor buyer = join(show, Look.DARK)) {
       awaitPlace(buyer);
       buyer.page().context().setOffline(true);
-      buyer.awaitText("There is no connection. You keep your place");
+      buyer.awaitText("Connection lost. Your place is safe");
       show.pauseLine(false);
       try (PageVisitor other = join(show, Look.DARK)) {
         other.find("seat-page").waitFor();
@@ -243,7 +243,7 @@ class WaitingPageTest {
       awaitPlace(buyer);
       String all = "'" + String.join("','", SmallHall.seats()) + "'";
       show.post("/bookings", "{'objects':[" + all + ",{'label':'Floor','quantity':50}]}");
-      buyer.awaitText("All seats are taken");
+      buyer.awaitText("No tickets available");
       Accessibility.assertWell(buyer.page(), "a line without seats");
 
       show.pauseLine(false);
@@ -262,7 +262,7 @@ class WaitingPageTest {
       awaitPlace(buyer);
       pages.stop();
       try {
-        buyer.awaitText("There is no connection. You keep your place");
+        buyer.awaitText("Connection lost. Your place is safe");
       } finally {
         pages.startAgain();
       }
@@ -287,7 +287,7 @@ class WaitingPageTest {
       buyer.type("Enter");
       buyer.find("#stay:focus").waitFor();
       buyer.type("Tab", "Enter");
-      buyer.awaitText("You have left the line");
+      buyer.awaitText("You have left the queue");
       Accessibility.assertWell(buyer.page(), "a line that was left");
       buyer.type("Enter");
       awaitPlace(buyer);

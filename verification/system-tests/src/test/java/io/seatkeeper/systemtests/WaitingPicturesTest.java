@@ -59,7 +59,7 @@ class WaitingPicturesTest {
     show.put("/waiting-room", "{'on':true,'opensBeforeMillis':3600000,'drawBeforeMillis':2000}");
     try (PageVisitor desktop = join(show, Look.DARK);
         PageVisitor phone = join(show, PHONE)) {
-      phone.awaitText("The line is not open yet");
+      phone.awaitText("The queue is not open yet");
       show(phone, "line-soon-phone");
       show.put("/sale/schedule", "{'onSaleAt':'" + Instant.now().plusSeconds(1800) + "'}");
       crowd(show);
@@ -72,7 +72,7 @@ class WaitingPicturesTest {
           "/waiting-room", "{'on':true,'opensBeforeMillis':3600000,'drawBeforeMillis':600000}");
       show.put("/sale/schedule", "{'onSaleAt':'" + Instant.now().plusSeconds(605) + "'}");
       phone.page().reload();
-      phone.awaitText("You have your place");
+      phone.awaitText("You have a place in the queue");
       show(phone, "line-drawn-phone");
     }
   }
@@ -85,12 +85,12 @@ class WaitingPicturesTest {
     try (PageVisitor desktop = join(show, Look.LIGHT);
         PageVisitor phone = join(show, PHONE);
         PageVisitor small = join(show, SMALL)) {
-      phone.awaitText("The line stands still");
+      phone.awaitText("The queue is paused");
       show(phone, "line-paused-phone");
       show.put("/waiting-room/door", "{'paused':false,'perMinute':60}");
-      phone.awaitText("You are in line");
-      desktop.awaitText("You are in line");
-      small.awaitText("You are in line");
+      phone.awaitText("You are in the queue");
+      desktop.awaitText("You are in the queue");
+      small.awaitText("You are in the queue");
       desktop.awaitText(" min");
       show(desktop, "line-moving-desktop");
       phone.click("#device summary");
@@ -99,7 +99,7 @@ class WaitingPicturesTest {
       show.pauseLine(true);
       String all = "'" + String.join("','", SmallHall.seats()) + "'";
       show.post("/bookings", "{'objects':[" + all + ",{'label':'Floor','quantity':50}]}");
-      phone.awaitText("All seats are taken");
+      phone.awaitText("No tickets available");
       show(phone, "line-sold-out-phone");
       phone.click("#leave");
       show(phone, "line-leaving-phone");

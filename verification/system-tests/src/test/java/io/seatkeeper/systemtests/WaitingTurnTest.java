@@ -45,12 +45,12 @@ class WaitingTurnTest {
     try (PageVisitor buyer = open(show, Look.DARK)) {
       buyer.hold("S-A-1");
       pages.advance(INSIDE, buyer);
-      buyer.awaitHeard("Your time is over");
+      buyer.awaitHeard("Time has run out");
 
       buyer.askMap("map.select('S-A-2')");
       buyer.click("#hold");
 
-      buyer.awaitText("Your time inside is over");
+      buyer.awaitText("Your time has run out");
       buyer.click("#go");
       buyer.hold("S-A-1");
     }
@@ -91,7 +91,7 @@ class WaitingTurnTest {
 
       buyer.page().reload();
 
-      buyer.awaitText("You have ordered");
+      buyer.awaitText("You have placed your order");
       buyer.click("#tickets");
       buyer.find(".ticket").waitFor();
     }
@@ -128,7 +128,7 @@ class WaitingTurnTest {
             guest.find("seat-page, waiting-line #go:visible").first().waitFor();
             return guest.find("seat-page").count() == 0;
           });
-      guest.awaitText("This guest link lets nobody in");
+      guest.awaitText("This guest link is not valid");
       Accessibility.assertWell(guest.page(), "a guest link that is over");
       guest.picture("line-guest-over");
 

@@ -63,7 +63,7 @@ class WaitingWordsTest {
       buyer.click("#leave");
       buyer.click("#leave-now");
       buyer.page().reload();
-      buyer.awaitText("You have left the line");
+      buyer.awaitText("You have left the queue");
 
       buyer.click("#go");
 
@@ -79,7 +79,7 @@ class WaitingWordsTest {
         LocalDate.now(ZoneOffset.UTC).plusDays(3).atTime(10, 0).toInstant(ZoneOffset.UTC);
     show.put("/sale/schedule", "{'onSaleAt':'" + evening + "'}");
     try (PageVisitor buyer = open(show)) {
-      buyer.awaitText("your device must be awake");
+      buyer.awaitText("with your device awake");
 
       assertThat(buyer.find("#text").textContent())
           .containsPattern("between .* 09:00 and .* 09:57");
@@ -96,7 +96,7 @@ class WaitingWordsTest {
 
       show.pauseLine(false);
 
-      buyer.awaitText("Your turn waits for you.");
+      buyer.awaitText("We’re holding your turn.");
       buyer.picture("line-called-phone");
       assertThat(show.get("/waiting-room")).contains("\"came\":0");
       buyer.page().mouse().move(100, 100);
@@ -126,8 +126,8 @@ class WaitingWordsTest {
 
       show.post("/bookings", "{'objects':[" + all + ",{'label':'Floor','quantity':50}]}");
 
-      buyer.awaitText("Every seat is sold.");
-      assertThat(buyer.find("dt:text-is('Time to wait') + dd").textContent())
+      buyer.awaitText("This event is sold out.");
+      assertThat(buyer.find("dt:text-is('Estimated wait') + dd").textContent())
           .isEqualTo("Not known yet");
     }
   }
@@ -143,10 +143,10 @@ class WaitingWordsTest {
 
       show.put("/calling-off", "{'note':'The singer is ill.'}");
 
-      buyer.awaitText("The show is called off");
+      buyer.awaitText("This event has been cancelled");
       assertThat(buyer.find("main").innerText())
           .contains("The singer is ill.")
-          .doesNotContain("left", "Your place is kept");
+          .doesNotContain("left", "Your place is saved");
       look(buyer, "line-called-off-phone");
     }
   }
@@ -163,7 +163,7 @@ class WaitingWordsTest {
         PageVisitor other = show.newcomer(Look.DARK)) {
       buyer.find("#by-code").fill("2222-2222-2222");
       buyer.type("Enter");
-      buyer.awaitText("This line has no such code.");
+      buyer.awaitText("This code is not valid for this queue.");
       look(buyer, "line-register-phone");
 
       buyer.find("#by-code").fill(code);
