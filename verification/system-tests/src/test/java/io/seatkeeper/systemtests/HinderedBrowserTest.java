@@ -209,7 +209,7 @@ class HinderedBrowserTest {
       buyer.click("#hold");
       buyer.find("#countdown").waitFor();
       buyer.awaitHeard("Do not reload this page");
-      assertThat(buyer.find(".unkept").textContent()).contains("blocks");
+      assertThat(buyer.find(".unkept").textContent()).contains("is blocking");
       Accessibility.assertWell(buyer.page(), "held, and storage blocked");
       buyer.click("#book");
       buyer.awaitText("Booked. Enjoy the show!");

@@ -124,14 +124,14 @@ class InterruptedPurchaseTest {
                 }
               });
       buyer.click("#checkout");
-      buyer.awaitText("press Check out once more");
-      assertThat(buyer.page().getByLabel("Ticket type of Section S, row C, seat 1").isDisabled())
+      buyer.awaitText("Press Check out again");
+      assertThat(buyer.page().getByLabel("Ticket type for Section S, row C, seat 1").isDisabled())
           .isTrue();
       assertThat(buyer.find("#release").isDisabled()).isTrue();
       Accessibility.assertWell(buyer.page(), "an order without an answer");
 
       buyer.clickSeat("S-C-2");
-      buyer.awaitHeard("press Check out once more");
+      buyer.awaitHeard("Press Check out again");
       buyer.askMap("map.holdBest(1)");
       buyer.click("#checkout");
 
@@ -187,7 +187,7 @@ class InterruptedPurchaseTest {
       buyer.awaitStatus("S-C-5", "free", PATIENCE);
       sleep(buyer);
 
-      buyer.awaitHeard("Your time is over: the seats are free again.");
+      buyer.awaitHeard("Time has run out and your seats have been released.");
       buyer.awaitGone("#countdown");
     }
   }

@@ -162,26 +162,26 @@ class JourneyOfThreeDatesTest {
       clerk.awaitMap().find("seatkeeper-map").scrollIntoViewIfNeeded();
       clerk.clickSeat("Stalls-A-8");
       clerk.click("#correct");
-      clerk.awaitText(ada + " is changed.");
+      clerk.awaitText(ada + " has been updated.");
 
       clerk.go("event/" + SECOND + "/orders/" + bob);
       clerk.click("#change");
       clerk.find("[name=returned]").first().check();
       clerk.click("#correct");
-      clerk.awaitText(bob + " is changed. €65.00 is to be returned.");
+      clerk.awaitText(bob + " has been updated. A refund of €65.00 is due.");
       clerk.click("#refund");
-      clerk.awaitText(bob + " is refunded");
+      clerk.awaitText(bob + " has been refunded");
 
       clerk.go("event/" + THIRD + "/end").click("#call-off");
       clerk.fill("office-calloff textarea", "The singer is ill.");
       clerk.click("#call-off-now");
-      clerk.awaitText("The money of 1 order is still to be returned.");
+      clerk.awaitText("1 order is still to be refunded.");
 
       clerk.go("event/" + THIRD + "/till");
       clerk.fill("#reference", counter);
       clerk.click("#find");
       clerk.click("#found #cash");
-      clerk.awaitText("The money for " + counter + " was returned.");
+      clerk.awaitText(counter + " has been refunded.");
     }
     put("/v1/events/" + SECOND + "/show", show("2099-04-01"));
     server.post("/v1/events/" + SECOND + "/mails", "{\"kind\":\"changed\"}");
@@ -191,7 +191,7 @@ class JourneyOfThreeDatesTest {
     assertThat(letter("bob@example.org", 3)).contains("1 April 2099");
     assertPage(FIRST, ada, "row A, seat 8");
     assertPage(SECOND, bob, "€65.00");
-    assertPage(THIRD, counter, "does not take place");
+    assertPage(THIRD, counter, "This event has been cancelled");
     assertThat(get("/v1/events/" + FIRST + "/door").getLong("expected")).isEqualTo(2);
     assertThat(get("/v1/events/" + SECOND + "/door").getLong("expected")).isEqualTo(1);
     assertThat(get("/v1/events/" + THIRD + "/door").getLong("expected")).isZero();

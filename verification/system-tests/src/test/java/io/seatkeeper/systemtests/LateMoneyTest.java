@@ -97,7 +97,7 @@ class LateMoneyTest {
 
     try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.LIGHT, house).logIn()) {
       clerk.go("refunds");
-      clerk.awaitText("came back");
+      clerk.awaitText("refund failed");
       Accessibility.assertWell(clerk.page(), "refunds that came back");
       clerk.click("a:has-text('" + order + "')");
       clerk.find("#came-back").waitFor();
@@ -113,7 +113,7 @@ class LateMoneyTest {
     try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.PHONE, house).logIn()) {
       clerk.go("refunds");
       clerk.find("#disputes").waitFor();
-      clerk.awaitText("says it was somebody else");
+      clerk.awaitText("reported as fraud");
       picture(clerk.page(), "dispute");
       Accessibility.assertWell(clerk.page(), "a dispute");
       assertThat(house.get("/metrics")).contains("seatkeeper_disputes_open 1.0");
@@ -144,7 +144,7 @@ class LateMoneyTest {
       page.frameLocator("iframe[title=Card]").locator("#number").fill(FakeStripeCard.GOOD.number());
       buyer.click("#pay");
 
-      buyer.awaitHeard("too few for a payment");
+      buyer.awaitHeard("not enough to take a payment");
       assertThat(fakeStripeServer.calls().subList(tokens, fakeStripeServer.calls().size()))
           .noneMatch(call -> call.startsWith("POST"));
     }

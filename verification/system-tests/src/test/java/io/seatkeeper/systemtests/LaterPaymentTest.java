@@ -102,7 +102,7 @@ class LaterPaymentTest {
       clerk.find("button[aria-label*='" + order + "']").waitFor();
       clerk.show("office-payments");
       clerk.click("button[aria-label*='" + order + "']");
-      clerk.awaitText(order + " is paid.");
+      clerk.awaitText(order + " is marked as paid.");
       clerk.assertContent();
     }
 
@@ -120,8 +120,8 @@ class LaterPaymentTest {
       assertThat(clerk.find("#received").inputValue()).isEqualTo("46.50");
       clerk.fill("#received", "93");
       clerk.show("office-payment-amount");
-      clerk.click("text=Note it");
-      clerk.awaitText("€46.50 is to be returned for " + order);
+      clerk.click("text=Record payment");
+      clerk.awaitText("A refund of €46.50 is due on " + order);
       clerk.assertContent();
     }
   }
@@ -148,7 +148,7 @@ class LaterPaymentTest {
       clerk.fill("#search", order);
       clerk.click("#find");
       clerk.click("button[aria-label*='" + order + "']");
-      clerk.awaitText("is to be returned for " + order);
+      clerk.awaitText("is due on " + order);
     }
 
     assertThat(house.get(show.path("/orders/" + order))).contains("\"refund-due\"");
@@ -164,12 +164,12 @@ class LaterPaymentTest {
       clerk.fill("#holder", "Old Harbour Theatre");
       clerk.fill("#iban", IBAN.replace('5', '6'));
       clerk.click("#save-ways");
-      clerk.awaitText("This is no IBAN");
+      clerk.awaitText("Invalid IBAN");
       clerk.fill("#iban", IBAN);
       clerk.find("#counter").check();
       clerk.fill("#counter-days", "3");
       clerk.click("#save-ways");
-      clerk.awaitText("The ways to pay are saved.");
+      clerk.awaitText("Payment methods saved.");
       clerk.show("office-ways");
       clerk.assertContent(400);
     }

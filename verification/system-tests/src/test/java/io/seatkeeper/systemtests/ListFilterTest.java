@@ -67,8 +67,8 @@ class ListFilterTest {
 
     buyer.find("seatkeeper-list #all").waitFor();
     assertThat(listed()).containsExactly("Floor");
-    assertThat(told("sum")).isEqualTo("50 places free");
-    assertThat(told("rest")).isEqualTo("Left out: 30 free places");
+    assertThat(told("sum")).isEqualTo("50 tickets available");
+    assertThat(told("rest")).isEqualTo("30 more tickets hidden by your filter");
     buyer.picture("list-filter");
     Accessibility.assertWell(buyer.page(), "a list of some seats");
   }
@@ -80,7 +80,7 @@ class ListFilterTest {
 
     assertThat(listed()).containsExactly("Section S");
     assertThat(buyer.find("#most").evaluate("select => select.selectedOptions[0].text"))
-        .isEqualTo("Only Stalls");
+        .isEqualTo("Stalls only");
   }
 
   @Test
@@ -91,7 +91,7 @@ class ListFilterTest {
     buyer.find("seatkeeper-list #all").waitFor();
     assertThat(listed()).containsExactly("Section S");
     assertThat(buyer.find("seatkeeper-list #heard").textContent())
-        .isEqualTo("30 places free. Left out: 50 free places");
+        .isEqualTo("30 tickets available. 50 more tickets hidden by your filter");
 
     buyer.type("Tab", "Tab", "Enter");
 
@@ -109,8 +109,8 @@ class ListFilterTest {
 
     buyer.find("seatkeeper-list").evaluate("list => { list.categories = []; }");
 
-    assertThat(told("sum")).isEqualTo("Nothing fits");
-    assertThat(told("rest")).isEqualTo("Left out: 80 free places");
+    assertThat(told("sum")).isEqualTo("No matches");
+    assertThat(told("rest")).isEqualTo("80 more tickets hidden by your filter");
     buyer.find("seatkeeper-list #scroll").focus();
     buyer.type("ArrowDown", "Enter", "ArrowRight");
     buyer.click("seatkeeper-list #all");
@@ -121,7 +121,7 @@ class ListFilterTest {
   void shouldHaveRoomForTheFilterOnAPhone() {
     try (PageVisitor phone = pages.show("'purchaseLimit':20").visit(SMALL)) {
       phone.click("#list");
-      phone.find("#most").selectOption("Only Stalls");
+      phone.find("#most").selectOption("Stalls only");
       phone.find("seatkeeper-list .item").first().click();
       phone.picture("list-filter-phone");
 

@@ -50,7 +50,7 @@ class ListQuestionTest {
     clerk.logIn().go("new");
     clerk.upload("saal.csv", RANG.getBytes(UTF_8));
     clerk.awaitText("Is this the row or the section?");
-    clerk.awaitText("7 places");
+    clerk.awaitText("capacity 7");
     assertThat(house.get("/v1/charts")).doesNotContain("saal");
 
     clerk.find("#column-1").selectOption("section");
@@ -96,7 +96,7 @@ class ListQuestionTest {
     clerk.awaitText("The list has several venues");
 
     clerk.find("#venue").selectOption("Opera");
-    clerk.awaitText("In which order do the seats of a row stand?");
+    clerk.awaitText("What order are the seats in along each row?");
     clerk.awaitText("Column 4 (Sponsor) was not read.");
     clerk.show("a venue and an order");
     clerk.click("#use-list");
@@ -113,7 +113,7 @@ class ListQuestionTest {
       other.upload("plan.csv", ",,STAGE\nA,1,2,3,,4,5,6\nB,1,2,3,4,5,6,7\n".getBytes(UTF_8));
 
       other.awaitText("The sheet was read as a plan");
-      other.awaitText("13 places");
+      other.awaitText("capacity 13");
       other.show("a plan in cells");
       other.assertContent();
     }
@@ -126,7 +126,7 @@ class ListQuestionTest {
       other.upload(
           "divadlo.csv",
           "Section;Row;Seat\nØada;A;1-3\n".getBytes(Charset.forName("windows-1252")));
-      other.awaitText("Which of these words are spelled right?");
+      other.awaitText("Which of these is spelled correctly?");
       other.find("#encoding").selectOption("windows-1250");
       other.find("td").getByText("Řada").waitFor();
       other.show("words in two spellings");

@@ -199,7 +199,7 @@ class LivePurchaseTest {
       buyer.find("#payline").waitFor();
       buyer.picture("payment-line");
       assertThat(buyer.find("#payline").textContent())
-          .contains("Your seats stay kept.", "come before yours");
+          .contains("We’re holding your tickets.", "payments ahead of yours");
       Accessibility.assertWell(buyer.page(), "a line before the payment");
       buyer.find("a.order").waitFor();
     }
@@ -226,6 +226,6 @@ class LivePurchaseTest {
   @Test
   void shouldRefusePricesThatNobodyCouldPay() {
     assertThatThrownBy(() -> house.put("/v1/events/gala/prices", prices(20)))
-        .hasMessageContaining("so little");
+        .hasMessageContaining("below Stripe's minimum");
   }
 }

@@ -93,7 +93,7 @@ class LostOrderPageTest {
       Accessibility.assertWell(later.page(), "where orders are found again");
       later.find("#mail").fill("Ada@example.org");
       later.click("#send");
-      later.awaitText("If there are orders for this address, an email is on its way.");
+      later.awaitText("If we have orders for this address, an email is on its way.");
       later.picture("orders-sent");
 
       Until.holds("the links have come", () -> !withLinks().isEmpty());
@@ -193,7 +193,7 @@ class LostOrderPageTest {
               "Object.defineProperty(navigator, 'vendor', { value: 'Apple Computer, Inc.' })");
       buyer.page().navigate(order);
 
-      buyer.awaitText("This device deletes tickets that were not opened for a week.");
+      buyer.awaitText("This device removes saved tickets that have not been opened for a week.");
       buyer.picture("order-apple");
     }
   }

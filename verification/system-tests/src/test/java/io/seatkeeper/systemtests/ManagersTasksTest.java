@@ -72,16 +72,16 @@ class ManagersTasksTest {
     clerk.find("#buyers").getByText("Jonas Müller").waitFor();
     clerk.show("task-find");
     clerk.find("#buyers tr:has-text('Fri,') a").click();
-    press("Move or give back seats");
+    press("Exchange or refund");
     field("Move to other seats").check();
     clerk.awaitMap().find("office-correction .house").scrollIntoViewIfNeeded();
     clerk.clickSeat("S-C-3");
     clerk.clickSeat("S-C-4");
     clerk.awaitText("row C, seats 3 and 4");
     clerk.show("task-move");
-    press("Change the order");
+    press("Confirm changes");
 
-    clerk.awaitText(season.muellers() + " is changed.");
+    clerk.awaitText(season.muellers() + " has been updated.");
     assertThat(Stream.of("S-A-1", "S-A-2", "S-C-3", "S-C-4").map(season.friday()::status))
         .containsExactly("free", "free", "booked", "booked");
     clerk.assertContent();
@@ -90,15 +90,15 @@ class ManagersTasksTest {
   @Test
   void shouldCallOffSaturday() {
     follow("The Tempest Sat");
-    follow("Call off…");
-    press("Call off…");
-    clerk.awaitText("Call The Tempest · Sat,");
-    press("Call it off");
+    follow("Cancel event…");
+    press("Cancel event…");
+    clerk.awaitText("Cancel The Tempest · Sat,");
+    press("Confirm cancellation");
 
     Until.holds("its seats are free", () -> season.saturday().status("S-B-1").equals("free"));
     assertThat(season.friday().status("S-A-1")).isEqualTo("booked");
     follow("Events");
-    clerk.find("tr:has-text('Sat,')").getByText("Called off").waitFor();
+    clerk.find("tr:has-text('Sat,')").getByText("Cancelled").waitFor();
   }
 
   @Test
@@ -106,7 +106,7 @@ class ManagersTasksTest {
     follow("The Tempest Fri");
     follow("Counter");
     press("Open");
-    field("Places").fill("3");
+    field("Quantity").fill("3");
     press("Best available");
     press("To pay: €135.00");
     field("Buyer’s name").fill("Ole Berg");
@@ -118,14 +118,14 @@ class ManagersTasksTest {
 
     field("Find an order").fill("Berg");
     press("Find");
-    press("Move or give back seats");
+    press("Exchange or refund");
     clerk.find("[name=returned]").last().check();
-    clerk.awaitText("€45.00 goes back to the buyer.");
+    clerk.awaitText("The buyer will be refunded €45.00.");
     clerk.show("task-give-back");
-    press("Change the order");
-    press("Returned in cash");
+    press("Confirm changes");
+    press("Cash refund");
 
-    clerk.awaitText("was returned.");
+    clerk.awaitText("has been refunded.");
     JsonObject till = new JsonObject(house.get("/v1/tills")).getJsonArray("items").getJsonObject(0);
     assertThat(till.getLong("expected")).isEqualTo(9000);
     clerk.assertContent();
@@ -134,7 +134,7 @@ class ManagersTasksTest {
   @Test
   void shouldCopyTheShowToNextSeasonWithoutAnnouncingIt() {
     follow("The Tempest Fri");
-    follow("Copy…");
+    follow("Add dates…");
     field("First day").fill(season.day().plusYears(1).toString());
     press("Add 1 date");
 
@@ -148,11 +148,11 @@ class ManagersTasksTest {
 
   @Test
   void shouldHandTheAccountantTheMonth() throws IOException {
-    follow("Money");
+    follow("Finance");
     clerk.awaitText("Card online");
     assertThat(field("Month").inputValue()).matches("\\d{4}-\\d{2}");
 
-    assertThat(clerk.downloadSheet("text=Save for Excel").toString())
+    assertThat(clerk.downloadSheet("text=Export to Excel").toString())
         .contains("The Tempest", "Card online", "186");
     assertThat(ReadPaper.of(clerk.page().pdf()).sheets()).hasSize(1);
     clerk.assertContent();

@@ -75,7 +75,7 @@ class NewerChartTest {
 
       clerk.click("#renew-chart");
 
-      clerk.awaitText("Buyers see the new drawing.");
+      clerk.awaitText("Buyers now see the new seating chart.");
       assertThat(clerk.find("#renew-chart").count()).isZero();
     }
   }

@@ -55,12 +55,12 @@ class OfficePathTest {
     try (BoxOfficeClerk clerk = enter(Look.PHONE).go("event/" + draft.key() + "/sale")) {
       clerk.click("#open");
 
-      clerk.find("dialog[open]").getByText("The show has no date.").waitFor();
-      clerk.find("dialog[open]").getByText("There are no prices").waitFor();
+      clerk.find("dialog[open]").getByText("The event has no date.").waitFor();
+      clerk.find("dialog[open]").getByText("No prices are set").waitFor();
       clerk.show("path-warning");
       assertThat(house.get(draft.path("/sale"))).contains("\"draft\"");
       clerk.click("#sell-anyway");
-      clerk.awaitText("everybody can buy now");
+      clerk.awaitText("anyone can buy now");
     }
   }
 
@@ -68,7 +68,7 @@ class OfficePathTest {
   void shouldSaveWhatWasTypedWhenItLeadsOn() {
     SmallShow draft = season.friday().later();
     try (BoxOfficeClerk clerk = enter(Look.LIGHT).go("event/" + draft.key())) {
-      clerk.awaitText("The show has no date.");
+      clerk.awaitText("The event has no date.");
       clerk.show("path-show");
       clerk.fill("#starts", season.day() + "T20:00");
       clerk.click("#onward");
@@ -103,7 +103,7 @@ class OfficePathTest {
 
       assertThat(clerk.find("#real-key").inputValue()).startsWith("sk_live_");
       clerk.click("#kept");
-      clerk.click("text=House and seller");
+      clerk.click("text=Venue and seller");
       assertThat(clerk.find("#house-name").inputValue()).isEqualTo("Harbour Theatre");
       assertThat(clerk.find(".mode").count()).as("signs of a trial").isZero();
     }
@@ -127,33 +127,33 @@ class OfficePathTest {
     List<String> pages =
         List.of(
             "=The Tempest",
-            "new=Describe your hall",
+            "new=Describe your venue",
             "find=Jonas Müller",
             "books=Card online",
-            "payments=No order waits",
-            "refunds=Nothing to return",
-            "profile=Who sells",
+            "payments=No orders are awaiting",
+            "refunds=No refunds due",
+            "profile=Seller details",
             "connections=Outgoing server",
             "keys=Add a key",
-            "texts=Search in texts",
-            "webhooks=A new address",
-            "real=End the trial",
+            "texts=Search wording",
+            "webhooks=New webhook",
+            "real=End test mode",
             "event/tempest/live=Sold twice",
             "event/tempest/orders=Eva Müller",
             "event/tempest/orders/" + season.muellers() + "=Print tickets",
             "event/tempest/till=Open a till",
-            "event/tempest/door=Still to come",
+            "event/tempest/door=Still to arrive",
             "event/tempest/show=Doors open",
-            "event/tempest/map=Reserved seats",
-            "event/tempest/prices=Ways to pay",
-            "event/tempest/sale=Announcement",
-            "event/tempest/codes=New code",
+            "event/tempest/map=Allocate",
+            "event/tempest/prices=Payment methods",
+            "event/tempest/sale=On-sale schedule",
+            "event/tempest/codes=New promo code",
             "event/tempest/room=Buyers go straight",
             "event/tempest/rules=Tickets held at once",
-            "event/tempest/dates=Add dates",
+            "event/tempest/dates=Add these dates",
             "event/tempest/books=Card online",
-            "event/tempest/seat/S-A-1=To its order",
-            "event/tempest/end=Call the show off");
+            "event/tempest/seat/S-A-1=View order",
+            "event/tempest/end=Cancel this event");
     try (BoxOfficeClerk clerk = enter(new Look(width, height, 1, scheme, ReducedMotion.REDUCE))) {
       for (String page : pages) {
         String place = page.substring(0, page.indexOf('='));

@@ -97,7 +97,7 @@ class PagePicturesTest {
                           .setStatus(503)
                           .setHeaders(Map.of("retry-after", "5"))));
       visitor.page().navigate(house.url(ArenaHouse.PAGE));
-      visitor.awaitText("Very many people are here right now");
+      visitor.awaitText("We’re very busy right now");
       Accessibility.assertWell(visitor.page(), "page-busy");
       visitor.picture("page-busy");
     }

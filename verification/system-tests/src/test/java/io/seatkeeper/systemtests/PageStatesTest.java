@@ -168,7 +168,7 @@ class PageStatesTest {
   void shouldSayThatItIsSoldOutAndShowWhatComesBack() {
     sellOut();
     try (PageVisitor visitor = visit(Look.LIGHT)) {
-      visitor.awaitText("Seats that come back light up here.");
+      visitor.awaitText("Check back here for returns.");
       assertThat(visitor.find("#best").isDisabled()).isTrue();
       Accessibility.assertWell(visitor.page(), "sold out");
 
@@ -204,7 +204,7 @@ class PageStatesTest {
       refuse(visitor, "**/chart", refusals);
       visitor.page().navigate(house.url("/e/" + event));
 
-      visitor.awaitText("Very many people are here right now");
+      visitor.awaitText("We’re very busy right now");
       Accessibility.assertWell(visitor.page(), "overload at the door");
       visitor.awaitMap("map.ready");
       assertThat(refusals.get()).isNegative();
@@ -252,7 +252,7 @@ class PageStatesTest {
       house.stop();
       try {
         visitor.awaitMap("map.stale");
-        visitor.awaitText("The map shows how it was");
+        visitor.awaitText("The map was last updated");
         Accessibility.assertWell(visitor.page(), "stale");
       } finally {
         house.startAgain();

@@ -68,14 +68,14 @@ class PhonePurchaseTest {
   void shouldHaveEveryNextStepInSight() {
     Show show = pages.show("'purchaseLimit':20");
     try (PageVisitor buyer = show.visit(SMALL)) {
-      assertThat(buyer.find("#best").innerText()).isEqualTo("Best 2 · €133");
+      assertThat(buyer.find("#best").innerText()).isEqualTo("Find 2 tickets · €133");
       buyer.clickSeat("S-B-4");
       buyer.find("#hold").waitFor();
       buyer.clickSeat("S-B-5");
       buyer.awaitMap("map.selection.length === 2");
 
       assertThat(buyer.find(".onward").innerText())
-          .contains("2 places · €133.00", "Section S, row B, seats 4 and 5");
+          .contains("2 tickets · €133.00", "Section S, row B, seats 4 and 5");
       assertThat(buyer.find("#best").count()).as("what would throw the choice away").isZero();
       press(buyer, "#hold");
       press(buyer, "#checkout");
@@ -108,7 +108,7 @@ class PhonePurchaseTest {
   void shouldPointOutASeatThatWouldBeLeftAlone() {
     try (PageVisitor buyer = pages.show("'purchaseLimit':20").visit(SMALL)) {
       buyer.askMap("map.select('S-B-2', 'S-B-3')");
-      buyer.awaitText("Section S, row B, seat 1 would be left alone.");
+      buyer.awaitText("This would leave a single-seat gap at Section S, row B, seat 1.");
       press(buyer, "#lone button");
 
       buyer.awaitGone("#lone");
@@ -142,7 +142,7 @@ class PhonePurchaseTest {
       buyer.page().getByText("€40–€65").waitFor();
       assertThat(buyer.find("aside").innerText())
           .contains("Stalls", "30 left", "Floor", "€30")
-          .doesNotContain("sold a second");
+          .doesNotContain("sold per second");
       assertThat(buyer.find(".pulse, #proof").count()).isZero();
     }
   }
@@ -151,7 +151,7 @@ class PhonePurchaseTest {
   void shouldLookForNothingDearerThanTheBuyerWants() {
     try (PageVisitor buyer = pages.show("'purchaseLimit':20").visit(SMALL)) {
       buyer.find("#most").selectOption("Up to €30");
-      buyer.page().getByText("Best 2 · €63").click();
+      buyer.page().getByText("Find 2 tickets · €63").click();
 
       buyer.awaitHeard("Held for you: Floor.");
     }

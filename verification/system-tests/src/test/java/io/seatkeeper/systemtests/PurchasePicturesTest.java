@@ -82,7 +82,7 @@ class PurchasePicturesTest {
       visitor.find(".ended").waitFor();
       ArenaHouse.show(visitor, "page-late");
       visitor.click(".ended a");
-      visitor.awaitText("Your money will be returned");
+      visitor.awaitText("Refund pending");
       visitor.picture("order-refund-due");
     }
   }
@@ -106,10 +106,10 @@ class PurchasePicturesTest {
       put("state", "{'state':'on-sale'}");
       visitor.awaitGone(".doors");
       put("state", "{'state':'paused'}");
-      visitor.awaitText("The sale is paused.");
+      visitor.awaitText("Sales are paused.");
       ArenaHouse.show(visitor, "page-paused");
       put("state", "{'state':'closed'}");
-      visitor.awaitText("Tickets that you have bought stay valid.");
+      visitor.awaitText("Tickets you have already bought are still valid.");
       ArenaHouse.show(visitor, "page-closed");
     }
   }

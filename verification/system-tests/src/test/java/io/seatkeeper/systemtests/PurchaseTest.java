@@ -65,7 +65,7 @@ class PurchaseTest {
     Show show = pages.show("'purchaseLimit':20");
     try (PageVisitor buyer = show.visit(Look.DARK)) {
       hold(buyer, "S-B-4", "S-B-5");
-      buyer.page().getByLabel("Ticket type of Section S, row B, seat 5").selectOption("child");
+      buyer.page().getByLabel("Ticket type for Section S, row B, seat 5").selectOption("child");
       assertThat(buyer.find("#total").textContent()).isEqualTo("€108.00");
       Accessibility.assertWell(buyer.page(), "a basket");
       buyer.page().reload();
@@ -82,7 +82,7 @@ class PurchaseTest {
       buyer.awaitStatus("S-B-4", "booked", PATIENCE);
       Accessibility.assertWell(buyer.page(), "a paid order");
       buyer.click("a.order");
-      buyer.awaitText("The seats are yours");
+      buyer.awaitText("the seats are yours");
       buyer.awaitText("€108.00");
       Accessibility.assertWell(buyer.page(), "an order's page");
       buyer.assertContent();
@@ -209,7 +209,7 @@ class PurchaseTest {
                 }
               });
       buyer.click("#checkout");
-      buyer.awaitText("The server cannot be reached.");
+      buyer.awaitText("We can’t reach the server.");
 
       buyer.click("#checkout");
       buyer.find("#pay").waitFor();
@@ -267,7 +267,7 @@ class PurchaseTest {
       buyer.find("#pay").waitFor();
 
       buyer.clickSeat("S-A-2");
-      buyer.awaitHeard("Pay for your order first, or give it up.");
+      buyer.awaitHeard("Pay for your order first, or cancel it.");
       buyer.askMap("map.holdBest(1)");
       buyer.click("#pay");
 
@@ -299,7 +299,7 @@ class PurchaseTest {
                 }
               });
       buyer.page().reload();
-      buyer.awaitText("No answer yet.");
+      buyer.awaitText("No response yet.");
       buyer.page().reload();
 
       buyer.find("#checkout").waitFor();
@@ -321,7 +321,7 @@ class PurchaseTest {
       buyer.clickSeat("S-A-6");
       buyer.click("#hold");
 
-      buyer.awaitHeard("Section S, row A, seat 5 is kept for others");
+      buyer.awaitHeard("Section S, row A, seat 5 is reserved for a presale or sponsors");
       buyer.awaitMap("map.selection.map(({ label }) => label).join() === 'S-A-6'");
       assertThat(buyer.find("#take").count()).isZero();
       buyer.awaitFocus("#hold");
@@ -341,7 +341,7 @@ class PurchaseTest {
       visitor.clickSeat("S-A-3");
       visitor.click("#hold");
 
-      visitor.awaitHeard("A buyer may take at most 2 places");
+      visitor.awaitHeard("This event has a limit of 2 tickets per customer");
     }
   }
 
@@ -357,7 +357,7 @@ class PurchaseTest {
       buyer.awaitStatus("S-A-6", "free", PATIENCE);
       Accessibility.assertWell(buyer.page(), "a late payment");
       buyer.click(".ended a");
-      buyer.awaitText("Your money will be returned");
+      buyer.awaitText("Refund pending");
       assertThat(show.get("/orders?state=refund-due")).contains("S-A-6");
       Accessibility.assertWell(buyer.page(), "the page of an order that is to be refunded");
     }
@@ -390,7 +390,7 @@ class PurchaseTest {
       show.post("/releases", "{'objects':['S-C-2']}");
       buyer.click("#checkout");
       buyer.awaitHeard(
-          "No longer held for you: Section S, row C, seat 2. You can go on with the rest.");
+          "No longer held for you: Section S, row C, seat 2. You can continue with the rest.");
 
       buyer.click("#checkout");
       buyer.click("#pay");
