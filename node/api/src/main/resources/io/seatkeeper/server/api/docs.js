@@ -124,7 +124,7 @@ function examples(api, path, method, one, [status, answer]) {
   return [
     element('h4', {}, 'Example'),
     element('pre', {}, command(api, path, method, one)),
-    ...(media?.example === undefined ? [] : [element('p', {}, `Answer ${status}:`), element('pre', {}, written(media.example))]),
+    ...(media?.example === undefined ? [] : [element('p', {}, `Response ${status}:`), element('pre', {}, written(media.example))]),
   ];
 }
 
@@ -146,7 +146,7 @@ function operation(api, path, method, one) {
       ...parameters(api, one),
       one.requestBody?.description ? element('p', {}, one.requestBody.description) : null,
       ...body(api, one.requestBody?.content, 'Body'),
-      ...(answer.content ? body(api, answer.content, `Answer ${status}`) : [element('h4', {}, `Answer ${status}`)]),
+      ...(answer.content ? body(api, answer.content, `Response ${status}`) : [element('h4', {}, `Response ${status}`)]),
       ...examples(api, path, method, one, [status, answer]),
     ),
   );
@@ -157,7 +157,7 @@ function draw(api) {
   page.append(element('p', {}, api.info.description));
   page.append(element(
     'p', {},
-    'The examples are commands for a shell in which ', code('SECRET'), ' is the secret key of your workspace. Hold tokens and orders have other names on your node.',
+    'The examples are shell commands in which ', code('SECRET'), ' is the secret key of your workspace. Hold tokens and order references will differ on your node.',
   ));
   for (const tag of api.tags) {
     page.append(element('h2', {}, tag.name), element('p', {}, tag.description));
@@ -167,14 +167,14 @@ function draw(api) {
       }
     }
   }
-  page.append(element('h2', {}, 'Problems'), element('p', {}, 'What code says in a refusal.'));
+  page.append(element('h2', {}, 'Problems'), element('p', {}, 'The values of code in error responses.'));
   page.append(table(['Code', 'Status', 'Meaning'], api['x-problems'].map((problem) => element(
     'tr', { id: problem.code },
     element('td', {}, code(problem.code)),
     element('td', {}, String(problem.status)),
     element('td', {}, problem.meaning),
   ))));
-  page.append(element('h2', {}, 'Documents'));
+  page.append(element('h2', {}, 'Schemas'));
   for (const [name, schema] of Object.entries(api.components.schemas)) {
     page.append(element(
       'details', { id: `schema-${name}` },
