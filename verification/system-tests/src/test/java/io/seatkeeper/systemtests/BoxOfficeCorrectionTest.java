@@ -86,11 +86,14 @@ class BoxOfficeCorrectionTest {
   void shouldTakeASeatBackAndKeepAFee() {
     clerk.find("[name=returned][value=S-A-2]").check();
     clerk.fill("#kept", "5.00");
-    clerk.find("#outcome").getByText("€61.50 goes back to the buyer. €5.00 is kept.").waitFor();
+    clerk
+        .find("#outcome")
+        .getByText("The buyer will be refunded €61.50. You retain €5.00.")
+        .waitFor();
     clerk.click("#correct");
-    clerk.awaitText(order + " is changed. €61.50 is to be returned.");
+    clerk.awaitText(order + " has been updated. A refund of €61.50 is due.");
     clerk.click("#refund");
-    clerk.awaitText(order + " is refunded");
+    clerk.awaitText(order + " has been refunded");
 
     assertThat(show.status("S-A-1")).isEqualTo("booked");
     assertThat(show.status("S-A-2")).isEqualTo("free");
@@ -113,11 +116,11 @@ class BoxOfficeCorrectionTest {
     clerk.click("#change");
 
     clerk.find("[name=returned][value=S-B-2]").check();
-    clerk.find("#outcome").getByText("The buyer then has €66.50 to pay.").waitFor();
+    clerk.find("#outcome").getByText("The buyer will have €66.50 to pay.").waitFor();
     clerk.show("office-reservation-change");
     clerk.click("#correct");
 
-    clerk.awaitText(reserved + " is changed.");
+    clerk.awaitText(reserved + " has been updated.");
     assertThat(show.status("S-B-2")).isEqualTo("free");
     clerk.assertContent();
   }
@@ -126,9 +129,9 @@ class BoxOfficeCorrectionTest {
   void shouldReturnMoneyWithoutASeat() {
     clerk.fill("#allowance", "3.00");
     clerk.click("#correct");
-    clerk.awaitText(order + " is changed. €3.00 is to be returned.");
+    clerk.awaitText(order + " has been updated. A refund of €3.00 is due.");
     clerk.click("#refund");
-    clerk.awaitText(order + " is refunded");
+    clerk.awaitText(order + " has been refunded");
 
     assertEverywhere("€130.00", 13_000, 0, 300);
     clerk.assertContent();
@@ -146,12 +149,12 @@ class BoxOfficeCorrectionTest {
     clerk.find("#new-seats").getByText("row C, seat 3").waitFor();
     clerk.find("#outcome").getByText("The buyer still has to pay €10.00.").waitFor();
     clerk.click("#correct");
-    clerk.awaitText(order + " is changed. €10.00 is still to be paid.");
+    clerk.awaitText(order + " has been updated. €10.00 is still to be paid.");
     assertThat(show.status("S-A-1")).isEqualTo("free");
     assertThat(show.status("S-C-3")).isEqualTo("booked");
     clerk.fill("#paid-reference", "till-17");
     clerk.click("#note-payment");
-    clerk.awaitText("The payment for " + order + " is noted.");
+    clerk.awaitText("Payment recorded for " + order + ".");
 
     assertEverywhere("€143.00", 14_300, 0, 0);
     clerk.assertContent();
@@ -165,7 +168,7 @@ class BoxOfficeCorrectionTest {
     String url = new JsonObject(house.get(show.path("/orders/" + order))).getString("url");
     try (PageVisitor buyer = new PageVisitor(browser, Look.PHONE)) {
       buyer.page().navigate(url);
-      buyer.awaitText("€10.00 is still to be paid. Your seats are kept for you.");
+      buyer.awaitText("You still have €10.00 to pay. Your seats are reserved.");
       buyer.find("#card").fill("4000 0000 0000 0002");
       buyer.click("#difference button");
       buyer.awaitText("The card was declined, and no money was taken. Try another card.");
@@ -190,9 +193,9 @@ class BoxOfficeCorrectionTest {
     clerk.awaitMap().find("seatkeeper-map").scrollIntoViewIfNeeded();
     clerk.clickSeat("S-C-4");
     clerk.find("#new-price").selectOption(new SelectOption().setValue("before"));
-    clerk.find("#outcome").getByText("Nothing is to be paid or returned.").waitFor();
+    clerk.find("#outcome").getByText("There is nothing to pay or refund.").waitFor();
     clerk.click("#correct");
-    clerk.awaitText(order + " is changed.");
+    clerk.awaitText(order + " has been updated.");
 
     assertEverywhere("€133.00", 13_300, 0, 0);
     clerk.assertContent();
@@ -218,7 +221,7 @@ class BoxOfficeCorrectionTest {
     clerk.clickSeat("S-C-4");
     clerk.find("#outcome").getByText("The buyer still has to pay €20.00.").waitFor();
     clerk.click("#correct");
-    clerk.awaitText(order + " is changed. €20.00 is still to be paid.");
+    clerk.awaitText(order + " has been updated. €20.00 is still to be paid.");
 
     assertThat(List.of(show.status("S-A-1"), show.status("S-A-2"))).containsOnly("free");
     assertThat(List.of(later.status("S-C-3"), later.status("S-C-4"))).containsOnly("booked");
@@ -231,7 +234,7 @@ class BoxOfficeCorrectionTest {
     house.post(show.path("/orders/" + order + "/corrections"), "{'allowance':100}");
     clerk.fill("#allowance", "3.00");
     clerk.click("#correct");
-    clerk.awaitText("Somebody else has changed this order meanwhile.");
+    clerk.awaitText("Someone else has just changed this order.");
 
     assertThat(List.of(show.status("S-A-1"), show.status("S-A-2"))).containsOnly("booked");
     clerk.assertContent(409);

@@ -45,7 +45,7 @@ class BoxOfficeHistoryTest {
       clerk.logIn().go("event/evening/orders/" + order);
       clerk.click("#cancel");
       clerk.click("#cancel-only");
-      clerk.awaitText(order + " is cancelled");
+      clerk.awaitText(order + " has been cancelled");
 
       clerk.find("office-order #history").getByText("till-2").first().waitFor();
       clerk.find("office-order #history").getByText("row A, seat 1").first().click();

@@ -105,7 +105,7 @@ class BoxOfficeKeysTest {
 
     clerk.click("#revoke-old");
     clerk.click("#revoke");
-    clerk.awaitText("The key shop opens nothing any more.");
+    clerk.awaitText("The key shop has been revoked.");
 
     Until.holds("the leaked key is refused", PATIENCE, () -> !opens(leaked));
     assertThat(opens(fresh)).isTrue();
@@ -124,7 +124,7 @@ class BoxOfficeKeysTest {
 
       other
           .find("#why")
-          .getByText("The key counter, with which you were logged in, is revoked.")
+          .getByText("The key you logged in with, counter, has been revoked.")
           .waitFor();
       other.page().keyboard().type(house.secretKey());
       other.page().keyboard().press("Enter");
@@ -142,7 +142,7 @@ class BoxOfficeKeysTest {
       clerk.logIn().go("keys");
       clerk.click("[aria-label='Revoke stand']");
       clerk.click("#revoke");
-      clerk.awaitText("The key stand opens nothing any more.");
+      clerk.awaitText("The key stand has been revoked.");
 
       other.find("#why").getByText("or its key was revoked").waitFor();
       other.assertContent(401);
@@ -167,7 +167,7 @@ class BoxOfficeKeysTest {
     clerk.logIn().go("keys");
     clerk.fill("#name", "gate");
     clerk.click("#add");
-    clerk.awaitText("The server answered 500.");
+    clerk.awaitText("The server responded with status 500.");
 
     clerk.click("#add");
 

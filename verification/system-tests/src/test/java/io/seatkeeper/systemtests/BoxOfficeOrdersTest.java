@@ -65,7 +65,7 @@ class BoxOfficeOrdersTest {
     clerk.logIn().go("event/" + show.key() + "/map").awaitMap();
     clerk.click("#tool-sell");
     clerk.find("#add-category").selectOption(new SelectOption().setLabel(SmallHall.FLOOR));
-    clerk.awaitText("1 place chosen");
+    clerk.awaitText("1 seat selected");
     AtomicInteger losses = new AtomicInteger(ANSWERS_LOST);
     clerk
         .page()
@@ -105,7 +105,7 @@ class BoxOfficeOrdersTest {
     clerk.awaitText("Booked without an order");
     clerk.find("office-order #history").getByText("Sold").waitFor();
     clerk.click("#release");
-    clerk.awaitText("The seats of by-telephone are free again.");
+    clerk.awaitText("The seats on by-telephone have been released.");
     clerk.find("office-order #history").getByText("Released").waitFor();
 
     assertThat(show.status("S-C-3")).isEqualTo("free");
@@ -161,7 +161,7 @@ class BoxOfficeOrdersTest {
     clerk.click("#to-order");
     clerk.click("#cancel");
     clerk.click("#cancel-only");
-    clerk.awaitText(order + " is cancelled.");
+    clerk.awaitText(order + " has been cancelled and its seats released.");
 
     assertThat(show.status("S-A-1")).isEqualTo("free");
     clerk.assertContent();
@@ -210,7 +210,7 @@ class BoxOfficeOrdersTest {
             "Order: Refund due",
             "Released",
             "Order: Paid",
-            "Order: Payment in progress",
+            "Order: Awaiting payment",
             "Sold",
             "Order: Open");
 
@@ -219,7 +219,7 @@ class BoxOfficeOrdersTest {
     clerk.click("#cancel");
     clerk.click("#cancel-only");
     clerk.find("#order .pill").getByText("Refund due").waitFor();
-    clerk.click("header >> text=Money");
+    clerk.click("header >> text=Finance");
     clerk.click("text=Refunds due");
     clerk.find("office-refunds").getByText(late).click();
     clerk.click("#refund");
@@ -239,14 +239,14 @@ class BoxOfficeOrdersTest {
     clerk.logIn().go("event/" + show.key() + "/end");
 
     clerk.click("#delete");
-    clerk.awaitText("It is on sale. Pause the sale first.");
-    clerk.click("text=Keep it");
+    clerk.awaitText("It is on sale. Pause sales first.");
+    clerk.click("dialog[open] >> text=Keep event");
     clerk.click("#pause");
     clerk.find("#resume").waitFor();
     clerk.click("#delete");
     clerk.awaitText("Buyers have paid €66.50.");
     clerk.click("#delete-over");
-    clerk.awaitText("This event was deleted. Its orders are as they were then.");
+    clerk.awaitText("This event has been deleted. Its orders are shown as they were at that time.");
     clerk.find("[aria-label=Orders]").getByText(order).click();
     clerk.find("#order").getByText("€66.50").first().waitFor();
 
@@ -263,8 +263,8 @@ class BoxOfficeOrdersTest {
     clerk.click("#delete-now");
 
     clerk.go("events");
-    clerk.find("#deleted-events").getByText("Bring back").click();
-    clerk.awaitText("A small show is back. Its sale is paused.");
+    clerk.click("#deleted-events button:has-text('Restore')");
+    clerk.awaitText("A small show has been restored. Sales are paused.");
 
     assertThat(show.status("S-A-1")).isEqualTo("free");
     clerk.assertContent(404);
@@ -285,11 +285,11 @@ class BoxOfficeOrdersTest {
     clerk.find("#order").getByText("charge-2").waitFor();
     clerk.fill("#refund-reference", "transfer-1");
     clerk.fill("#refund-amount", "10.00");
-    clerk.click("text=Note it");
-    clerk.awaitText(order + " still has money to be returned.");
+    clerk.click("text=Record refund");
+    clerk.awaitText("A refund is still due on " + order + ".");
     clerk.fill("#refund-reference", "transfer-2");
-    clerk.click("text=Note it");
-    clerk.awaitText(order + " is noted as refunded.");
+    clerk.click("text=Record refund");
+    clerk.awaitText("Refund recorded for " + order + ".");
 
     assertThat(show.status("S-A-1")).isEqualTo("booked");
     assertThat(house.get("/v1/refunds-due")).doesNotContain(order);
@@ -310,11 +310,11 @@ class BoxOfficeOrdersTest {
 
       treasurer.click("#cancel");
       treasurer.click("#cancel-refund");
-      treasurer.awaitText("and its money is still to be returned. No payment provider is set up");
+      treasurer.awaitText("A refund is still due. No payment provider is set up");
       treasurer.find("#order .pill").getByText("Refund due").waitFor();
       treasurer.find("[aria-label=Orders]").getByText("Refund due").waitFor();
       treasurer.fill("#refund-reference", "transfer-7");
-      treasurer.click("text=Note it");
+      treasurer.click("text=Record refund");
       treasurer.find("#order .pill").getByText("Refunded").waitFor();
 
       assertThat(paid.status("S-A-1")).isEqualTo("free");
@@ -335,7 +335,7 @@ class BoxOfficeOrdersTest {
     assertThat(clerk.find("#order h2").first().innerText()).contains(open);
     clerk.click("#cancel");
     clerk.click("#cancel-only");
-    clerk.awaitText(open + " is cancelled.");
+    clerk.awaitText(open + " has been cancelled and its seats released.");
 
     assertThat(show.status("S-A-1")).isEqualTo("booked");
     assertThat(show.status("S-A-2")).isEqualTo("free");
@@ -357,7 +357,7 @@ class BoxOfficeOrdersTest {
 
     assertThat(show.status("S-B-3")).isEqualTo("booked");
     clerk.click("#release");
-    clerk.awaitText("row B, seat 3 is free again.");
+    clerk.awaitText("row B, seat 3 has been released.");
     assertThat(show.status("S-B-3")).isEqualTo("free");
     clerk.assertContent(409);
   }
@@ -372,7 +372,7 @@ class BoxOfficeOrdersTest {
     clerk.overtake(seats + "S-B-1", "/objects/S-B-1", seats + "S-B-2", "#seat");
     assertThat(clerk.find("#seat h2").innerText()).isEqualTo("Section S, row B, seat 2");
     clerk.click("#release");
-    clerk.awaitText("row B, seat 2 is free again.");
+    clerk.awaitText("row B, seat 2 has been released.");
 
     assertThat(show.status("S-B-1")).isEqualTo("booked");
     assertThat(show.status("S-B-2")).isEqualTo("free");

@@ -143,7 +143,7 @@ class BoxOfficePicturesTest {
       clerk.show("office-house");
       clerk.go("new");
       clerk.upload("harbour.csv", ROWS.getBytes(UTF_8));
-      clerk.awaitText("298 places");
+      clerk.awaitText("capacity 298");
       clerk.show("office-list");
       clerk.click("#leave-list");
       clerk.upload("hall.json", SmallHall.faultyDrawing());
@@ -182,7 +182,7 @@ class BoxOfficePicturesTest {
       clerk.show("office-paused");
       clerk.click("#close");
       clerk.show("office-closing");
-      clerk.click("text=Keep it as it is");
+      clerk.click("dialog[open] >> text=Go back");
       clerk.click("#resume");
       clerk.find("#pause").waitFor();
       clerk.go("event/parade/rules");
@@ -203,11 +203,11 @@ class BoxOfficePicturesTest {
       clerk.find("#add-section").selectOption(new SelectOption().setLabel("108"));
       clerk.fill("#channel", "fanclub");
       clerk.click("#give");
-      clerk.awaitText("reserved for fanclub now.");
+      clerk.awaitText("allocated to fanclub.");
       clerk.find("#add-section").selectOption(new SelectOption().setLabel("110"));
       clerk.fill("#channel", "sponsor");
       clerk.click("#give");
-      clerk.awaitText("reserved for sponsor now.");
+      clerk.awaitText("allocated to sponsor.");
       clerk.show("office-map");
 
       clerk.click("#tool-block");

@@ -76,11 +76,11 @@ class BoxOfficeRoomTest {
       clerk.fill("#inside", "5");
       clerk.fill("#most", "600");
       clerk.click("#room-on");
-      clerk.find(".pill:has-text('People join')").waitFor();
+      clerk.find(".pill:has-text('Queue open')").waitFor();
       crowd.join(2);
       awaitFigure(clerk, "Joined", 2);
       clerk.click("#door-pause");
-      clerk.awaitText("Door paused");
+      clerk.awaitText("Queue paused");
 
       assertThat(room().getBoolean("paused")).isTrue();
       assertThat(room().getLong("insideMillis")).isEqualTo(300_000);
@@ -109,8 +109,8 @@ class BoxOfficeRoomTest {
       crowd.enter(12);
 
       awaitFigure(clerk, "Joined", 300);
-      awaitFigure(clerk, "Came in", 12);
-      awaitFigure(clerk, "Choosing places", 12);
+      awaitFigure(clerk, "Entered", 12);
+      awaitFigure(clerk, "Choosing seats", 12);
       clerk.find(".tile:has-text('Called') small:has-text('in the last')").waitFor();
       clerk.find("office-plot .uplot").waitFor();
       clerk.show("office-room");
@@ -129,26 +129,26 @@ class BoxOfficeRoomTest {
         WaitingCrowd crowd = new WaitingCrowd(show)) {
       crowd.join(30);
       clerk.go("event/" + show.key() + "/room");
-      clerk.awaitText("The pause holds up 30 people in line.");
+      clerk.awaitText("The pause is holding up 30 people in the queue.");
 
       clerk.fill("#people", "4");
       clerk.click("#call-more");
       crowd.enter(4);
-      clerk.awaitText("4 more people are called.");
+      clerk.awaitText("4 more people have been called.");
       clerk.click("#add-time");
-      clerk.awaitText("Everybody inside has 5 more minutes.");
+      clerk.awaitText("Everyone inside has 5 more minutes.");
       clerk.fill("#message", "Cards fail just now.");
       clerk.click("#tell-all");
       clerk.find("#tell-none").waitFor();
-      clerk.awaitText("At this pace the last in line is called in about");
+      clerk.awaitText("At this rate, the last person in the queue will be called in about");
       clerk.find("#call-more").scrollIntoViewIfNeeded();
       clerk.show("office-room-hand");
       clerk.click("#pause");
 
       clerk
           .find(
-              "sale-brake .notice:has-text('holds up 26 people in line. The clocks of 4 people"
-                  + " inside stand still.')")
+              "sale-brake .notice:has-text('holding up 26 people in the queue. The timers are"
+                  + " stopped for 4 people inside.')")
           .waitFor();
       assertThat(room().getString("message")).isEqualTo("Cards fail just now.");
       clerk.assertContent();
@@ -168,9 +168,9 @@ class BoxOfficeRoomTest {
       house.put(show.path("/waiting-room"), "{'on':true,'drawBeforeMillis':600000}");
       clerk.go("event/" + show.key() + "/sale");
 
-      moveOpening(clerk, 5, "closes at once, with 3 people in line so far");
+      moveOpening(clerk, 5, "will close immediately, with 3 people in the queue so far");
       Until.holds("the draw is closed", () -> !room().getBoolean("drawOpen"));
-      moveOpening(clerk, 1440, "The 3 people in line keep their places.");
+      moveOpening(clerk, 1440, "The 3 people in the queue keep their places.");
 
       Until.holds("another draw is open", () -> room().getBoolean("drawOpen"));
     }
@@ -206,8 +206,8 @@ class BoxOfficeRoomTest {
           .last()
           .asString()
           .matches("(\\w{4}-){2}\\w{4}");
-      clerk.awaitText("No cache says that it answers");
-      clerk.awaitText("takes a free processor for 1 min");
+      clerk.awaitText("No cache was detected");
+      clerk.awaitText("needs an idle processor for 1 min");
       clerk.show("office-room-eve-phone");
       clerk.assertContent();
     }

@@ -54,14 +54,14 @@ class BoxOfficeSaleTest {
 
     clerk.click("#pause");
     clerk.click("#stop");
-    clerk.awaitText("Stopped for everybody");
+    clerk.awaitText("All sales are stopped");
     assertThat(sale().getBoolean("stopped")).isTrue();
     clerk.click("#go-on-alone");
     clerk.find("#stop").waitFor();
     assertThat(sale().getString("state")).isEqualTo("paused");
     clerk.click("#stop");
     clerk.click("#resume");
-    clerk.awaitText("Everybody can buy.");
+    clerk.awaitText("Anyone can buy.");
 
     assertThat(sale().getBoolean("stopped")).isFalse();
     clerk.assertContent();
@@ -98,9 +98,11 @@ class BoxOfficeSaleTest {
     clerk.fill("#reason", "Camera");
     clerk.click("#block");
 
-    clerk.awaitText("2 places blocked: Camera.");
+    clerk.awaitText("2 seats blocked: Camera.");
     assertThat(clerk.find(".noted").textContent())
-        .isEqualTo("Section S, row A, seat 2: It is ordered, and sold when the order is paid.");
+        .isEqualTo(
+            "Section S, row A, seat 2: It is in an open order, and will be sold when the order is"
+                + " paid.");
     clerk.assertContent();
   }
 

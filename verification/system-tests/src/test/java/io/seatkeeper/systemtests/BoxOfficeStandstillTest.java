@@ -21,7 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class BoxOfficeStandstillTest {
   private static final String SAID =
-      "Nothing was sold for 2 min, although 6,214 seats are free and people are asking.";
+      "Nothing has sold for 2 min, although 6,214 seats are available and people are trying to"
+          + " buy.";
 
   @TempDir private static Path folder;
   @AutoClose private static Chromium chromium;

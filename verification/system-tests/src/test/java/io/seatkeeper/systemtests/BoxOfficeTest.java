@@ -69,7 +69,7 @@ class BoxOfficeTest {
     assertThat(clerk.find(".told").count()).as("what was said of the prices").isZero();
     clerk.click("#open");
     clerk.click("#sell-anyway");
-    clerk.awaitText("On sale: everybody can buy now.");
+    clerk.awaitText("On sale: anyone can buy now.");
 
     String order = show.buy("S-A-1");
     clerk.go("event/" + show.key() + "/live");
@@ -85,16 +85,16 @@ class BoxOfficeTest {
   private void uploadTheDrawing() {
     clerk.click("#new");
     clerk.upload("hall.json", SmallHall.faultyDrawing());
-    clerk.awaitText("hall.json: 3 faults");
+    clerk.awaitText("hall.json: 3 errors");
     clerk.find("office-faults canvas").waitFor();
     assertThat(clerk.find("office-faults li").count()).isEqualTo(3);
     assertThat(clerk.find("office-faults li").allInnerTexts())
-        .allSatisfy(fault -> assertThat(fault).doesNotContain("not in the picture"))
+        .allSatisfy(fault -> assertThat(fault).doesNotContain("not shown"))
         .anySatisfy(fault -> assertThat(fault).contains("S-B-3", "already used"));
     clerk.find("office-faults li button").first().click();
 
     clerk.upload("hall.json", SmallHall.drawing());
-    clerk.awaitText("80 places");
+    clerk.awaitText("80 tickets can be sold.");
     assertThat(clerk.find("office-faults").count()).isZero();
   }
 
@@ -106,7 +106,7 @@ class BoxOfficeTest {
     clerk.fill("#limit", "6");
     clerk.click("#create");
     clerk.find("office-prices #free").waitFor();
-    clerk.awaitText("A small show is made, and a draft");
+    clerk.awaitText("A small show has been saved as a draft");
     assertThat(house.get(show.path(""))).contains("\"saleState\":\"draft\"", "\"purchaseLimit\":6");
   }
 
@@ -116,7 +116,7 @@ class BoxOfficeTest {
     clerk.fill("[aria-label='Stalls, Adult']", "65");
     clerk.fill("[aria-label='Floor, Adult']", "40.00");
     clerk.click("#save");
-    clerk.awaitText("Saved. New orders cost this");
+    clerk.awaitText("Saved. New orders use these prices");
     assertThat(house.get(show.path("/prices")))
         .contains("\"currency\":\"EUR\"", "\"feePerTicket\":150", "\"amount\":6500");
   }
@@ -132,7 +132,7 @@ class BoxOfficeTest {
     clerk.fill("[aria-label='Stalls, Adult']", "8000");
     clerk.click("#save");
 
-    clerk.awaitText("Saved. New orders cost this");
+    clerk.awaitText("Saved. New orders use these prices");
     assertThat(house.get(show.path("/prices")))
         .contains("\"currency\":\"" + currency + "\"", "\"amount\":" + minorUnits + "}");
   }
@@ -155,15 +155,15 @@ class BoxOfficeTest {
     clerk.click("#new");
 
     clerk.upload("saal.csv", "A;1\nA;2\n".getBytes(UTF_8));
-    clerk.awaitText("The list does not say what its columns are.");
+    clerk.awaitText("The list has no column headings.");
     clerk.click("#leave-list");
     clerk.upload("saal.csv", list.getBytes(Charset.forName("windows-1252")));
-    clerk.awaitText("Saalplan: 26 places can be sold.");
+    clerk.awaitText("Saalplan: 26 tickets can be sold.");
     clerk.awaitText("was read as Windows-1252");
     clerk.fill("#name", "Liederabend");
     clerk.click("#create");
 
-    clerk.awaitText("Liederabend is made");
+    clerk.awaitText("Liederabend has been saved as a draft");
     assertThat(house.get("/v1/events/liederabend/chart")).contains("Parkett Süd-B-14");
   }
 
@@ -180,10 +180,10 @@ class BoxOfficeTest {
     clerk.click("#new");
 
     clerk.upload("hall.json", answer.getBytes(UTF_8));
-    clerk.awaitText("hall.json: 1 fault");
+    clerk.awaitText("hall.json: 1 error");
     assertThat(clerk.find("office-faults li").innerText())
         .contains("Hall-A-1", "already used")
-        .doesNotContain("not in the picture");
+        .doesNotContain("not shown");
 
     clerk.upload("hall.json", answer.replaceFirst("\"a\"", "\"b\"").getBytes(UTF_8));
     clerk.awaitText("such as Hall-A-1 (2)");
@@ -194,7 +194,7 @@ class BoxOfficeTest {
     clerk.page().navigate(house.url("/admin"));
     clerk.fill("#key", "sk_test_wrong");
     clerk.page().keyboard().press("Enter");
-    clerk.awaitText("Nobody here has this key.");
+    clerk.awaitText("This key is not recognised.");
 
     clerk.logIn();
     clerk.go("").page().reload();
@@ -241,7 +241,7 @@ class BoxOfficeTest {
     clerk.find("fieldset input").nth(3).fill("2099-06-30T10:00");
     clerk.click("#announce");
     clerk.click("#sell-anyway");
-    clerk.awaitText("Announced: on sale from");
+    clerk.awaitText("Scheduled: on sale from");
 
     JsonObject sale = new JsonObject(house.get(show.path("/sale")));
     assertThat(sale.getString("onSaleAt")).isEqualTo("2099-07-01T08:00:00Z");
@@ -252,7 +252,7 @@ class BoxOfficeTest {
     clerk.click("#pause");
     clerk.click("#close");
     clerk.click("#close-now");
-    clerk.awaitText("The sale is closed.");
+    clerk.awaitText("Sales have closed.");
     assertThat(house.get(show.path("/sale"))).contains("\"state\":\"closed\"");
     clerk.assertContent();
   }
@@ -268,11 +268,11 @@ class BoxOfficeTest {
     clerk.click("#box");
     clerk.dragBox("S-B-1", "S-C-4");
     clerk.find("#add-category").selectOption(new SelectOption().setLabel("Floor"));
-    clerk.awaitText("9 places chosen");
+    clerk.awaitText("9 seats selected");
     clerk.fill("#channel", "fanclub");
     clerk.find("[id^=share-]").fill("20");
     clerk.click("#give");
-    clerk.awaitText("9 places are reserved for fanclub now.");
+    clerk.awaitText("9 seats allocated to fanclub.");
 
     clerk.click("#tool-sell");
     clerk.click("#box");
@@ -286,7 +286,7 @@ class BoxOfficeTest {
     clerk.clickSeat("S-A-5");
     clerk.clickSeat("S-A-2");
     clerk.find("#add-category").selectOption(new SelectOption().setLabel("Floor"));
-    clerk.awaitText("2 chosen places stay as they are");
+    clerk.awaitText("2 selected items are unchanged");
     clerk.click("#release");
     clerk.awaitStatus("S-A-5", "free");
 
@@ -305,7 +305,7 @@ class BoxOfficeTest {
     clerk.clickSeat("S-A-3");
     clerk.fill("#reason", "Camera");
     clerk.click("#block");
-    clerk.awaitText("2 places blocked: Camera.");
+    clerk.awaitText("2 seats blocked: Camera.");
   }
 
   @Test
@@ -316,7 +316,7 @@ class BoxOfficeTest {
 
     blockForACamera();
     clerk.click("#undo");
-    clerk.awaitText("As it was before.");
+    clerk.awaitText("Change undone.");
 
     JsonObject plan = new JsonObject(house.get(show.path("/plan")));
     assertThat(plan.getJsonArray("blocks"))
@@ -415,11 +415,11 @@ class BoxOfficeTest {
     clerk.click("#tool-block");
     clerk.fill("#add-label", "S-A-1\nS-A-2");
     clerk.page().keyboard().press("Enter");
-    clerk.awaitText("2 places chosen");
+    clerk.awaitText("2 seats selected");
     clerk.fill("#add-label", "s-a-3, S\u2013A\u20134, S-Z-9");
     clerk.page().keyboard().press("Enter");
-    clerk.awaitText("4 places chosen");
-    clerk.awaitText("There is no S-Z-9 in this hall.");
+    clerk.awaitText("4 seats selected");
+    clerk.awaitText("S-Z-9 is not on this seating chart.");
 
     assertThat(clerk.find("#add-label").inputValue()).isEqualTo("S-Z-9");
   }
@@ -432,7 +432,7 @@ class BoxOfficeTest {
     clerk.awaitText("most likely in Windows-1252");
 
     clerk.upload("wide.json", drawing.getBytes(UTF_16));
-    clerk.awaitText("80 places");
+    clerk.awaitText("80 tickets can be sold.");
   }
 
   @Test
@@ -444,11 +444,11 @@ class BoxOfficeTest {
     clerk.find("#add-label").focus();
     clerk.page().keyboard().type("S-B-6");
     clerk.page().keyboard().press("Enter");
-    clerk.awaitText("1 place chosen");
+    clerk.awaitText("1 seat selected");
     clerk.find("seatkeeper-map").focus();
     clerk.page().keyboard().press("ArrowRight");
     clerk.page().keyboard().press("Enter");
-    clerk.awaitText("2 places chosen");
+    clerk.awaitText("2 seats selected");
     clerk.find("#sell").focus();
     clerk.page().keyboard().press("Enter");
     clerk.find("#sold").waitFor();

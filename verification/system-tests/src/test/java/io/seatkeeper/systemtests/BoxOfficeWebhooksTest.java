@@ -45,18 +45,18 @@ class BoxOfficeWebhooksTest {
       owner.logIn().go("webhooks");
       owner.fill("#url", "http://127.0.0.1:" + shop.getAddress().getPort() + "/told");
       owner.click("#add");
-      owner.awaitText("Nothing has changed yet.");
+      owner.awaitText("No messages yet.");
 
       String order = show.order("S-A-1").getString("order");
-      owner.awaitText("The shop refused it, with the number 500.");
+      owner.awaitText("The shop rejected it with status 500.");
       status.set(204);
       owner.click(".again");
-      owner.awaitText("The message has arrived.");
+      owner.awaitText("Message delivered.");
       assertThat(taken).isNotEmpty().allMatch(body -> body.contains(order));
 
       status.set(500);
       show.order("S-A-2");
-      owner.awaitText("Next try");
+      owner.awaitText("Next attempt");
       owner.show("office-webhooks" + (phone ? "-phone" : ""));
       owner.click(".remove");
       owner.click(".sure");

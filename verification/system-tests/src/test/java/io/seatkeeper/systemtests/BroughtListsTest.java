@@ -78,11 +78,11 @@ class BroughtListsTest {
 
     choose(season.replace("%s", "999"));
     clerk.find("#show").selectOption("Hamlet");
-    clerk.awaitText("The hall has no such place");
+    clerk.awaitText("This matches no seat in the venue");
     clerk.show("a guest list with a fault");
     choose(season.replace("%s", "1-2"));
     clerk.find("#show").selectOption("Hamlet");
-    clerk.awaitText("1 new order, 2 places.");
+    clerk.awaitText("1 new order, 2 tickets.");
     clerk.show("a guest list that is checked");
     assertThat(house.get("/v1/events/" + event + "/orders")).doesNotContain("A-1");
     clerk.click("#book");
@@ -111,12 +111,12 @@ class BroughtListsTest {
     clerk.fill("#percent", "10");
     clerk.show("codes from a spreadsheet");
     clerk.click("#make");
-    clerk.awaitText("The list has 2 codes now.");
+    clerk.awaitText("The list now has 2 codes.");
     clerk.click("text=New file");
     choose("Code\nM-1003\n");
     clerk.click("#replace");
 
-    clerk.awaitText("The list has 1 code now.");
+    clerk.awaitText("The list now has 1 code.");
     clerk.show("a list of members");
     assertThat(house.post("/v1/events/members/prices", "{\"code\":\"m1003\"}"))
         .contains("\"amount\":3600");

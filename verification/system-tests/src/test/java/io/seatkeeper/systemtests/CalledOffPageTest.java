@@ -41,19 +41,19 @@ class CalledOffPageTest {
       buyer.click("#checkout");
       buyer.click("#pay");
       buyer.click("a.order");
-      buyer.awaitText("The seats are yours, and the order is paid.");
+      buyer.awaitText("Your order is paid and the seats are yours.");
 
       clerk.logIn().go("event/" + show.event() + "/end").click("#call-off");
       clerk.fill("office-calloff textarea", "The company is ill.\nWe are sorry.");
       Accessibility.assertWell(clerk.page(), "a show to be called off");
       clerk.click("#call-off-now");
-      clerk.awaitText("The money of 1 order was returned.");
+      clerk.awaitText("1 order has been refunded.");
       Accessibility.assertWell(clerk.page(), "a show that was called off");
 
-      buyer.awaitText("Your money was returned");
+      buyer.awaitText("Refunded");
       try (PageVisitor late = show.newcomer(Look.PHONE)) {
         late.page().navigate(show.url());
-        late.awaitText("This show does not take place.");
+        late.awaitText("This event has been cancelled.");
         assertThat(late.find("show-about .off").innerText()).contains("The company is ill.");
       }
     }

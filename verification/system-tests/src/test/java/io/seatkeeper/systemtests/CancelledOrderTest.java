@@ -63,10 +63,10 @@ class CancelledOrderTest {
       order(buyer);
       buyer.click("#pay");
       buyer.click("a.order");
-      buyer.awaitText("The seats are yours, and the order is paid.");
+      buyer.awaitText("Your order is paid and the seats are yours.");
       cancel(show);
 
-      buyer.awaitText("Your money will be returned");
+      buyer.awaitText("Refund pending");
       buyer.assertContent();
     }
   }

@@ -82,7 +82,7 @@ class ClusterMonitoringTest {
   void shouldRefuseAWebhookWithoutMonitoring() throws Exception {
     try (Program cluster = start("--webhook", "http://127.0.0.1:1/")) {
       cluster.awaitEnd(2);
-      assertThat(cluster.errors()).contains("--webhook is for --monitoring");
+      assertThat(cluster.errors()).contains("--webhook requires --monitoring");
     }
   }
 

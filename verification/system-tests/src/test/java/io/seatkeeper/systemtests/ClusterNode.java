@@ -121,7 +121,7 @@ final class ClusterNode implements AutoCloseable {
       assertThat(program.process().waitFor(LONGEST_MILLIS, TimeUnit.MILLISECONDS)).isTrue();
       if (program.process().exitValue() != ExitCode.WELL) {
         assertThat(program.process().exitValue()).as(program.errors()).isEqualTo(ExitCode.BROKEN);
-        assertThat(program.errors()).contains("is a node's already");
+        assertThat(program.errors()).contains("already belongs to a node");
       }
     }
   }

@@ -124,13 +124,13 @@ class ClusterPageTest {
       awaitLeader(operator, killed);
 
       cluster.kill(killed);
-      awaitNode(operator, killed, "Gone");
+      awaitNode(operator, killed, "Down");
       String next = cluster.leaderAmong(cluster.others(killed));
       awaitLeader(operator, next);
-      awaitText(operator.find("#checks"), killed + " has not been heard for");
-      awaitText(operator.find("box-office .told"), killed + " is gone");
+      awaitText(operator.find("#checks"), killed + " has not responded for");
+      awaitText(operator.find("box-office .told"), killed + " is down");
       operator.show("office-cluster-gone");
-      awaitText(atTheNode.find("#stale"), killed + ", which answered this page");
+      awaitText(atTheNode.find("#stale"), killed + ", which was serving this page");
       assertThat(atTheNode.find("#drain-" + next).isDisabled()).isTrue();
       atTheNode.show("office-cluster-unheard");
 
@@ -153,14 +153,14 @@ class ClusterPageTest {
           PATIENCE,
           () -> {
             operator.click("#lead-main-" + to);
-            awaitText(operator.find("#wish-title"), "Have " + to + " lead main?");
+            awaitText(operator.find("#wish-title"), "Make " + to + " leader of main?");
             operator.click("#go");
             operator.find("#outcome").waitFor(patiently());
             outcomes.add(operator.find("#outcome span").innerText());
-            return !outcomes.getLast().startsWith("Not done.");
+            return !outcomes.getLast().startsWith("Failed.");
           });
 
-      assertThat(outcomes.getLast()).as("%s", outcomes).isEqualTo(to + " leads main now.");
+      assertThat(outcomes.getLast()).as("%s", outcomes).isEqualTo(to + " now leads main.");
       awaitLeader(operator, to);
       assertThat(cluster.leader()).isEqualTo(to);
       operator.assertContent(NOT_NOW);
@@ -173,19 +173,19 @@ class ClusterPageTest {
     try (BoxOfficeClerk operator = operator(Look.DARK, cluster.url(node).toString())) {
       operator.find("#drain-" + node).focus();
       operator.page().keyboard().press("Enter");
-      awaitText(operator.find("#wish"), "It hands main over");
+      awaitText(operator.find("#wish"), "It will hand over main");
       operator.show("office-cluster-drain");
       operator.page().keyboard().press("Shift+Tab");
       operator.page().keyboard().press("Enter");
 
-      awaitText(operator.find("#outcome"), "it can be stopped");
+      awaitText(operator.find("#outcome"), "It is safe to stop");
       awaitNode(operator, node, "Draining");
-      awaitText(operator.find("#own-drains"), "answers this page and drains");
+      awaitText(operator.find("#own-drains"), "is serving this page and is draining");
       assertThat(cluster.isReady(node)).isFalse();
       assertThat(cluster.leader()).isNotEqualTo(node);
 
       operator.page().keyboard().press("Enter");
-      awaitText(operator.find("#wish-title"), "take work again?");
+      awaitText(operator.find("#wish-title"), "Return " + node + " to service?");
       operator.page().keyboard().press("Shift+Tab");
       operator.page().keyboard().press("Enter");
       awaitNode(operator, node, "Ready");
@@ -215,7 +215,7 @@ class ClusterPageTest {
   @Test
   void shouldShowWhatFiresByWordOfAlertmanager() throws Exception {
     try (BoxOfficeClerk operator = operator(Look.DARK, front())) {
-      awaitText(operator.find("#firing"), "Nothing fires.");
+      awaitText(operator.find("#firing"), "No active alerts.");
 
       alertmanager.fire(
           """
@@ -234,7 +234,7 @@ class ClusterPageTest {
       assertThat(alert.locator("a").getAttribute("href"))
           .isEqualTo("https://runbooks.example/no-leader");
       operator.find("office-plot .uplot").first().waitFor();
-      awaitText(operator.find("cluster-view .pill").first(), "Act now");
+      awaitText(operator.find("cluster-view .pill").first(), "Action required");
       operator.show("office-cluster");
       operator.assertContent(NOT_NOW);
     }

@@ -67,7 +67,7 @@ class CodePageTest {
       member.find("#code").fill("club 26");
       member.type("Enter");
       member.awaitFocus("#drop-code");
-      member.awaitHeard("Your code is right");
+      member.awaitHeard("Code accepted");
       assertThat(member.find("#total").textContent()).isEqualTo("€46.50");
       Accessibility.assertWell(member.page(), "a basket with a code");
       member.picture("page-code");
@@ -83,7 +83,7 @@ class CodePageTest {
       member.awaitText("Booked. Enjoy the show!");
 
       late.click("#checkout");
-      late.awaitHeard("This code has been used up.");
+      late.awaitHeard("This code has reached its usage limit.");
       assertThat(late.find("#total").textContent()).isEqualTo("€66.50");
       late.click("#checkout");
       late.find("#pay").waitFor();
@@ -101,7 +101,7 @@ class CodePageTest {
       hold(friend, "S-B-4");
       assertThat(friend.find("#total").textContent()).isEqualTo("€60.00");
       assertThat(friend.find("#saved").textContent())
-          .isEqualTo("You save €6.50 with the code SUMMER.");
+          .isEqualTo("You save €6.50 with promo code SUMMER.");
       friend.page().reload();
       friend.find("#saved").waitFor();
 
@@ -140,7 +140,7 @@ class CodePageTest {
       guest.find("#code").fill("winter");
       guest.type("Enter");
 
-      guest.awaitText("Too many wrong codes came from your network. Wait a minute");
+      guest.awaitText("Too many incorrect codes have been tried from your network. Wait a minute");
     }
   }
 
@@ -153,8 +153,8 @@ class CodePageTest {
       clerk.fill("#code", "winter");
       clerk.click("[name=opens]");
       clerk.click("#make");
-      clerk.awaitText("The code WINTER is valid.");
-      clerk.awaitText("opens Members");
+      clerk.awaitText("Promo code WINTER created.");
+      clerk.awaitText("unlocks Members");
       clerk.click("#many");
       clerk.fill("#name", "Friends of the house");
       clerk.fill("#count", "300");
@@ -165,8 +165,8 @@ class CodePageTest {
       clerk.show("office-codes");
 
       assertThat(clerk.downloadSheet("#codes a >> nth=0")).hasSize(301);
-      clerk.click("#codes [aria-label='End WINTER']");
-      clerk.awaitText("WINTER has ended.");
+      clerk.click("#codes [aria-label='Deactivate WINTER']");
+      clerk.awaitText("WINTER has been deactivated.");
       clerk.assertContent();
     }
   }

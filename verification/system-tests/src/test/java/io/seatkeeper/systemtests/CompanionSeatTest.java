@@ -62,8 +62,8 @@ class CompanionSeatTest {
     visitor.clickSeat("S-A-10");
 
     awaitChosen("S-A-10,S-A-9");
-    visitor.awaitText("Section S, row A, seat 9 is chosen, too: it is the companion’s seat.");
-    assertThat(visitor.find(".mine").innerText()).contains("Stalls · companion’s seat");
+    visitor.awaitText("We have also selected the companion seat, Section S, row A, seat 9.");
+    assertThat(visitor.find(".mine").innerText()).contains("Stalls · companion seat");
   }
 
   @Test
@@ -98,8 +98,8 @@ class CompanionSeatTest {
     visitor.clickSeat("S-A-9");
 
     visitor.awaitText(
-        "Section S, row A, seat 9 is the companion’s seat of Section S, row A, seat 10. Choose that"
-            + " place, and this seat comes with it.");
+        "Section S, row A, seat 9 is the companion seat for Section S, row A, seat 10. Select that"
+            + " wheelchair space to get both.");
     awaitChosen("");
   }
 
@@ -110,7 +110,7 @@ class CompanionSeatTest {
     visitor.click("seatkeeper-list .item:has-text('Row A')");
 
     visitor
-        .find("[aria-label='Section S, row A, seat 9, Stalls, €40–€65, companion’s seat, free']")
+        .find("[aria-label='Section S, row A, seat 9, Stalls, €40–€65, companion seat, available']")
         .waitFor();
   }
 

@@ -135,19 +135,19 @@ class DoorPageTest {
       phone.awaitExpected(2);
       phone.network(false);
 
-      phone.photograph(code(family, 0), "Come in");
+      phone.photograph(code(family, 0), DoorPhone.CHECKED_IN);
       Accessibility.assertWell(phone.page(), "a ticket that is let in");
       phone.picture("door-yes");
-      phone.photograph(code(family, 0), "Already in");
+      phone.photograph(code(family, 0), "Already checked in");
       Accessibility.assertWell(phone.page(), "a ticket that is refused");
       phone.picture("door-no");
       phone.photograph(cancelledCode, "Cancelled");
-      phone.photograph("https://theatre.example", "This is no ticket");
+      phone.photograph("https://theatre.example", "Not a ticket");
 
       phone.network(true);
       phone.reloadWithoutNetwork();
-      phone.photograph(code(family, 0), "Already in");
-      phone.photograph(code(family, 1), "Come in");
+      phone.photograph(code(family, 0), "Already checked in");
+      phone.photograph(code(family, 1), DoorPhone.CHECKED_IN);
     }
   }
 
@@ -159,7 +159,7 @@ class DoorPageTest {
     String outside = code(order, 1);
     try (DoorPhone phone = phoneAt("moved", "North")) {
       phone.awaitExpected(2);
-      phone.photograph(inside, "Come in");
+      phone.photograph(inside, DoorPhone.CHECKED_IN);
 
       house.post(
           order + "/corrections",
@@ -168,8 +168,8 @@ class DoorPageTest {
       phone.awaitExpected(3);
 
       phone.photograph(outside, "Moved to S, row B, seat 2");
-      phone.photograph(code(order, 0), "Already in");
-      phone.photograph(code(order, 1), "Come in");
+      phone.photograph(code(order, 0), "Already checked in");
+      phone.photograph(code(order, 1), DoorPhone.CHECKED_IN);
     }
   }
 
@@ -182,8 +182,8 @@ class DoorPageTest {
     String second = code(order, 1);
     try (DoorPhone phone = phoneAt("leaving", "North")) {
       phone.awaitExpected(3);
-      phone.photograph(first, "Come in");
-      phone.photograph(second, "Come in");
+      phone.photograph(first, DoorPhone.CHECKED_IN);
+      phone.photograph(second, DoorPhone.CHECKED_IN);
 
       house.post(
           order + "/corrections",
@@ -205,7 +205,7 @@ class DoorPageTest {
       phone.awaitExpected(1);
       phone.network(false);
 
-      phone.photograph(code(order("late", "'S-A-2'"), 0), "Sold since the last contact");
+      phone.photograph(code(order("late", "'S-A-2'"), 0), "Sold since the last sync");
       phone.page().locator("#undo").click();
       phone.page().locator("#here").getByText("0").waitFor();
     }
@@ -221,14 +221,14 @@ class DoorPageTest {
       south.awaitExpected(1);
       north.network(false);
       south.network(false);
-      north.photograph(code, "Come in");
-      south.photograph(code, "Come in");
+      north.photograph(code, DoorPhone.CHECKED_IN);
+      south.photograph(code, DoorPhone.CHECKED_IN);
       north.network(true);
       south.network(true);
 
       for (DoorPhone phone : new DoorPhone[] {north, south}) {
         assertThat(phone.page().locator(".alarm").innerText())
-            .contains("S, row A, seat 1 came in twice", "North", "South");
+            .contains("S, row A, seat 1 was checked in twice", "North", "South");
       }
       assertThat(new JsonObject(house.get("/v1/events/twice/door")).getJsonArray("twice"))
           .hasSize(1);
@@ -244,12 +244,12 @@ class DoorPageTest {
       north.awaitExpected(1);
       south.awaitExpected(1);
       north.network(false);
-      north.photograph(code, "Come in");
+      north.photograph(code, DoorPhone.CHECKED_IN);
       north.page().evaluate("() => { const now = Date.now; Date.now = () => now() + 600_000; }");
       north.network(true);
       south.page().locator("#inside").getByText("1 of 1").waitFor();
 
-      south.photograph(code, "Already in: about");
+      south.photograph(code, "Already checked in: about");
     }
   }
 
@@ -259,8 +259,8 @@ class DoorPageTest {
     house.putOnSale("tonight", "Tonight", theatre, "'purchaseLimit':20");
     putOnSale("tomorrow");
     try (DoorPhone phone = phoneAt("tonight", "Upper foyer")) {
-      phone.photograph(code(order("tonight", "'Stalls-A-1'"), 0), "Other entrance: Foyer");
-      phone.photograph(code(order("tomorrow", "'S-A-1'"), 0), "For another date");
+      phone.photograph(code(order("tonight", "'Stalls-A-1'"), 0), "Wrong entrance: use Foyer");
+      phone.photograph(code(order("tomorrow", "'S-A-1'"), 0), "Wrong date");
     }
   }
 
@@ -276,7 +276,7 @@ class DoorPageTest {
       Accessibility.assertWell(page, "the doors in the box office");
       try (DoorPhone phone =
           new DoorPhone(browser, page.locator("#door-link").getAttribute("href"))) {
-        phone.photograph(code, "Come in");
+        phone.photograph(code, DoorPhone.CHECKED_IN);
 
         page.locator("office-door #inside").getByText("1").waitFor();
         page.getByRole(AriaRole.ROWHEADER).getByText("North").waitFor();
@@ -291,13 +291,13 @@ class DoorPageTest {
     try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.LIGHT, house);
         DoorPhone phone = phoneAt("ended", "North")) {
       phone.network(false);
-      phone.photograph(code, "Come in");
+      phone.photograph(code, DoorPhone.CHECKED_IN);
       Page page = clerk.logIn().go("event/ended/door").page();
       page.locator("#end-doors").click();
       page.locator("#end-doors-now").click();
-      page.getByText("All codes have ended").waitFor();
+      page.getByText("All scanner codes have been revoked").waitFor();
       phone.network(true);
-      phone.page().getByText("This door is closed").waitFor();
+      phone.page().getByText("This scanner code is no longer valid").waitFor();
       assertThat(page.locator("office-door #inside").innerText()).isEqualTo("0");
 
       phone.open(link("ended", "North"));
@@ -316,7 +316,7 @@ class DoorPageTest {
             .reduce("", String::concat);
     try (DoorPhone phone = phoneAt("typed", "North")) {
       phone.page().evaluate(TYPE, List.of(typed.split("")));
-      phone.awaitVerdict("Come in");
+      phone.awaitVerdict(DoorPhone.CHECKED_IN);
     }
   }
 
@@ -330,8 +330,8 @@ class DoorPageTest {
       phone.page().locator("#found li").getByText("Jörg Müller").first().waitFor();
       Accessibility.assertWell(phone.page(), "people who are found by name");
 
-      phone.page().locator("#found li").getByText("Let in").first().click();
-      phone.awaitVerdict("Come in");
+      phone.page().locator("#found li").getByText("Admit").first().click();
+      phone.awaitVerdict(DoorPhone.CHECKED_IN);
     }
   }
 
@@ -349,7 +349,7 @@ class DoorPageTest {
       phone.page().waitForFunction("async name => !(await (" + KEEPS + ")(name))", "Ada Lovelace");
       phone.page().locator("#search").click();
       phone.page().locator("#seat").fill("Ada");
-      phone.page().locator("#found").getByText("Nobody").waitFor();
+      phone.page().locator("#found").getByText("No matches").waitFor();
       phone.page().locator("#seat").fill("S-A-1");
       phone.page().locator("#found li").getByText("S, row A, seat 1").waitFor();
     }

@@ -16,6 +16,9 @@ import javax.imageio.ImageIO;
 
 /** Somebody of the staff at an entrance, with a phone that has no camera but photos. */
 final class DoorPhone implements AutoCloseable {
+  /** The verdict on a valid ticket. The tick tells it apart from "Already checked in". */
+  static final String CHECKED_IN = "✓ Checked in";
+
   private static final int SIDE = 400;
 
   /** What the page needs without a network. */

@@ -182,9 +182,9 @@ class DrawingTableTest {
     awaitSaved();
     int before = things().getJsonObject(0).getInteger("x");
     press("Control+d", "Shift+ArrowRight", "ArrowLeft", "Escape", "Tab");
-    clerk.awaitText("Booth Booth 1, 1 place");
+    clerk.awaitText("Booth Booth 1, capacity 1");
     press("Tab");
-    clerk.awaitText("Booth Booth 2, 1 place");
+    clerk.awaitText("Booth Booth 2, capacity 1");
     awaitSaved();
     assertThat(things().getJsonObject(1).getInteger("x")).isEqualTo(before + 50 + 100 - 10);
 
@@ -356,7 +356,7 @@ class DrawingTableTest {
     clerk.click("#duplicate");
     clerk.fill("thing-panel #name", "Table 1");
     press("Enter");
-    clerk.find("fault-list button").getByText("8 places in Table 1 are called like others").click();
+    clerk.find("fault-list button").getByText("8 names in Table 1 are duplicates").click();
     clerk.find("seat-panel").getByText("8 seats").waitFor();
 
     clerk.click("#sell");
@@ -373,7 +373,7 @@ class DrawingTableTest {
     clerk.fill("#seat-name", "1a");
     clerk.find("#wheelchair").check();
     clerk.click("#close");
-    clerk.awaitText("Some of these seats were changed by hand.");
+    clerk.awaitText("Some of these seats were edited individually.");
     awaitSaved();
 
     JsonObject seat =
@@ -417,7 +417,7 @@ class DrawingTableTest {
   void shouldCorrectAHouseThatWasImported() {
     house.importDrawing(chart, SmallHall.drawing());
     clerk.page().reload();
-    clerk.find("category-panel").getByText("places").first().waitFor();
+    clerk.find("category-panel").getByText("capacity").first().waitFor();
     assertThat(clerk.find("fault-list li").count()).isZero();
     clerk.show("drawing-table-imported");
 

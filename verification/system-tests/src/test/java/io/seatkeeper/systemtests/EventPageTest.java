@@ -94,12 +94,12 @@ class EventPageTest {
     house.putOnSale(event, "A small show", SmallHall.drawing(), SETTINGS);
     first.open(house.url("/e/" + event + "#fans=3000"));
 
-    first.awaitText("Win two seats against 3,000 fans");
+    first.awaitText("Race 3,000 fans for two seats");
     first.click("#best");
     first.click("#book");
 
-    first.awaitText("You won against 3,000 fans");
-    first.awaitText("sold a second");
+    first.awaitText("You beat 3,000 fans");
+    first.awaitText("sold per second");
     assertThat(first.find("#proof").innerText()).isEqualTo("Sold twice 0");
     first.assertContent();
   }
@@ -115,7 +115,7 @@ class EventPageTest {
 
     second.awaitStatus("S-C-1", "free", PATIENCE);
     first.awaitStatus("S-C-1", "free", PATIENCE);
-    first.awaitText("Your time is over: the seats are free again.");
+    first.awaitText("Time has run out and your seats have been released.");
     second.clickSeat("S-C-1");
     second.click("#hold");
     second.find("#countdown").waitFor();
@@ -152,7 +152,7 @@ class EventPageTest {
         .waitForFunction(
             "() => document.querySelector('seat-page').map.describe("
                 + "document.querySelector('seat-page').map.locate('Floor').object).status"
-                + " === '48 places left'");
+                + " === '48 tickets left'");
     second.assertContent();
   }
 
@@ -203,10 +203,10 @@ class EventPageTest {
       live.putOnSale(event, "A real show", SmallHall.drawing(), SETTINGS);
       first.open(live.url("/e/" + event));
 
-      first.awaitText("You are watching.");
+      first.awaitText("This page is view only.");
       assertThat(first.find("#best").count()).isZero();
       first.clickSeat("S-B-4");
-      first.awaitText("not buy on this page");
+      first.awaitText("can’t buy on this page");
     }
   }
 
@@ -227,7 +227,7 @@ class EventPageTest {
     first.page().route("**/changes*", Route::abort);
     first.page().navigate(house.url("/e/" + event));
 
-    first.awaitText("Opening the hall");
+    first.awaitText("Loading seat map");
     assertThat(first.page().getByText("left").count()).isZero();
   }
 
@@ -235,6 +235,6 @@ class EventPageTest {
   void shouldSayThatThereIsNoSuchEvent() {
     first.page().navigate(house.url("/e/nothing-here"));
 
-    first.awaitText("There is no such event.");
+    first.awaitText("We can’t find this event.");
   }
 }

@@ -78,12 +78,12 @@ class FirstHouseTest {
     click("#describe");
     fill("#house-name", "Harbour Theatre");
     fill("#rows", "20");
-    clerk.awaitText("400 places");
+    clerk.awaitText("capacity 400");
     click("#use-house");
     fill("#name", "Opening Night");
-    fill("[aria-label='Price of Front']", "45");
-    fill("[aria-label='Price of Middle']", "35");
-    fill("[aria-label='Price of Back']", "25.50");
+    fill("[aria-label='Price for Front']", "45");
+    fill("[aria-label='Price for Middle']", "35");
+    fill("[aria-label='Price for Back']", "25.50");
     click("#sell");
     click("#sell-anyway");
     clerk.awaitText("Opening Night is on sale.");
@@ -110,8 +110,8 @@ class FirstHouseTest {
         .find("#drawing")
         .setInputFiles(new FilePayload("Stadthalle.xlsx", XLSX, germanList(50, 40)));
     fill("#name", "Sommernachtstraum");
-    fill("[aria-label='Price of Kategorie 1']", "49,50");
-    fill("[aria-label='Price of Kategorie 2']", "29");
+    fill("[aria-label='Price for Kategorie 1']", "49,50");
+    fill("[aria-label='Price for Kategorie 2']", "29");
     click("#sell");
     click("#sell-anyway");
     clerk.awaitText("Sommernachtstraum is on sale.");
@@ -140,9 +140,9 @@ class FirstHouseTest {
   void shouldNotTakeANumberedCategoryForAPrice() {
     clerk.logIn().go("new");
     clerk.upload("studio.csv", "Reihe;Platz;Kategorie\nA;1-10;1\nB;1-10;2\n".getBytes(UTF_8));
-    clerk.find("[aria-label='Price of Kategorie 1']").waitFor();
+    clerk.find("[aria-label='Price for Kategorie 1']").waitFor();
 
-    assertThat(clerk.find("[aria-label='Price of Kategorie 1']").inputValue()).isEmpty();
+    assertThat(clerk.find("[aria-label='Price for Kategorie 1']").inputValue()).isEmpty();
     clerk.assertContent();
   }
 
@@ -178,7 +178,7 @@ class FirstHouseTest {
     clerk.find("a[href='#/new/house/club']").click();
     clerk.fill("#name", "Club Night");
     clerk.click("#create");
-    clerk.awaitText("Club Night is made, and a draft");
+    clerk.awaitText("Club Night has been saved as a draft");
 
     assertThat(event("club-night-2").getString("chart")).isEqualTo("club");
     assertThat(house.get("/v1/events/club-night-2/sale")).contains("\"state\":\"draft\"");
@@ -191,10 +191,10 @@ class FirstHouseTest {
     clerk.logIn().go("new/house/small");
     clerk.fill("#name", "Too Soon");
     clerk.click("#sell");
-    clerk.awaitText("Write a price, or choose that everything is free.");
-    clerk.fill("[aria-label='Price of Stalls']", "ten");
+    clerk.awaitText("Enter a price, or choose “All tickets are free”.");
+    clerk.fill("[aria-label='Price for Stalls']", "ten");
     clerk.click("#sell");
-    clerk.awaitText("“ten” is no amount in USD.");
+    clerk.awaitText("“ten” is not a valid amount in USD.");
 
     assertThat(house.get("/v1/events?limit=100")).doesNotContain("too-soon");
     clerk.assertContent();
@@ -218,7 +218,7 @@ class FirstHouseTest {
   void shouldHaveWheelchairPlacesWithCompanions() {
     clerk.logIn().go("new/describe");
     clerk.fill("#house-name", "Open Hall");
-    clerk.find("plan-panel summary").getByText("Wheelchair places").click();
+    clerk.find("plan-panel summary").getByText("Wheelchair spaces").click();
     clerk.fill("#wheelchairs", "2");
     clerk.find("#wheelchair-row").selectOption("C");
     clerk.show("wheelchair-places");

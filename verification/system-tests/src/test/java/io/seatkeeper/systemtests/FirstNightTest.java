@@ -69,8 +69,8 @@ class FirstNightTest {
       Response door = sound(server.post("/v1/door-passes", pass));
       try (DoorPhone phone = new DoorPhone(browser, pages + door.json("link"))) {
         phone.network(false);
-        phone.photograph(ticket, "Come in");
-        phone.photograph(ticket, "Already in");
+        phone.photograph(ticket, DoorPhone.CHECKED_IN);
+        phone.photograph(ticket, "Already checked in");
         phone.network(true);
 
         sound(server.post(EVENT + "/orders/" + order + "/cancellation", "{}"));

@@ -116,7 +116,7 @@ class FirstRealSaleTest {
     fill(page, "#rows", "1");
     fill(page, "#seats", "4");
     choose(page, "#levels", "1");
-    owner.awaitText("4 places");
+    owner.find("start-house .total:text-is('capacity 4')").waitFor();
     click(page, "#use-house");
     fill(page, "#name", "The Tempest");
     fill(page, "#starts", LocalDate.now(ZoneOffset.UTC).plusDays(30) + "T19:30");
@@ -167,7 +167,7 @@ class FirstRealSaleTest {
     fill(page, "#port", String.valueOf(post.port()));
     click(page, "#save-mail");
     click(page, "#try-mail");
-    owner.awaitText("The test email is sent.");
+    owner.awaitText("Test email sent.");
 
     fill(page, "#publishable", "pk_live_standin");
     fill(page, "#secret", "sk_live_standin");
@@ -185,12 +185,12 @@ class FirstRealSaleTest {
     follow(page, "Settings");
     fill(page, "textarea[name=address]", "Quay 1\n12345 Harbour");
     click(page, "#keep-seller");
-    owner.awaitText("Buyers read it from now on.");
+    owner.awaitText("Buyers now see these details.");
     follow(page, "Events");
     owner.awaitText("0 of 4");
     follow(page, "The Tempest");
     click(page, "#open");
-    owner.awaitText("everybody can buy now");
+    owner.awaitText("anyone can buy now");
   }
 
   private void typeCard(Page page) {

@@ -125,7 +125,7 @@ class FirstTicketTest {
     visitor.assertContent();
 
     visitor.click("#link");
-    visitor.awaitText("The seats are yours, and the order is paid.");
+    visitor.awaitText("Your order is paid and the seats are yours.");
   }
 
   private static void buyOneMore(PageVisitor visitor, String shop) {
