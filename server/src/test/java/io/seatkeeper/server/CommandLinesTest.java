@@ -122,8 +122,8 @@ class CommandLinesTest {
     }
     assertThat(errors.toString())
         .isEqualToIgnoringNewLines(
-            "seatkeeper: Group opera moves. The backup was not finished; try again when it is"
-                + " there.");
+            "seatkeeper: Group opera is moving. The backup was not finished; try again when the"
+                + " move is complete.");
     assertThat(folder.resolve("backup")).doesNotExist();
   }
 

@@ -46,7 +46,7 @@ class EnterCommandTest {
   void shouldFoundNothingWhereAnotherIsTheFounder() throws IOException {
     assertThat(enter("n2", "--founder n1")).isEqualTo(ExitCode.NOT_VERIFIED);
 
-    assertThat(errors.toString()).contains("No node answers at").contains("Nothing was done");
+    assertThat(errors.toString()).contains("No node responds at").contains("Nothing was done");
     assertThat(data("n2")).doesNotExist();
   }
 

@@ -59,7 +59,7 @@ class HealthCommandTest {
     status = 503;
 
     assertThat(health("port: " + node.getAddress().getPort())).isEqualTo(1);
-    assertThat(errors.toString()).contains("answers 503 {\"reason\":\"disk\"}");
+    assertThat(errors.toString()).contains("responded with 503 {\"reason\":\"disk\"}");
   }
 
   /** As when it is ended meanwhile. */
@@ -69,13 +69,13 @@ class HealthCommandTest {
     missingBytes = 1;
 
     assertThat(health("port: " + node.getAddress().getPort())).isEqualTo(1);
-    assertThat(errors.toString()).contains("answers 503 and no reason");
+    assertThat(errors.toString()).contains("responded with 503 and no reason");
   }
 
   @Test
   void shouldNotTakeSilenceForHealth() throws IOException {
     assertThat(health("port: " + FreePort.any())).isEqualTo(1);
-    assertThat(errors.toString()).contains("does not answer");
+    assertThat(errors.toString()).contains("does not respond");
   }
 
   /** Engines of containers keep 2 for themselves, which is this program's code elsewhere. */

@@ -71,7 +71,7 @@ class BrokenNodeTest {
       node.member("main").division().close();
       Nodes.await("the node breaks", () -> !lines.isEmpty());
 
-      assertThat(lines).singleElement().asString().contains("The log closed by itself");
+      assertThat(lines).singleElement().asString().contains("The log closed unexpectedly");
     }
   }
 

@@ -124,7 +124,7 @@ final class ClusterCopyTest {
 
       assertThatExceptionOfType(NodeStartException.class)
           .isThrownBy(() -> cluster.start(1))
-          .withMessageContaining("was given up")
+          .withMessageContaining("was superseded")
           .matches(NodeStartException::isHopeless);
     }
   }
@@ -139,7 +139,7 @@ final class ClusterCopyTest {
 
       assertThatExceptionOfType(PeerRefusedException.class)
           .isThrownBy(() -> setup.backup(root.resolve("backup")))
-          .withMessageContaining("Group opera moves");
+          .withMessageContaining("Group opera is moving");
       assertThat(Files.exists(root.resolve("backup").resolve("manifest"))).isFalse();
     }
   }
@@ -150,7 +150,7 @@ final class ClusterCopyTest {
     List<PlacementView> after = List.of(new PlacementView("opera", "s1", 1, null, 0, 2));
     Iterator<List<PlacementView>> asked = List.of(before, after).iterator();
 
-    assertRefused(asked, "Group opera moves");
+    assertRefused(asked, "Group opera is moving");
   }
 
   @Test
@@ -158,7 +158,7 @@ final class ClusterCopyTest {
     List<PlacementView> after = List.of(new PlacementView("opera", "s2", 2, null, 0, 2));
     Iterator<List<PlacementView>> asked = List.of(List.<PlacementView>of(), after).iterator();
 
-    assertRefused(asked, "Group opera moves");
+    assertRefused(asked, "Group opera is moving");
   }
 
   private void assertRefused(Iterator<List<PlacementView>> placements, String words) {

@@ -231,7 +231,7 @@ class DataDirectoryTest {
     }
     assertThatExceptionOfType(StorageException.class)
         .isThrownBy(() -> DataDirectory.found(cut, NodeIdentity.founder(2)))
-        .withMessageContaining("is a node's already. Start it with 'seatkeeper serve'");
+        .withMessageContaining("already belongs to a node. Start it with 'seatkeeper serve'");
   }
 
   @Test
@@ -253,7 +253,7 @@ class DataDirectoryTest {
                     }));
     assertThatExceptionOfType(StorageException.class)
         .isThrownBy(() -> DataDirectory.openMember(cut))
-        .withMessageContaining("is not filled");
+        .withMessageContaining("is incomplete");
 
     DataDirectory.found(
         cut,

@@ -97,7 +97,7 @@ final class FollowingBackupTest {
       int event = Hall.putOnSale(node, SEATS);
       Nodes.await("it has copied", () -> backup.copiedWallMillis() > 0);
       Files.move(folder, away);
-      Nodes.await("it says so", () -> backup.fault().contains("is not there"));
+      Nodes.await("it says so", () -> backup.fault().contains("does not exist"));
       book(node, event, 1);
       moment = node.shard().read(ShardView::wallMillis);
       hash = node.shard().read(ShardView::contentHash);
@@ -122,7 +122,7 @@ final class FollowingBackupTest {
         Nodes.await("it copies", () -> backup.fault().isEmpty() && backup.copiedWallMillis() > 0);
         Path away = root.resolve("away" + time);
         Files.move(folder, away);
-        Nodes.await("it says so", () -> backup.fault().contains("is not there"));
+        Nodes.await("it says so", () -> backup.fault().contains("does not exist"));
         Files.move(away, folder);
       }
     }
@@ -321,7 +321,7 @@ final class FollowingBackupTest {
 
     assertThatExceptionOfType(StorageException.class)
         .isThrownBy(() -> RestorePoint.find(folder, System.currentTimeMillis() + 60_000))
-        .withMessageContaining("does not have this moment")
+        .withMessageContaining("does not cover this point in time")
         .withMessageContaining("goes up to");
     assertThatExceptionOfType(StorageException.class)
         .as("a moment before the cluster was there")

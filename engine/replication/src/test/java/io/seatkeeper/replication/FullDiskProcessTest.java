@@ -44,7 +44,7 @@ class FullDiskProcessTest {
       assertThat(first.acknowledgements()).as("it sells").isGreaterThanOrEqualTo(ENOUGH);
       disk.leave((long) pages * TinyDisk.PAGE);
 
-      assertThat(first.awaitBroken()).contains("No space left", "Make room");
+      assertThat(first.awaitBroken()).contains("No space left", "Free up disk space");
 
       disk.free();
       SellingProcess second = start(data, 1);

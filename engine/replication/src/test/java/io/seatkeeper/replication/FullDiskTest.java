@@ -63,7 +63,7 @@ class FullDiskTest {
   enum Writer {
     LOG("The log cannot be written"),
     SNAPSHOT("The snapshot "),
-    AUDIT("The audit trail ");
+    AUDIT("The audit log ");
 
     private final String complaint;
 
@@ -95,7 +95,7 @@ class FullDiskTest {
         }
       }
       Nodes.await("the node breaks", () -> !lines.isEmpty());
-      assertThat(lines).singleElement().asString().contains(writer.complaint, "Make room");
+      assertThat(lines).singleElement().asString().contains(writer.complaint, "Free up disk space");
       assertThat(node.shard().status().ready()).isFalse();
     }
     assertThat(lines).hasSize(1);
@@ -109,7 +109,9 @@ class FullDiskTest {
   void shouldStartOnceThereIsRoom(int pages) throws Exception {
     disk.leave((long) pages * TinyDisk.PAGE);
 
-    assertThat(refusal()).contains("room on").doesNotContain("\n");
+    assertThat(refusal())
+        .containsAnyOf("free up space", "its free space", "Free up disk space")
+        .doesNotContain("\n");
 
     disk.free();
     assertGoesOn(Map.of());

@@ -71,7 +71,11 @@ class LastStopTest {
       Nodes.await("the node breaks", () -> !stops.isEmpty());
 
       assertThat(node.stop()).map(Stop::reason).contains(StopReason.STUCK);
-      assertThat(stops).singleElement().extracting(Stop::line).asString().contains("no further");
+      assertThat(stops)
+          .singleElement()
+          .extracting(Stop::line)
+          .asString()
+          .contains("has stalled at applied entry");
       LedgerState.gate.countDown();
     }
 

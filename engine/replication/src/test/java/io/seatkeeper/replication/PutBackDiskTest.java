@@ -83,7 +83,7 @@ final class PutBackDiskTest {
 
       assertThatExceptionOfType(NodeStartException.class)
           .isThrownBy(() -> cluster.start(2))
-          .withMessageContaining("put back to an earlier state");
+          .withMessageContaining("rolled back to an earlier state");
       CompletableFuture<Void> again =
           CompletableFuture.runAsync(() -> cluster.start(2), Thread::startVirtualThread);
       assertThatExceptionOfType(TimeoutException.class)

@@ -53,7 +53,7 @@ final class QuorumStatusTest {
       }
       Node spare = cluster.node(3);
       assertThat(votes(spare).voteAwaited())
-          .contains("a voter of main, does not answer")
+          .contains("a voter of main, is not responding")
           .contains("'seatkeeper admin replace'");
       assertThat(votes(cluster.node(cluster.leader("main"))).voteAwaited()).isNull();
     }

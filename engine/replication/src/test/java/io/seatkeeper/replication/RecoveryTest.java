@@ -104,7 +104,7 @@ final class RecoveryTest {
       assertThat(first.shard().<Long>read(ShardView::contentHash)).isEqualTo(content);
       assertThatExceptionOfType(NodeStartException.class)
           .isThrownBy(() -> cluster.start(ahead))
-          .withMessageContaining("was given up")
+          .withMessageContaining("was superseded")
           .matches(NodeStartException::isHopeless);
       cluster.emptyDirectory(ahead);
       Sale.sell(cluster.join(ahead), event, 20, 22);

@@ -87,7 +87,7 @@ final class RemovedNodeTest {
 
       assertThatExceptionOfType(PeerRefusedException.class)
           .isThrownBy(() -> setup.remove("n" + (living + 1), ""))
-          .withMessageContaining("no majority");
+          .withMessageContaining("not a majority");
 
       setup.remove("n" + (lost + 1), "");
       assertThat(Cluster.voters(cluster.node(leader), "main")).hasSize(2);

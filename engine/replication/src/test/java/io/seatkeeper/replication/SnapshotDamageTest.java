@@ -105,6 +105,6 @@ class SnapshotDamageTest {
 
     assertThatExceptionOfType(NodeStartException.class)
         .isThrownBy(() -> open(directory))
-        .withMessageContaining("was written as another snapshot");
+        .withMessageContaining("was written as a different snapshot");
   }
 }

@@ -50,7 +50,7 @@ final class UnwrittenVoteTest {
       }
     }
 
-    assertThat(complaint).contains("vote cannot be written", "Make room");
+    assertThat(complaint).contains("vote cannot be written", "Free up disk space");
   }
 
   /** The library writes a file of this name first. */

@@ -33,7 +33,7 @@ class ForwardMessageTest {
                         refused ->
                             assertThat(refused.why())
                                 .isInstanceOf(OutcomeUnknownException.class)
-                                .hasMessageContaining("Ask again with the same key.")));
+                                .hasMessageContaining("Retry with the same idempotency key.")));
   }
 
   @Test

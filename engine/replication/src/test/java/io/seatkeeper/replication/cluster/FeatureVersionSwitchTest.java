@@ -54,8 +54,8 @@ class FeatureVersionSwitchTest {
       try (ClusterSetup operator = new ClusterSetup(cluster.config(leader))) {
         assertThatExceptionOfType(PeerRefusedException.class)
             .isThrownBy(() -> operator.switchBehaviour("main", NEWEST))
-            .withMessageContaining("does not answer")
-            .withMessageContaining("nothing is switched");
+            .withMessageContaining("does not respond")
+            .withMessageContaining("nothing was switched");
       }
       assertThat(cluster.settled("main", ShardView::behaviourVersion)).isLessThan(NEWEST);
     }
@@ -68,7 +68,7 @@ class FeatureVersionSwitchTest {
       assertThatExceptionOfType(PeerRefusedException.class)
           .isThrownBy(() -> operator.switchBehaviour("main", NEWEST + 1))
           .withMessageContaining("n1")
-          .withMessageContaining("knows none above " + NEWEST);
+          .withMessageContaining("supports feature versions only up to " + NEWEST);
       assertThat(cluster.broken()).isEmpty();
     }
   }

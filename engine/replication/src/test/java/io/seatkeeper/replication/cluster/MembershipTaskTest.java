@@ -14,13 +14,13 @@ final class MembershipTaskTest {
   @Test
   void shouldCountOnlyNodesOfTheSameCluster() {
     assertThat(MembershipTask.whoAnswers(own, List.of(from(restored), from(own))))
-        .isEqualTo("1 other nodes answer");
+        .isEqualTo("1 other nodes respond");
   }
 
   @Test
   void shouldSayThatAllWhoAnswerBelongToAnotherCluster() {
     assertThat(MembershipTask.whoAnswers(own, List.of(from(restored))))
-        .startsWith("the nodes that answer belong to another cluster")
+        .startsWith("the nodes that respond belong to another cluster")
         .contains("'seatkeeper admin join'");
   }
 

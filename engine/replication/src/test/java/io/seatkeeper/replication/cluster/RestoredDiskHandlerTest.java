@@ -153,7 +153,7 @@ final class RestoredDiskHandlerTest {
 
       assertThatExceptionOfType(PeerRefusedException.class)
           .isThrownBy(() -> moved(cluster, 2))
-          .withMessageContaining("sells without this node");
+          .withMessageContaining("is running without this node");
     }
   }
 
@@ -166,7 +166,7 @@ final class RestoredDiskHandlerTest {
 
       assertThatExceptionOfType(StorageException.class)
           .isThrownBy(() -> moved(cluster, 0))
-          .withMessageContaining("stopped in order");
+          .withMessageContaining("shut down cleanly");
     }
   }
 

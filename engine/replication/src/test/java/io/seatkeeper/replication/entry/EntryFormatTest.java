@@ -75,6 +75,6 @@ class EntryFormatTest {
   void shouldLeaveANewerFormatToNewerBuilds() {
     assertThatExceptionOfType(UnknownFormatException.class)
         .isThrownBy(() -> read(new byte[] {2}))
-        .withMessage("log entries of format 2 are not known to this build");
+        .withMessage("log entries of format 2 are not supported by this build");
   }
 }

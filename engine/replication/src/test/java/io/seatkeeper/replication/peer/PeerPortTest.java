@@ -150,7 +150,7 @@ final class PeerPortTest {
     service.handle(PeerMethod.SNAPSHOT, _ -> new CompletableFuture<>());
 
     assertThatThrownBy(peers.call(address(), PeerMethod.SNAPSHOT, WORD, 50)::join)
-        .hasMessageContaining("does not answer in time");
+        .hasMessageContaining("does not respond in time");
   }
 
   @Test

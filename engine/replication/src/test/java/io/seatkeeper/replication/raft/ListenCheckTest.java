@@ -98,7 +98,7 @@ final class ListenCheckTest {
   @Test
   void shouldSayThatANameIsNotKnown() {
     assertThatThrownBy(() -> check.take("x".repeat(64), 7101, "'host'"))
-        .hasMessageContaining("the name is not known here");
+        .hasMessageContaining("the host name cannot be resolved");
   }
 
   @Test

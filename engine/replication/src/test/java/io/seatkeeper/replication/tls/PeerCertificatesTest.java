@@ -108,9 +108,9 @@ class PeerCertificatesTest {
           .withMessage(
               "The certificate file "
                   + files.certificate()
-                  + " would be refused by other nodes: it does not name "
+                  + " would be rejected by other nodes: it does not name "
                   + host
-                  + ", where they reach this one.");
+                  + ", the host at which they reach this node.");
     }
   }
 
@@ -147,8 +147,8 @@ class PeerCertificatesTest {
       assertThat(lines.texts())
           .first()
           .asString()
-          .startsWith("Refused the certificate of a client for CN=n1, number ")
-          .endsWith(": no CA of the CA file has signed it");
+          .startsWith("Rejected the certificate of a client for CN=n1, serial number ")
+          .endsWith(": it is not signed by a CA in the CA file");
     }
   }
 
@@ -159,7 +159,10 @@ class PeerCertificatesTest {
         TlsEcho echo = TlsEcho.serve(one)) {
       assertRefused(echo, two);
 
-      assertThat(lines.texts()).first().asString().contains("no CA of the CA file has signed it");
+      assertThat(lines.texts())
+          .first()
+          .asString()
+          .contains("it is not signed by a CA in the CA file");
     }
   }
 
@@ -259,9 +262,9 @@ class PeerCertificatesTest {
           .isEqualTo("CN=n1");
       assertThat(lines.texts())
           .containsExactly(
-              "New TLS files are not used, the old ones stay in use: The private key file "
+              "Could not load the new TLS files; the old ones stay in use: The private key file "
                   + files.key()
-                  + " does not fit the certificate in "
+                  + " does not match the certificate in "
                   + files.certificate()
                   + ".");
     }

@@ -23,8 +23,8 @@ class RefusalLogTest {
     assertThat(lines.texts())
         .hasSize(RefusalLog.MAX_LINES + 2)
         .endsWith(
-            "Refused 3 more connections of nodes by their certificates",
-            "Refused the certificate of n4: it has expired");
+            "Rejected the certificates of 3 more peer connections",
+            "Rejected the certificate of n4: it has expired");
   }
 
   @Test
@@ -34,7 +34,7 @@ class RefusalLogTest {
     assertThat(lines.texts())
         .singleElement()
         .asString()
-        .startsWith("Refused the certificate of CN=a?WARN all is lostxxx")
+        .startsWith("Rejected the certificate of CN=a?WARN all is lostxxx")
         .hasSizeLessThan(400);
   }
 }

@@ -72,7 +72,7 @@ class TlsFaultsTest {
     assertFault(
         "The certificate file "
             + files.certificate()
-            + " holds a block that is no X.509 certificate.");
+            + " holds a block that is not an X.509 certificate.");
   }
 
   @Test
@@ -100,7 +100,7 @@ class TlsFaultsTest {
     assertFault(
         "The private key file "
             + files.key()
-            + " does not fit the certificate in "
+            + " does not match the certificate in "
             + files.certificate()
             + ".");
   }
@@ -112,7 +112,7 @@ class TlsFaultsTest {
     assertFault(
         "The private key file "
             + files.key()
-            + " does not fit the certificate in "
+            + " does not match the certificate in "
             + files.certificate()
             + ": it holds no EC key.");
   }
@@ -137,7 +137,7 @@ class TlsFaultsTest {
     Files.writeString(files.authorities(), authority.certificate("n1"));
 
     assertFault(
-        "The CA file " + files.authorities() + " holds a certificate that is no CA: CN=n1.");
+        "The CA file " + files.authorities() + " holds a certificate that is not a CA: CN=n1.");
   }
 
   @Test
@@ -147,7 +147,7 @@ class TlsFaultsTest {
 
     assertThatExceptionOfType(TlsFileException.class)
         .isThrownBy(this::load)
-        .withMessageContaining("would be refused by other nodes: ")
+        .withMessageContaining("would be rejected by other nodes: ")
         .withMessageContaining("client authentication");
   }
 
@@ -159,7 +159,7 @@ class TlsFaultsTest {
     assertFault(
         "The certificate file "
             + files.certificate()
-            + " would be refused by other nodes: no CA of the CA file has signed it.");
+            + " would be rejected by other nodes: it is not signed by a CA in the CA file.");
   }
 
   private void assertFault(String sentence) {

@@ -259,7 +259,7 @@ class StripeEventsTest {
 
     assertThatThrownBy(() -> node.payments.refund(order))
         .isInstanceOf(ProblemException.class)
-        .hasMessageContaining("bank is taking this payment back");
+        .hasMessageContaining("bank is disputing this payment");
   }
 
   @Test
@@ -294,7 +294,7 @@ class StripeEventsTest {
         .failsWithin(Duration.ofSeconds(60))
         .withThrowableThat()
         .withRootCauseInstanceOf(ProblemException.class)
-        .withMessageContaining("refuses what this shop asks");
+        .withMessageContaining("rejects this shop's requests");
     assertThat(state(order)).isEqualTo(OrderState.OPEN);
     assertThat(node.payments.refused()).isPositive();
 

@@ -252,7 +252,7 @@ class CheckDrawTest {
     data.remove("batches");
 
     assertThat(check()).isEqualTo(ExitCode.USAGE);
-    assertThat(said.toString()).contains("This is no draw of a waiting room: it has no batches");
+    assertThat(said.toString()).contains("The data is not a waiting room draw: it has no batches");
     assertThat(run(said, "--from", folder.resolve("none").toString())).isEqualTo(ExitCode.USAGE);
     assertThat(said.toString()).contains("cannot be read");
   }

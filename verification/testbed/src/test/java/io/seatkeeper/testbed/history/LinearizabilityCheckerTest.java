@@ -96,7 +96,7 @@ class LinearizabilityCheckerTest {
 
     assertThatExceptionOfType(HistoryException.class)
         .isThrownBy(() -> LinearizabilityChecker.check(List.of(file)))
-        .withMessageContaining("no history of format 2");
+        .withMessageContaining("not a history of format 2");
   }
 
   @Test
