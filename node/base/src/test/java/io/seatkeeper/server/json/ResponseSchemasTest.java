@@ -87,6 +87,6 @@ class ResponseSchemasTest {
   @Test
   void shouldRefuseTwoRecordsOfOneName() {
     assertThatThrownBy(() -> BodySchemas.in(ResponseSchemasTest.class, Others.class))
-        .hasMessage("two records are called Row");
+        .hasMessage("two records are named Row");
   }
 }

@@ -63,22 +63,22 @@ class DrawingDecoderTest {
       quoteCharacter = '`',
       textBlock =
           """
-          {"a":1 // note | JSON may have no comments
-          {"a":1,} | There is a comma too many
-          {"a":[1,]} | There is a comma too many
+          {"a":1 // note | JSON does not allow comments
+          {"a":1,} | There is an extra comma
+          {"a":[1,]} | There is an extra comma
           {"a":1 "b":2} | A comma is missing
-          {'a':1} | Texts must stand between double quotation marks
+          {'a':1} | Text must be in double quotation marks
           {“a”:1} | Quotation marks must be straight ones (")
-          {a:1} | A field's name must stand between quotation marks
-          {"a":True} | A word stands here without quotation marks
-          {"a":NaN} | A number is missing: NaN and Infinity are none
-          {"a":01} | A number is not written as in 12.5
-          {"a":[1} | A bracket is closed that is not open
+          {a:1} | A field name must be in quotation marks
+          {"a":True} | A word is missing its quotation marks
+          {"a":NaN} | A number is missing: NaN and Infinity are not allowed
+          {"a":01} | A number is not in the form 12.5
+          {"a":[1} | A closing bracket has no opening bracket
           {"a":[1 | It ends too early: a part of the file is missing
           """)
   void shouldSayInPlainWordsWhatIsNoJson(String text, String told) {
     assertThat(Drawings.faults(text.getBytes(UTF_8)).getFirst().message())
-        .matches("The drawing is not JSON at line 1, column \\d+: .*")
+        .matches("The drawing is not valid JSON at line 1, column \\d+: .*")
         .endsWith(": " + told + ". Export it again, or correct it there.");
   }
 }

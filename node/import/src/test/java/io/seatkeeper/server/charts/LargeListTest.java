@@ -52,7 +52,7 @@ class LargeListTest {
               }
             });
 
-    assertThat(refused(formatted).message()).contains("formats far to the right");
+    assertThat(refused(formatted).message()).contains("formatting far to the right");
   }
 
   @Test
@@ -85,7 +85,7 @@ class LargeListTest {
     }
 
     assertThat(refused(numbers.toString().getBytes(UTF_8)).message())
-        .contains("too many different texts");
+        .contains("too many different text values");
   }
 
   @Test
@@ -110,14 +110,14 @@ class LargeListTest {
   void shouldRefuseACellThatNoSpreadsheetHas() {
     String endless = "Row,Seat\nA,1\nA," + "2".repeat(40_000) + "\n";
 
-    assertThat(refused(endless.getBytes(UTF_8)).message()).startsWith("Line 3 has a text of more");
+    assertThat(refused(endless.getBytes(UTF_8)).message()).startsWith("Line 3 has a cell of more");
   }
 
   @Test
   void shouldRefuseWhatIsOneEndlessLine() {
     byte[] drawn = "<path d='M1 1'/>".repeat(1_200_000).getBytes(UTF_8);
 
-    assertThat(refused(drawn).message()).startsWith("Line 1 has a text of more");
+    assertThat(refused(drawn).message()).startsWith("Line 1 has a cell of more");
   }
 
   @Test
@@ -142,7 +142,7 @@ class LargeListTest {
             Refused.class,
             result ->
                 assertThat(result.faults().getFirst().message())
-                    .startsWith("This is neither a text nor a workbook."));
+                    .startsWith("This is neither a text file nor a workbook."));
   }
 
   @Test

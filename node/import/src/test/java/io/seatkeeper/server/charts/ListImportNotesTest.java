@@ -71,8 +71,8 @@ class ListImportNotesTest {
     assertThat(imported.venue().object(2).restrictedView()).isTrue();
     assertThat(imported.notes())
         .containsExactly(
-            "Places for wheelchairs: 1.",
-            "Seats for companions: 1.",
+            "Wheelchair spaces: 1.",
+            "Companion seats: 1.",
             "Seats with a restricted view: 1.");
   }
 
@@ -80,8 +80,8 @@ class ListImportNotesTest {
   void shouldNameLinesThatWereGuessed() {
     assertThat(Lists.imported("Row;Seats\nA;from 1 to 4\nB;left of 3\n").notes())
         .containsExactly(
-            "Seats in words were read: line 2 (from 1 to 4) as 4 seats.",
-            "Each of these was taken for the name of one seat: line 3 (left of 3).");
+            "Seats described in words were read: line 2 (from 1 to 4) as 4 seats.",
+            "Each of these was read as the name of one seat: line 3 (left of 3).");
   }
 
   @ParameterizedTest
@@ -104,7 +104,7 @@ class ListImportNotesTest {
       })
   void shouldFindDatesInText(String date) {
     assertThat(fault(("Row;Seats\nA;" + date + "\nB;1-10\n").getBytes(UTF_8)))
-        .contains("made a date");
+        .contains("into a date");
   }
 
   @Test
@@ -188,6 +188,6 @@ class ListImportNotesTest {
 
     assertThat(imported.prices()).isEqualTo(Map.of("Gold", "€45"));
     assertThat(imported.notes())
-        .contains("These categories have several prices in the list, and get only one: Rest.");
+        .contains("These categories have several prices in the list, but only one was used: Rest.");
   }
 }

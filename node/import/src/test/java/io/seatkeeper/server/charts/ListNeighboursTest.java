@@ -96,7 +96,8 @@ class ListNeighboursTest {
   void shouldSayWhereItHasMadeGaps() {
     assertThat(Lists.imported(row("11 12 14")).notes())
         .containsExactly(
-            "Missing numbers became gaps, at which neighbours end, in row A: 11 12 | 14.");
+            "Missing numbers became gaps, across which seats are not adjacent, in row A:"
+                + " 11 12 | 14.");
   }
 
   @Test

@@ -238,7 +238,7 @@ class ListsOfPeopleTest {
             "a formula that has failed",
             "Row;Seat;Category\nA;1;Gold\nA;2;#NV\n",
             UTF_8,
-            "! category of this line is a formula"),
+            "! category in this line is a formula"),
         arguments(
             "seats that are there twice",
             "Row;Seat\nA;1-3\nA;3-4\n",

@@ -55,7 +55,7 @@ class PlanInCellsTest {
     Imported imported = Lists.imported(PLAN + "C,,1,2,Pillar,3,4\nAs of March\n");
 
     assertThat(imported.notes())
-        .contains("These texts of the plan were not read: Pillar (line 5), As of March.");
+        .contains("This text in the plan was not read: Pillar (line 5), As of March.");
   }
 
   @Test

@@ -201,7 +201,7 @@ class SeatListTest {
             });
 
     assertThat(((Refused) read(list)).faults().getFirst().message())
-        .contains("made a date of this line's seat");
+        .contains("turned this line's seat into a date");
   }
 
   @Test

@@ -129,7 +129,7 @@ class SeatkeeperDrawingTest {
     assertThat(imported.venue().hasRestrictedViewsOrPolygons()).isFalse();
     assertThat(imported.notes())
         .satisfiesExactly(
-            note -> assertThat(note).startsWith("Buyers are not told of restricted views"),
+            note -> assertThat(note).startsWith("Restricted views are not shown to buyers"),
             note -> assertThat(note).startsWith("Shapes became rectangles"));
   }
 

@@ -306,7 +306,7 @@ class SeatsioDrawingTest {
     assertThat(imported.notes())
         .singleElement()
         .asString()
-        .startsWith("Companions' seats became ordinary seats");
+        .startsWith("Companion seats became ordinary seats");
   }
 
   @Test
@@ -366,8 +366,8 @@ class SeatsioDrawingTest {
     assertThat(
             Drawings.imported(seatsio("'rows':[" + row("A", marked) + "],'icons':[{},{}]")).notes())
         .containsExactly(
-            "Buyers do not see these marks of places: plusSize (1).",
-            "These things of the drawing were left out: icons (2).");
+            "Buyers do not see these seat markings: plusSize (1).",
+            "These elements of the drawing were left out: icons (2).");
   }
 
   @Test

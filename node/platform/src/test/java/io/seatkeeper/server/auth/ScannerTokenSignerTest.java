@@ -48,15 +48,16 @@ class ScannerTokenSignerTest {
 
   @Test
   void shouldEnd() {
-    assertThatThrownBy(() -> PASSES.verify(token, token.until())).hasMessageContaining("has ended");
+    assertThatThrownBy(() -> PASSES.verify(token, token.until()))
+        .hasMessageContaining("is no longer valid");
   }
 
   @Test
   void shouldOpenNothingOfAnotherWorkspace() {
     assertThatThrownBy(() -> passes("main", "another").verify(token, NOW))
-        .hasMessageContaining("not made here");
+        .hasMessageContaining("not issued here");
     assertThatThrownBy(() -> passes("other", "a secret").verify(token, NOW))
-        .hasMessageContaining("not made here");
+        .hasMessageContaining("not issued here");
   }
 
   @Test
@@ -67,7 +68,7 @@ class ScannerTokenSignerTest {
 
       assertThatThrownBy(() -> PASSES.verify(ScannerTokenSigner.claimed(altered), NOW))
           .as(altered)
-          .hasMessageContaining("not made here");
+          .hasMessageContaining("not issued here");
     }
   }
 
@@ -75,7 +76,7 @@ class ScannerTokenSignerTest {
   void shouldRefuseWhatIsNoPass() {
     for (String text : List.of("", "x", "====", "AAAA", "A".repeat(3000))) {
       assertThatThrownBy(() -> ScannerTokenSigner.claimed(text))
-          .hasMessageContaining("not made here");
+          .hasMessageContaining("not issued here");
     }
   }
 }

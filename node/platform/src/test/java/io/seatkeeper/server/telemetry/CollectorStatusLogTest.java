@@ -53,8 +53,8 @@ class CollectorStatusLogTest {
       collector.answer = REFUSED;
       collectorStatusLog.export(List.of());
 
-      assertThat(log.lines("Traces do not reach http://c:4318/v1/traces")).hasSize(2);
-      assertThat(log.lines("Traces reach http://c:4318/v1/traces again")).hasSize(1);
+      assertThat(log.lines("Cannot export traces to http://c:4318/v1/traces")).hasSize(2);
+      assertThat(log.lines("Exporting traces to http://c:4318/v1/traces again")).hasSize(1);
       assertThat(log.text()).contains("ConnectException: refused");
     }
   }

@@ -96,7 +96,7 @@ class ConfigurationTest {
 
     assertThatExceptionOfType(CommandException.class)
         .isThrownBy(() -> Configuration.read(file))
-        .withMessageContaining("take one of them out");
+        .withMessageContaining("remove one of the conflicting settings");
   }
 
   @Test
@@ -114,7 +114,7 @@ class ConfigurationTest {
 
     assertThatExceptionOfType(CommandException.class)
         .isThrownBy(() -> Configuration.read(file))
-        .withMessageContaining(": 'http.tls.key' is missing: name a PEM file");
+        .withMessageContaining(": 'http.tls.key' is missing: specify a PEM file");
   }
 
   @Test

@@ -86,6 +86,6 @@ class LocalNodeTest {
     assertThat(LocalNode.plan(folder, 2, 9000)).isEqualTo(nodes);
     assertThatExceptionOfType(CommandException.class)
         .isThrownBy(() -> LocalNode.plan(folder, 3, 9000))
-        .withMessageContaining("Say --nodes 2");
+        .withMessageContaining("Pass --nodes 2");
   }
 }

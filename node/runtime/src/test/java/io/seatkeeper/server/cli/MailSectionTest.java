@@ -82,15 +82,16 @@ class MailSectionTest {
         "from: a@example.org, pages: 'https://t.example' | 'mail.host' is missing",
         "host: m, pages: 'https://t.example' | 'mail.from' is missing",
         "host: m, from: a@example.org | 'mail.pages' is missing",
-        "host: m, from: a, pages: 'https://t.example' | 'mail.from' must be one mail address",
-        "host: m, from: a@example.org, pages: t.example | 'mail.pages' is no such address",
-        "host: m, from: a@example.org, pages: 'https://t.example/x?y' | is no such address",
-        "host: m, from: a@example.org, user: a, pages: 'https://t.example' | set both or none",
+        "host: m, from: a, pages: 'https://t.example' | 'mail.from' must be a single email"
+            + " address",
+        "host: m, from: a@example.org, pages: t.example | 'mail.pages' is not a valid URL",
+        "host: m, from: a@example.org, pages: 'https://t.example/x?y' | is not a valid URL",
+        "host: m, from: a@example.org, user: a, pages: 'https://t.example' | set both or neither",
         "host: m, from: a@example.org, from-name: 'A <b@c>', pages: 'https://t.example' | one line",
         "host: m, from: a@example.org, user: a, password-file: /none/there, pages:"
             + " 'https://t.example' | cannot be read",
         "host: m, from: a@example.org, user: a, password-file: /a, token-file: /b, pages:"
-            + " 'https://t.example' | set one of them",
+            + " 'https://t.example' | set only one",
       })
   void shouldSayWhatIsWrong(String settings, String words) throws IOException {
     Path file = Files.writeString(folder.resolve("n1.yaml"), "mail: {" + settings + "}\n");

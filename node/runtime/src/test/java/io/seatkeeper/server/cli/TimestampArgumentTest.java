@@ -32,11 +32,11 @@ class TimestampArgumentTest {
   @ParameterizedTest
   @CsvSource({
     "yesterday, write it as",
-    "2026-13-01 10:00, is no moment",
-    "2026-12-18 25:00, is no moment",
-    "2026-12-18 20:15 Paris, is no moment",
-    "2026-03-29 02:30, put forward",
-    "2026-10-25 02:30, came twice; write +02:00 or +01:00 behind it",
+    "2026-13-01 10:00, is not a valid time",
+    "2026-12-18 25:00, is not a valid time",
+    "2026-12-18 20:15 Paris, is not a valid time",
+    "2026-03-29 02:30, went forward",
+    "2026-10-25 02:30, occurred twice; add +02:00 or +01:00 after it",
   })
   void shouldRefuseWhatIsNoMomentOrTwo(String text, String why) {
     assertThatExceptionOfType(CommandException.class)

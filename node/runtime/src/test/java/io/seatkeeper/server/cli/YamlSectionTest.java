@@ -76,7 +76,7 @@ class YamlSectionTest {
 
     assertThatExceptionOfType(CommandException.class)
         .isThrownBy(() -> root.path("data", null))
-        .withMessageContaining("line 2: 'data' is no path");
+        .withMessageContaining("line 2: 'data' is not a valid path");
   }
 
   @ParameterizedTest
@@ -88,9 +88,10 @@ class YamlSectionTest {
         "port: 70000|line 1: 'port' must be a whole number from 0 to 65535",
         "port: 8.5|line 1: 'port' must be a whole number from 0 to 65535",
         "port: [1]|line 1: 'port' must be a single value",
-        "host: 5|line 1: 'host' must be a text",
+        "host: 5|line 1: 'host' must be a string",
         "mode: both|line 1: 'mode' must be one of: test, live",
-        "port: 1~prot: 2|line 2: there is no setting 'prot'. Known here: host, log, mode, port",
+        "port: 1~prot: 2|line 2: there is no setting 'prot'. Valid settings here: host, log, mode,"
+            + " port",
         "log:~  batch: 1~  bitch: 2|line 3: there is no setting 'log.bitch'",
         "log: 5|line 1: 'log' must hold 'key: value' lines",
         "port: 1~port: 2|line 2: 'port' is set twice",

@@ -152,7 +152,7 @@ class RequestIdTest {
                 .limit(200)
                 .toList()
                 .forEach(CompletableFuture::join);
-            return !log.lines("more requests that failed or were slow are not told of").isEmpty();
+            return !log.lines("more failed or slow requests were not logged").isEmpty();
           });
 
       assertThat(linesOf(log, "r-storm", "holds failed: 503")).hasSizeGreaterThanOrEqualTo(100);

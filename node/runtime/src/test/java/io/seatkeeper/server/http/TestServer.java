@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
 /** A real node on a free port, with a client that speaks to it over loopback. */
 public final class TestServer implements AutoCloseable {
   private static final AtomicLong KEYS = new AtomicLong();
-  private static final String CROWDED = "More people come than this node lets in.";
+  private static final String CROWDED = "More buyers are arriving than this node admits.";
   private static final long PATIENCE_NANOS = Duration.ofSeconds(60).toNanos();
   private static final long PAUSE_NANOS = Duration.ofMillis(100).toNanos();
 

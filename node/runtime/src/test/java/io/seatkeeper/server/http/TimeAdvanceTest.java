@@ -61,7 +61,7 @@ class TimeAdvanceTest {
 
       server.advance(Duration.ofHours(25));
       Until.holds("the reminder arrives", () -> post.letters().size() == 2);
-      assertThat(post.letters().getLast().subject()).startsWith("Soon");
+      assertThat(post.letters().getLast().subject()).startsWith("Reminder");
       assertThat(server.get(shop.path("/sale")).json("state")).isEqualTo("on-sale");
 
       server.advance(Duration.ofDays(1));

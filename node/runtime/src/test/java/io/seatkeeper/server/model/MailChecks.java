@@ -12,15 +12,16 @@ import java.util.regex.Pattern;
 
 /** Every affected buyer was told, with the right amount. */
 final class MailChecks {
-  private static final Pattern COMES_BACK = Pattern.compile("You get €([\\d,.]+) back");
-  private static final Pattern CAME_BACK = Pattern.compile("€([\\d,.]+) was refunded earlier");
+  private static final Pattern COMES_BACK = Pattern.compile("We’ll refund €([\\d,.]+)\\. ");
+  private static final Pattern CAME_BACK =
+      Pattern.compile("€([\\d,.]+) has already been refunded");
 
   private MailChecks() {}
 
   /** A mail as its buyer reads it. */
   record Mail(String subject, String text) {
     boolean isCancellation() {
-      return subject.matches("(Order cancelled|Called off|Reservation expired).*");
+      return subject.matches("(Order cancelled|Event cancelled|Reservation expired).*");
     }
   }
 

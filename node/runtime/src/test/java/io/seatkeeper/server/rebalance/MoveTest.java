@@ -154,8 +154,8 @@ class MoveTest {
     try (ClusterSetup operator = node.operator()) {
       assertThatThrownBy(() -> operator.backup(backup))
           .isInstanceOf(PeerRefusedException.class)
-          .hasMessageContaining("Group copied moves")
-          .hasMessageContaining("try again when it is there");
+          .hasMessageContaining("Group copied is moving")
+          .hasMessageContaining("try again when the move is complete");
 
       node.goOn();
       moving.join();
@@ -176,7 +176,7 @@ class MoveTest {
 
       assertThatThrownBy(() -> node.move("circus", away))
           .isInstanceOf(PeerRefusedException.class)
-          .hasMessageContaining("stays where it is");
+          .hasMessageContaining("was not moved");
 
       node.remember(away, ENOUGH);
       assertThat(node.placement("circus").shard()).isEqualTo(home);

@@ -150,7 +150,8 @@ class TracesTest {
         TestServer node = TestServer.start(traced(directory, "alone", nobody, 1))) {
       node.createEvent("show");
 
-      Until.holds("the log says it", () -> !log.lines("Traces do not reach " + nobody).isEmpty());
+      Until.holds(
+          "the log says it", () -> !log.lines("Cannot export traces to " + nobody).isEmpty());
 
       assertThat(hold(node, node.token(), "Stalls-A-1", Map.of()).status()).isEqualTo(201);
       assertThat(log.lines(""))

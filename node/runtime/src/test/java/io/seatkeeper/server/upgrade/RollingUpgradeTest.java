@@ -150,7 +150,7 @@ class RollingUpgradeTest {
 
     assertThat(report.result()).as("%s", said).isEqualTo(Result.REFUSED);
     assertThat(report.reason())
-        .contains("the command ended with 1", "It was not stopped and runs on");
+        .contains("the command ended with 1", "It was not stopped and is still running");
     assertThat(stage.done).containsExactly("drain n2", "undrain n2");
   }
 

@@ -134,7 +134,7 @@ class AlertmanagerTest {
     Alerts alerts = alertmanager.alerts();
 
     assertThat(alerts.reachable()).isFalse();
-    assertThat(alerts.failure()).isEqualTo("Its answer is not that of Alertmanager's API v2.");
+    assertThat(alerts.failure()).isEqualTo("Its response does not match Alertmanager's API v2.");
     assertThat(alerts.ageMillis()).isNull();
   }
 
@@ -145,14 +145,14 @@ class AlertmanagerTest {
     Alerts alerts = alertmanager.alerts();
 
     assertThat(alerts.reachable()).isFalse();
-    assertThat(alerts.failure()).startsWith("It does not answer: ");
+    assertThat(alerts.failure()).startsWith("It did not respond: ");
   }
 
   @Test
   void shouldSayWhatItAnswersInsteadOfAlerts() {
     status = 503;
 
-    assertThat(alertmanager.alerts().failure()).isEqualTo("It answers with status 503.");
+    assertThat(alertmanager.alerts().failure()).isEqualTo("It responded with status 503.");
   }
 
   @Test
@@ -170,7 +170,7 @@ class AlertmanagerTest {
           return !last[0].reachable();
         });
 
-    assertThat(last[0].failure()).startsWith("It does not answer: ");
+    assertThat(last[0].failure()).startsWith("It did not respond: ");
     assertThat(last[0].alerts()).extracting(Alert::name).containsExactly("NoLeader");
     assertThat(last[0].ageMillis()).isGreaterThan(2_000);
   }

@@ -119,7 +119,7 @@ class ClusterHealthChecksTest {
   void shouldFindAShardWithoutALeader() {
     nodes.set(0, known(nodes.getFirst().node(), copy("candidate", 5_000, "a")));
 
-    assertFound("no-leader", "critical", "s1", "Nobody leads s1");
+    assertFound("no-leader", "critical", "s1", "There is no leader for s1");
   }
 
   @Test
@@ -133,7 +133,11 @@ class ClusterHealthChecksTest {
   void shouldFindAShardThatTheNextLossStops() {
     votes = List.of(votes("n1", "n2"));
 
-    assertFound("no-loss-left", "critical", "n3", "The next loss stops s1: n3 has a vote there");
+    assertFound(
+        "no-loss-left",
+        "critical",
+        "n3",
+        "One more node failure will stop s1: voter n3 is not responding");
   }
 
   @Test
@@ -148,21 +152,21 @@ class ClusterHealthChecksTest {
   void shouldFindACopyThatLacksMuch() {
     nodes.set(2, known(nodes.getLast().node(), copy("follower", 3_999, "b")));
 
-    assertFound("replica-lags", "warning", "n3", "n3 lacks 1,001 entries of s1");
+    assertFound("replica-lags", "warning", "n3", "n3 is 1,001 entries behind on s1");
   }
 
   @Test
   void shouldFindCopiesThatDifferAtTheSameEntry() {
     nodes.set(1, known(nodes.get(1).node(), copy("follower", 5_000, "c")));
 
-    assertFound("state-differs", "critical", "s1", "n1 and n2 have different states of s1");
+    assertFound("state-differs", "critical", "s1", "n1 and n2 have diverging states of s1");
   }
 
   @Test
   void shouldFindAMemberThatIsNotHeard() {
     nodes.set(2, known(node("n3", false, false, ROOM), copy("follower", 4_990, "b")));
 
-    assertFound("member-silent", "warning", "n3", "not been heard for 42 s");
+    assertFound("member-silent", "warning", "n3", "not responded for 42 s");
   }
 
   @Test

@@ -25,7 +25,7 @@ class ReadinessTest {
     Readiness readiness = Readiness.of(List.of(LEADERLESS), List.of());
 
     assertThat(readiness.serving()).isFalse();
-    assertThat(readiness.reason()).isEqualTo("The node reaches no leader of any shard.");
+    assertThat(readiness.reason()).isEqualTo("The node cannot reach the leader of any shard.");
   }
 
   @Test

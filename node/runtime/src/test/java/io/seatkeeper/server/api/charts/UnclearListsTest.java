@@ -64,7 +64,7 @@ class UnclearListsTest {
     Response taken = send("/v1/charts/rang", RANG, "rang-2");
 
     assertThat(taken.status()).isEqualTo(201);
-    assertThat(taken.body()).contains("column 1 (Rang)", "It was taken for the row.");
+    assertThat(taken.body()).contains("column 1 (Rang)", "It was read as the row.");
   }
 
   @Test

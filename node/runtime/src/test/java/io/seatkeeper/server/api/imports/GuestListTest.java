@@ -96,7 +96,7 @@ class GuestListTest {
     Response brought = bring("", "[{\"name\":\"A guest\",\"seat\":\"Stalls-A-1\"}]");
 
     assertThat(brought.status()).isEqualTo(422);
-    assertThat(brought.body()).contains("JSON, and no table");
+    assertThat(brought.body()).contains("JSON, not a table");
   }
 
   @Test
@@ -165,7 +165,7 @@ class GuestListTest {
 
     assertThat(again.body()).startsWith("{\"orders\":1,\"people\":1,\"known\":2");
     assertThat(again.list("notes"))
-        .containsExactly("These orders were cancelled here, and are not booked again: line 4.");
+        .containsExactly("These orders were cancelled here and are not booked again: line 4.");
     assertThat(shop.status("Stalls-B-5")).isEqualTo("free");
   }
 
@@ -178,7 +178,8 @@ class GuestListTest {
     assertThat(again.number("orders")).isZero();
     assertThat(again.list("notes"))
         .containsExactly(
-            "These orders are here for another number of people, and stay as they are: line 2.");
+            "These orders already exist with a different number of people and were not changed:"
+                + " line 2.");
   }
 
   @Test
@@ -221,14 +222,14 @@ class GuestListTest {
       delimiter = ';',
       textBlock =
           """
-          Other,,Stalls-Z-1, ; The hall has no such place
-          Other,,Stalls-A-1, ; Line 2 has this place, too
-          Other,,Stalls-B-1, ; Somebody is choosing this place
-          Other,,, ; This line names no place
-          Other,,Stalls-A-2,2 ; This line is for 2 people, and has seats for 1
+          Other,,Stalls-Z-1, ; This matches no seat in the venue
+          Other,,Stalls-A-1, ; Line 2 has the same seat
+          Other,,Stalls-B-1, ; Someone is holding this place
+          Other,,, ; This row has no seat
+          Other,,Stalls-A-2,2 ; This row is for 2 people but has seats for 1
           Other,,Floor,11 ; This area has room for 10 more
-          Other,nobody,Stalls-A-2, ; Write one mail address
-          Other,,01-Feb, ; The spreadsheet has made a date
+          Other,nobody,Stalls-A-2, ; Enter a single email address
+          Other,,01-Feb, ; The spreadsheet has turned this line's seat into a date
           """)
   void shouldBookNothingOfAListWithAFault(String line, String fault) {
     shop.holding("Stalls-B-1");
@@ -250,10 +251,10 @@ class GuestListTest {
 
     assertThat(brought.list("notes"))
         .containsExactly(
-            "Left out, because they were cancelled: line 3.",
-            "Booked like all others, though their status does not say paid: line 4 (pending).",
-            "The event does not have these ticket types there, so the first that it has was taken:"
-                + " Senior.",
+            "Skipped because they were cancelled: line 3.",
+            "Booked although their status is not paid: line 4 (pending).",
+            "The event does not offer these ticket types for those seats, so the first one offered"
+                + " was used: Senior.",
             "These columns were not read: Barcode.");
     assertThat(TestShop.line(server.get(pathOf("Stalls-A-1"))))
         .containsEntry("ticketType", "child");

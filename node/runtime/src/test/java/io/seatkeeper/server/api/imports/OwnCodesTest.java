@@ -149,15 +149,15 @@ class OwnCodesTest {
       delimiter = ';',
       textBlock =
           """
-          Code,Until|M-1001,1/2/2031 ; line 2: 1/2/2031 can have the day or the month first
-          Code,Until|M-1001,31.2.2031 ; line 2: 31.2.2031 is no date
-          Code,Uses|M-1001,twice ; line 2: Under Uses write a whole number
-          Code|M-1-23|M-12-3 ; line 3: Line 2 has M-1-23, which is the same without
-          Code,Uses|M-1001,1|M-1001,2 ; line 3: Line 2 has M-1001 too
-          Code|M-1001|17 ; line 3: A code has 4 to 64 characters
+          Code,Until|M-1001,1/2/2031 ; line 2: 1/2/2031 could have either the day or the month first
+          Code,Until|M-1001,31.2.2031 ; line 2: 31.2.2031 is not a date
+          Code,Uses|M-1001,twice ; line 2: In column Uses, enter a whole number
+          Code|M-1-23|M-12-3 ; line 3: Line 2 has M-1-23, which is the same when case
+          Code,Uses|M-1001,1|M-1001,2 ; line 3: Line 2 also has M-1001
+          Code|M-1001|17 ; line 3: A code must have 4 to 64 characters
           Code|1.23457E+11 ; line 2: The spreadsheet has shortened this number
-          Code|M-1001|Summer ; line 3: The event has this code already, as SUMMER
-          M-1001,2|M-1002,3 ; line 1: No line says which column has the codes
+          Code|M-1001|Summer ; line 3: The event already has this code, as SUMMER
+          M-1001,2|M-1002,3 ; line 1: No header row identifies the column with the codes
           """)
   void shouldTakeNothingOfAListWithAFault(String list, String fault) {
     sound(put("/codes/SUMMER", "{'percent':5}"));
@@ -175,8 +175,8 @@ class OwnCodesTest {
 
     assertThat(brought.list("notes"))
         .containsExactly(
-            "Left out, because no code is in them: line 5, line 6.",
-            "These codes stand twice, and count once: M-1001 (line 4).",
+            "Skipped because they have no code: line 5, line 6.",
+            "These codes are duplicates and count only once: M-1001 (line 4).",
             "These columns were not read: Town.");
   }
 
@@ -298,7 +298,7 @@ class OwnCodesTest {
     sound(bring("Code|M-1001"));
 
     assertThat(put("/codes/m1001", "{'percent':5}").body())
-        .contains("The list Members has this code");
+        .contains("The list Members already contains this code");
   }
 
   @Test

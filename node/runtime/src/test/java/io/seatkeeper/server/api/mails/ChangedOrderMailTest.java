@@ -161,7 +161,7 @@ class ChangedOrderMailTest {
     sound(server.post("/v1/events/" + second(shop) + "/mails", "{\"kind\":\"changed\"}"));
 
     assertThat(awaited("edda@example.org", 2).text("text/plain"))
-        .containsSubsequence("has changed", "14 March 2099", "as it was", "5 March 2099");
+        .containsSubsequence("have changed", "14 March 2099", "is unchanged", "5 March 2099");
   }
 
   @Test
@@ -174,7 +174,11 @@ class ChangedOrderMailTest {
     Received letter = awaited("fay@example.org", 2);
     assertThat(letter.text("text/plain"))
         .containsSubsequence(
-            "does not take place", "5 March 2099", "The singer is ill.", "13 March 2099", "€")
+            "This event has been cancelled",
+            "5 March 2099",
+            "The singer is ill.",
+            "13 March 2099",
+            "€")
         .contains("€66.50");
   }
 
@@ -189,7 +193,7 @@ class ChangedOrderMailTest {
     sound(shop.step(order, "refund", "{}"));
 
     Received letter = awaited("gus@example.org", 3);
-    assertThat(letter.subject()).isEqualTo("Money back: Show");
+    assertThat(letter.subject()).isEqualTo("Your refund: Show");
     assertThat(letter.text("text/plain")).contains("€3.00");
   }
 }

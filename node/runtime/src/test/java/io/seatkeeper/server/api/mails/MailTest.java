@@ -272,6 +272,6 @@ class MailTest {
 
     assertThat(to("kim@example.org"))
         .extracting(Received::subject)
-        .containsExactly("Your tickets: Show", "Soon: Show");
+        .containsExactly("Your tickets: Show", "Reminder: Show");
   }
 }

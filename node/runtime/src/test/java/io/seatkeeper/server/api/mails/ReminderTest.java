@@ -74,11 +74,13 @@ class ReminderTest {
       try (TestServer _ = first.joinedBy(config)) {
         Until.holds(
             "one is reminded",
-            () -> post.letters().stream().anyMatch(letter -> letter.subject().startsWith("Soon")));
+            () ->
+                post.letters().stream()
+                    .anyMatch(letter -> letter.subject().startsWith("Reminder")));
       }
 
       assertThat(post.letters())
-          .filteredOn(letter -> letter.subject().startsWith("Soon"))
+          .filteredOn(letter -> letter.subject().startsWith("Reminder"))
           .extracting(letter -> letter.header("To"))
           .containsExactly("as-all@example.org");
     }

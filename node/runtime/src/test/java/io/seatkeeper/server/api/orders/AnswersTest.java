@@ -49,7 +49,7 @@ class AnswersTest {
                 Map.of(
                     "label", "Stalls-A-1",
                     "status", "held",
-                    "note", "It is held, and cannot be bought any more.")));
+                    "note", "It is held, and can no longer be bought.")));
     assertThat(shop.ask(token).code()).isEqualTo("OBJECT_BLOCKED");
   }
 
@@ -60,7 +60,8 @@ class AnswersTest {
 
     Map<?, ?> seat = (Map<?, ?>) block(shop, "Stalls-A-1").list("objects").getFirst();
 
-    assertThat(seat.get("note")).isEqualTo("It is ordered, and sold when the order is paid.");
+    assertThat(seat.get("note"))
+        .isEqualTo("It is in an open order, and will be sold when the order is paid.");
     assertThat(seat.get("keptByOrder")).isNotNull();
   }
 
@@ -77,8 +78,8 @@ class AnswersTest {
 
     assertThat(area.get("note"))
         .isEqualTo(
-            "3 places are ordered, and sold when the order is paid."
-                + " 1 place is held, and cannot be bought any more.");
+            "3 places are in an open order, and will be sold when the order is paid."
+                + " 1 place is held, and can no longer be bought.");
   }
 
   @Test
@@ -112,7 +113,7 @@ class AnswersTest {
 
     Response priced = server.send("PUT", path, server.secretKey(), dearer, Map.of());
 
-    assertThat(priced.list("notes")).containsExactly("Orders that are open keep what they cost.");
+    assertThat(priced.list("notes")).containsExactly("Open orders keep their prices.");
     assertThat(server.get(path).json()).doesNotContainKey("notes");
   }
 

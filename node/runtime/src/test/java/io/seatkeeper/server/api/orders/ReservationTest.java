@@ -87,7 +87,7 @@ class ReservationTest {
 
     server.advance(Duration.ofDays(4));
 
-    assertThat(mail(shop, 2)).contains("Reservation expired: Show", "Please do not pay");
+    assertThat(mail(shop, 2)).contains("Reservation expired: Show", "Please do not send payment");
   }
 
   @Test
@@ -99,7 +99,7 @@ class ReservationTest {
     Response told = sound(server.post(shop.path("/mails"), "{\"kind\":\"changed\"}"));
 
     assertThat(told.number("buyers")).isEqualTo(1);
-    assertThat(mail(shop, 2)).contains("Changed: Show", "5 March 2099", "Amount: €67.50");
+    assertThat(mail(shop, 2)).contains("Event update: Show", "5 March 2099", "Amount: €67.50");
   }
 
   @Test
@@ -112,7 +112,8 @@ class ReservationTest {
 
     put(saturday.path("/calling-off"), "{'note':'Storm.'}");
 
-    assertThat(mail(friday, 2)).contains("does not take place", "Storm.", "Amount: €67.50");
+    assertThat(mail(friday, 2))
+        .contains("This event has been cancelled", "Storm.", "Amount: €67.50");
   }
 
   @Test

@@ -95,7 +95,11 @@ class SaleScheduleTest {
     assertThat(moved.status()).as(moved.body()).isEqualTo(200);
     assertThat(opens("moved", "sesame")).isTrue();
     assertThat(opens("moved", "open")).isFalse();
-    assertThat(moved.list("notes")).hasSize(2).last().asString().startsWith("A code that was in");
+    assertThat(moved.list("notes"))
+        .hasSize(2)
+        .last()
+        .asString()
+        .startsWith("A presale code that was in");
     assertThat(schedule("moved", presales(presale("press", "null", 90))).json())
         .containsEntry("code", "VALUE_INVALID")
         .containsEntry("pointer", "/presales/0/code");
@@ -128,8 +132,8 @@ class SaleScheduleTest {
 
     assertThat(warned.list("notes"))
         .containsExactly(
-            "No seat belongs to the channel club, so that its presale has none to sell."
-                + " Give it seats.");
+            "No seat belongs to the channel club, so its presale has nothing to sell."
+                + " Assign seats to it.");
     assertThat(sound.list("notes")).isEmpty();
   }
 

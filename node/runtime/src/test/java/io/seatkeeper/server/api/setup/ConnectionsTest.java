@@ -153,7 +153,7 @@ class ConnectionsTest {
   void shouldTakeNoRealMoneyInATrial() {
     assertThat(
             put("/v1/connections/cards", "{'secret':'sk_live_1','publishable':'pk_live_1'}").body())
-        .contains("this is a trial");
+        .contains("this workspace is in test mode");
   }
 
   @Test

@@ -85,7 +85,7 @@ class ShowTest {
                     "gala",
                     "{\"startsAt\":\"2099-01-02T10:00:00Z\",\"endsAt\":\"2099-01-01T10:00:00Z\"}")
                 .body())
-        .contains("ends before it begins");
+        .contains("must not end before it starts");
   }
 
   @Test
@@ -171,10 +171,10 @@ class ShowTest {
 
     server.send("PUT", "/v1/events/gala/calling-off", server.secretKey(), "{}", Map.of());
 
-    awaitListed("Called off");
+    awaitListed("<b>Cancelled</b>");
     assertThat(page("/", "en")).contains("EventCancelled").doesNotContain("EventScheduled");
     assertThat(page("/shows.ics", "en")).contains("STATUS:CANCELLED\r\n");
-    assertThat(page("/shows.atom", "en")).contains("Called off");
+    assertThat(page("/shows.atom", "en")).contains("<summary>Cancelled. ");
     assertThat(Long.parseLong(sequence())).isGreaterThanOrEqualTo(Long.parseLong(before));
   }
 

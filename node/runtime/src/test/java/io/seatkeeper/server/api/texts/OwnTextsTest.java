@@ -89,8 +89,9 @@ class OwnTextsTest {
   @Test
   void shouldSayWhatIsWrongWithAWording() {
     assertThat(word("shop.none", "{\"text\":\"x\"}").body()).contains("GET /v1/texts/de");
-    assertThat(word("shop.hold", "{\"one\":\"x\",\"other\":\"y\"}").body()).contains("one form");
-    assertThat(word("shop.hold", "{\"text\":\" \"}").body()).contains("needs words");
+    assertThat(word("shop.hold", "{\"one\":\"x\",\"other\":\"y\"}").body())
+        .contains("no plural forms");
+    assertThat(word("shop.hold", "{\"text\":\" \"}").body()).contains("must not be blank");
     assertThat(word("shop.hold", "{\"text\":\"{price}\"}").body()).contains("without braces");
     assertThat(server.send("GET", "/v1/texts/xx", server.secretKey(), null, Map.of()).body())
         .contains("en, de, fr");

@@ -231,7 +231,7 @@ class DoorTest {
         "{\"events\":[\"timed\"],\"entrance\":\"North\",\"until\":\"2020-01-01T00:00:00Z\"}";
 
     assertThat(server.post("/v1/door-passes", body).json("detail"))
-        .isEqualTo("A door pass ends in the future, within two years.");
+        .isEqualTo("A scanner token must expire in the future, within two years.");
     assertThat(server.post("/v1/door-passes", body, server.publicKey()).code())
         .isEqualTo("SECRET_KEY_NEEDED");
   }

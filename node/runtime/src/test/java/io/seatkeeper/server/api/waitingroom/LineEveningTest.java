@@ -59,7 +59,7 @@ class LineEveningTest {
         () -> line.leftMillis(elsewhere) == 0);
     line.turn("on-sale");
 
-    assertThat(paused.body()).contains("The pause holds up 0 people in line");
+    assertThat(paused.body()).contains("The pause affects 0 people in the queue");
     assertThat(line.leftMillis(holding)).isBetween(1L, 66_000L);
     assertThat(line.hold(looking, "Stalls-A-1").status()).isEqualTo(409);
     assertThat(line.hold(looking, "Stalls-A-2").status()).isEqualTo(201);
@@ -127,10 +127,10 @@ class LineEveningTest {
     line.await("state", "open");
     Kept early = line.join();
     sound(line.put("/waiting-room", "{'on':true,'puzzleBits':0,'drawBeforeMillis':300000}"));
-    assertThat(line.opensIn(200_000).body()).contains("The draw of the waiting room closes now");
+    assertThat(line.opensIn(200_000).body()).contains("The waiting room's draw closes now");
     line.await("state", "drawn");
 
-    assertThat(line.opensIn(86_400_000).body()).contains("get a draw of their own");
+    assertThat(line.opensIn(86_400_000).body()).contains("enter a separate draw");
     assertThat(line.await("state", "soon").getLong("opensInMillis")).isGreaterThan(82_000_000);
     line.opensIn(600_000);
     line.await("state", "open");

@@ -28,9 +28,9 @@ class StripeAmountTest {
   @CsvSource({
     "MGA, 4501, whole amounts",
     "KWD, 4501, third decimal",
-    "IDR, 1000000000000, so much",
-    "EUR, 49, so little",
-    "HUF, 17499, so little"
+    "IDR, 1000000000000, above Stripe's maximum",
+    "EUR, 49, below Stripe's minimum",
+    "HUF, 17499, below Stripe's minimum"
   })
   void shouldSayWhatStripeCannotTake(String currency, long minorUnits, String said) {
     assertThat(StripeAmount.fault(currency, minorUnits)).contains(said);

@@ -52,7 +52,7 @@ class StripeKeysTest {
         "publishable: pk_live_b | one line \"secret",
         "secret: pk_live_a;publishable: pk_live_b | begin with sk_live_",
         "secret: sk_live_a;publishable: sk_live_a | begin with pk_live_",
-        "secret: sk_live_a;publishable: pk_test_b | one for tests",
+        "secret: sk_live_a;publishable: pk_test_b | the other for test mode",
         "sk_live_a | Line 1",
         "secret: sk_live_a;publishable: pk_live_b;private: x | Line 3",
         "secret: sk_live_a;publishable: pk_live_b;webhook: we_1 | begin with whsec_",

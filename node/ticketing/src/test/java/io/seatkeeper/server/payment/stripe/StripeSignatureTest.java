@@ -46,12 +46,12 @@ class StripeSignatureTest {
     byte[] same = new String(BODY, UTF_8).replace("é", "\\u00e9").getBytes(UTF_8);
 
     assertThat(StripeSignature.fault(HEADER, same, List.of("whsec_a"), SIGNED))
-        .contains("changed on its way");
+        .contains("changed in transit");
   }
 
   @Test
   void shouldSayThatThereIsNoSecret() {
-    assertThat(fault(HEADER, SIGNED)).contains("knows no signing secret");
+    assertThat(fault(HEADER, SIGNED)).contains("has no signing secret");
   }
 
   @ParameterizedTest

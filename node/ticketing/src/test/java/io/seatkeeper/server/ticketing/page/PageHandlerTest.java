@@ -205,7 +205,7 @@ class PageHandlerTest {
     HttpResponse<byte[]> page = PAGE.get("/orders");
 
     assertThat(page.statusCode()).isEqualTo(200);
-    assertThat(text(page)).contains("Ask the organiser").doesNotContain("<form");
+    assertThat(text(page)).contains("Contact the event organiser").doesNotContain("<form");
   }
 
   @Test
