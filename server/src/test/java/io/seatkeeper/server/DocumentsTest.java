@@ -29,7 +29,6 @@ class DocumentsTest {
   private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s]+)\\)");
   private static final Pattern HEADING = Pattern.compile("(?m)^#{1,6} (.+)$");
   private static final Pattern NAMED_TESTS = Pattern.compile("(?:-Dtest=|\\./try )'?([\\w,]+)");
-  private static final Pattern LEFT_OUT = Pattern.compile("@Tag\\(\"(slow|long)\"\\)");
   private static final Set<String> PROGRAM =
       Set.of("./seatkeeper", "seatkeeper", "bin/seatkeeper", "/usr/bin/seatkeeper");
 
@@ -89,18 +88,28 @@ class DocumentsTest {
   }
 
   @Test
-  void shouldListTheTestsThatTheDefaultBuildLeavesOut() throws IOException {
-    Set<String> left = new TreeSet<>();
-    for (Path test : testFiles()) {
-      if (LEFT_OUT.matcher(Files.readString(test, UTF_8)).find()) {
-        left.add("`" + String.valueOf(test.getFileName()).replace(".java", "`"));
-      }
+  void shouldLinkEveryPictureAndIndexEveryPage() throws IOException {
+    Set<Path> linked = new TreeSet<>();
+    for (Path document : documents()) {
+      linked.addAll(targets(document));
     }
+    Path index = ROOT.resolve("docs/README.md");
 
-    assertThat(left).hasSizeGreaterThan(30);
-    assertThat(Files.readString(ROOT.resolve("docs/internals/contributing.md"), UTF_8))
-        .contains(left);
+    try (Stream<Path> pictures = Files.list(ROOT.resolve("docs/images"))) {
+      assertThat(pictures).isSubsetOf(linked);
+    }
+    assertThat(documents())
+        .filteredOn(page -> page.startsWith(ROOT.resolve("docs")) && !page.equals(index))
+        .filteredOn(page -> !page.startsWith(ROOT.resolve("docs/adr")))
+        .isSubsetOf(targets(index));
   }
+
+  private static List<Path> targets(Path document) throws IOException {
+    return LINK.matcher(Files.readString(document, UTF_8)).results()
+        .map(link -> document.resolveSibling(link.group(1).replaceFirst("#.*", "")).normalize())
+        .toList();
+  }
+
 
   private static boolean leadsSomewhere(Path document, String link) throws IOException {
     int hash = link.indexOf('#');

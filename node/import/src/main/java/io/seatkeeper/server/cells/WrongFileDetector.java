@@ -14,7 +14,7 @@ public final class WrongFileDetector {
   public static final int TELLING_BYTES = 2_048;
 
   private static final String TRACE =
-      " Trace it on the drawing table of the box office, or upload the seats as a list in .xlsx or CSV.";
+      " Trace it in the chart editor of the box office, or upload the seats as a list in .xlsx or CSV.";
   private static final String SAVE = " Open it in a spreadsheet, and save it as .xlsx or CSV.";
 
   private record Kind(Pattern beginning, String told) {

@@ -131,7 +131,7 @@ final class PlanReader {
           (fills.isFull()
                   ? "Too many cells have a colour, so none was read"
                   : "The seats are not distinguished by colour")
-              + ": assign the seats' categories on the drawing table.");
+              + ": assign the seats' categories in the chart editor.");
     }
   }
 

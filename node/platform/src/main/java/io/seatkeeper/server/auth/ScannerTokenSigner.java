@@ -128,7 +128,7 @@ public final class ScannerTokenSigner {
   public static RuntimeException over() {
     return Problem.of(
             ProblemCode.DOOR_PASS_OVER,
-            "The scanner token (door pass) is no longer valid. Create a new one in the box office, under Door.")
+            "The scanner token (door pass) is no longer valid. Create a new one in the box office, under Check-in.")
         .about("pass")
         .thrown();
   }
@@ -137,7 +137,7 @@ public final class ScannerTokenSigner {
   public static RuntimeException invalid() {
     return Problem.of(
             ProblemCode.DOOR_PASS_INVALID,
-            "The scanner token (door pass) was not issued here, or is incomplete. Scan the code that the box office shows under Door.")
+            "The scanner token (door pass) was not issued here, or is incomplete. Scan the code that the box office shows under Check-in.")
         .about("pass")
         .thrown();
   }

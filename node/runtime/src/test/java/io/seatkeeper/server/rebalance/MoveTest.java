@@ -290,7 +290,7 @@ class MoveTest {
     assertThatThrownBy(() -> node.move("nowhere", "s9")).hasMessageContaining("no shard s9");
     assertThatThrownBy(() -> node.move("nowhere", "main")).hasMessageContaining("no shard main");
     assertThatThrownBy(() -> node.move("nowhere", node.placement("nowhere").shard()))
-        .hasMessageContaining("on that shard already");
+        .hasMessageContaining("already on that shard");
     assertThatThrownBy(() -> node.move("nobody", "s1")).hasMessageContaining("nobody");
   }
 

@@ -25,7 +25,7 @@ final class BaselineHttpServer {
   private static final Buffer REFUSED =
       Buffer.buffer(
           "{\"type\":\"/docs#OBJECT_NOT_FREE\",\"title\":\"Object not free.\",\"status\":409,"
-              + "\"detail\":\"1-1 is not free any more. Choose another.\",\"code\":"
+              + "\"detail\":\"1-1 is no longer available. Choose another.\",\"code\":"
               + "\"OBJECT_NOT_FREE\",\"number\":16,\"objects\":[\"1-1\"],\"requestId\":"
               + "\"011bb7607c5ad4de\"}");
 

@@ -37,7 +37,7 @@ final class AccountErrorCounter {
   /** A call was refused because of the key. */
   void key(StripeException e) {
     tell(
-        "Stripe rejects this node's key, so nobody can pay by card. Correct the file that payments.stripe-keys names, and restart the nodes one by one",
+        "Stripe rejects this node's key, so nobody can pay by card. Enter a valid key in the box office, or correct the file that payments.stripe-keys names and restart the nodes one by one",
         e);
   }
 
