@@ -161,9 +161,9 @@
     <seatkeeper.tests.quiet>true</seatkeeper.tests.quiet>
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
 
-    <!-- -Dformat.skip leaves the format check out; -Pformat rewrites the sources instead of checking them. The script
+    <!-- -Plint checks the format; -Pformat rewrites the sources instead of checking them. The script
          ./format names those that have changed. -->
-    <format.skip>false</format.skip>
+    <format.skip>true</format.skip>
     <format.files>*/src/**/*.java,*/*/src/**/*.java</format.files>
     <format.mode>--dry-run</format.mode>
     <format.exit>--set-exit-if-changed</format.exit>
@@ -873,15 +873,45 @@
         </dependency>
       </dependencies>
     </profile>
-    <!-- Error Prone and NullAway take most of the compiler's time. ./seatkeeper builds without them: -Dlint.skip. -->
+    <!-- Error Prone, NullAway and the format check take a third of a build's time, so they run only in CI and with -Plint. -->
     <profile>
       <id>lint</id>
       <activation>
         <property>
-          <name>!lint.skip</name>
+          <name>env.CI_LINT</name>
         </property>
       </activation>
+      <properties>
+        <format.skip>false</format.skip>
+      </properties>
       <build>
+        <plugins>
+          <!-- Without its record of compiled sources, Maven also recompiles classes that an earlier build made without lint. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>recompile-with-lint</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.directory}/maven-status</directory>
+                      <includes>
+                        <include>**/inputFiles.lst</include>
+                      </includes>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
         <pluginManagement>
           <plugins>
             <plugin>
@@ -1035,6 +1065,7 @@
     <profile>
       <id>format</id>
       <properties>
+        <format.skip>false</format.skip>
         <format.mode>--replace</format.mode>
         <format.exit>--replace</format.exit>
       </properties>

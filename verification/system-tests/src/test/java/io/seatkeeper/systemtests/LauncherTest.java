@@ -117,7 +117,7 @@ class LauncherTest {
   void shouldStartTheDemoWithoutLintOrStartupCache() throws Exception {
     Run run = launch("jdk", "demo");
 
-    assertThat(builds()).singleElement().asString().contains("-Dlint.skip=true");
+    assertThat(builds()).singleElement().asString().contains("-Dmaven.test.skip=true");
     assertThat(run.err()).doesNotContain("preparing fast starts");
     assertThat(run.out()).doesNotContain("AOTCache").endsWith("<demo>\n");
   }
@@ -131,17 +131,8 @@ class LauncherTest {
     assertThat(launch("jdk", "demo").out()).doesNotContain("AOTCache");
   }
 
-  @Test
-  void shouldLeaveItsClassesToTheLintOfTheNextBuild() throws Exception {
-    Path status =
-        project.resolve(
-            "node/runtime/target/maven-status/maven-compiler-plugin/compile/default-compile");
-    Path compiled = Files.createFile(Files.createDirectories(status).resolve("inputFiles.lst"));
 
-    launch("jdk", "demo");
 
-    assertThat(compiled).doesNotExist();
-  }
 
   @Test
   void shouldHaveTheJdkKeepTheClassesOfEachBuild() throws Exception {
